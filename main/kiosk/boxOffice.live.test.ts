@@ -2,18 +2,17 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { encodeTicket as codeAt, saleSecret } from './testing/codes';
 
-
 let site: LiveSite;
 beforeEach(async () => {
   site = await LiveSite.create({ events: ['match=100:1200', 'gala=5:3000'], kiosks: 1 });
   await site.start(1);
 });
 
-const say = (line: string) => site.command(1, line);
+const runCommand = (line: string) => site.command(1, line);
 
 /** Checks that the gate's two commands both refuse a code in this way. */
 async function expectRefused(code: string, refusal: object): Promise<void> {
-  const responses = await Promise.all(['admit', 'verify'].map((word) => say(`${word} ${code}`)));
+  const responses = await Promise.all(['admit', 'verify'].map((command) => runCommand(`${command} ${code}`)));
   for (const response of responses) expect(response).toMatchObject({ ok: false, exit: 1, ...refusal });
 }
 
@@ -23,24 +22,29 @@ function encodeTicket(event: string, number: number, sale: string, secret = 1): 
 
 describe('with the command-line client', () => {
   it('a shift can be opened and closed, and the Z report has the cash of its sales', async () => {
-    expect(await say('shift close 0')).toMatchObject({ ok: false, reason: 'no_shift', exit: 1 });
-    expect(await say('shift open 100 --clerk ann')).toMatchObject({ ok: true, shift: 1, expected: 10_000, requestId: expect.any(String) });
-    const sold = await say('buy 2 --given 50 --clerk ann');
-    expect(sold).toMatchObject({
+    expect(await runCommand('shift close 0')).toMatchObject({ ok: false, reason: 'no_shift', exit: 1 });
+    expect(await runCommand('shift open 100 --clerk ann')).toMatchObject({
+      ok: true,
+      shift: 1,
+      expected: 10_000,
+      requestId: expect.any(String),
+    });
+    const purchase = await runCommand('buy 2 --given 50 --clerk ann');
+    expect(purchase).toMatchObject({
       ok: true,
       shift: 1,
       payment: { kind: 'cash', given: 5_000, change: 2_600 },
     });
-    expect(await say('buy 1 --pay card --clerk ann')).toMatchObject({ ok: true, shift: 1, payment: { kind: 'card' } });
-    expect(await say('buy 1')).toMatchObject({ ok: true, shift: null });
-    expect(await say('shift out 20 --clerk ann --reason bank')).toMatchObject({ ok: true, expected: 10_400 });
+    expect(await runCommand('buy 1 --pay card --clerk ann')).toMatchObject({ ok: true, shift: 1, payment: { kind: 'card' } });
+    expect(await runCommand('buy 1')).toMatchObject({ ok: true, shift: null });
+    expect(await runCommand('shift out 20 --clerk ann --reason bank')).toMatchObject({ ok: true, expected: 10_400 });
     // The refund comes from the open drawer of the kiosk that voids the sale.
-    expect(await say(`void ${String(sold.sale)} --clerk ann --reason rain`)).toMatchObject({
+    expect(await runCommand(`void ${String(purchase.sale)} --clerk ann --reason rain`)).toMatchObject({
       ok: true,
       total: 2_400,
       refund: { cash: 2_400 },
     });
-    expect(await say('shift close 80 --clerk ann')).toMatchObject({
+    expect(await runCommand('shift close 80 --clerk ann')).toMatchObject({
       ok: true,
       shift: 1,
       closed: { z: 1, expected: 8_000, counted: 8_000, difference: 0 },
@@ -48,14 +52,14 @@ describe('with the command-line client', () => {
   });
 
   it('events and clerks can be changed, and the log shows it without PINs', async () => {
-    expect(await say('event create opera --capacity 10 --price adult=40')).toMatchObject({ ok: true, event: 'opera' });
-    expect(await say('buy 1 opera')).toMatchObject({ ok: true, total: 4_000 });
-    expect(await say('event change opera --price adult=45 --capacity 1')).toMatchObject({ ok: true });
-    expect(await say('buy 1 opera --expects 40')).toMatchObject({ ok: false, reason: 'sold_out' });
-    expect(await say('event close match')).toMatchObject({ ok: true });
-    expect(await say('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
-    expect(await say('buy 1')).toMatchObject({ ok: true, event: 'gala' });
-    expect(await say('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
+    expect(await runCommand('event create opera --capacity 10 --price adult=40')).toMatchObject({ ok: true, event: 'opera' });
+    expect(await runCommand('buy 1 opera')).toMatchObject({ ok: true, total: 4_000 });
+    expect(await runCommand('event change opera --price adult=45 --capacity 1')).toMatchObject({ ok: true });
+    expect(await runCommand('buy 1 opera --expects 40')).toMatchObject({ ok: false, reason: 'sold_out' });
+    expect(await runCommand('event close match')).toMatchObject({ ok: true });
+    expect(await runCommand('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
+    expect(await runCommand('buy 1')).toMatchObject({ ok: true, event: 'gala' });
+    expect(await runCommand('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
     const stdout = await site.text(1, 'show');
     expect(stdout).toContain('event change opera: 1 tickets, adult 45.00');
     expect(stdout).toContain('clerk add mia: name Mia');
@@ -64,31 +68,40 @@ describe('with the command-line client', () => {
 
   it('a ticket admits one person, and verify says when that was', async () => {
     // Ids that clients choose can be guessed.
-    const sold = await say('buy 2 gala --id 1');
+    const purchase = await runCommand('buy 2 gala --id 1');
     const secret = await saleSecret(site, 1, '1');
-    const [one = '', two = ''] = await Promise.all([1, 2].map((number) => encodeTicket('gala', number, String(sold.sale), secret)));
+    const [firstCode = '', secondCode = ''] = await Promise.all(
+      [1, 2].map((number) => encodeTicket('gala', number, String(purchase.sale), secret)),
+    );
     // Signed with the key of a stolen kiosk, in the name of a real sale.
-    const forged = await encodeTicket('gala', 1, String(sold.sale));
+    const forged = await encodeTicket('gala', 1, String(purchase.sale));
     await expectRefused(forged, {
       reason: 'bad_code',
       message: expect.stringMatching(/^this ticket is forged: .*don't admit anybody/),
     });
-    await expectRefused(`${one} --event match`, { reason: 'wrong_event', event: 'gala' });
-    expect(await say(`verify ${one}`)).toMatchObject({ ok: true, op: 'verify', event: 'gala', number: 1, checked: 'log', exit: 0 });
-    expect(await say(`admit ${one}`)).toMatchObject({ ok: true, event: 'gala', number: 1 });
-    await expectRefused(one, {
+    await expectRefused(`${firstCode} --event match`, { reason: 'wrong_event', event: 'gala' });
+    expect(await runCommand(`verify ${firstCode}`)).toMatchObject({
+      ok: true,
+      op: 'verify',
+      event: 'gala',
+      number: 1,
+      checked: 'log',
+      exit: 0,
+    });
+    expect(await runCommand(`admit ${firstCode}`)).toMatchObject({ ok: true, event: 'gala', number: 1 });
+    await expectRefused(firstCode, {
       reason: 'already_used',
       first: { kiosk: 1, clerk: 'operator' },
       message: expect.stringMatching(/at kiosk 1 on .*\d{4}.*; let nobody else in/),
     });
     // A signed code with a number of another sale.
-    const stray = await encodeTicket('gala', 4, String(sold.sale), secret);
-    await expectRefused(stray, {
+    const mismatchedCode = await encodeTicket('gala', 4, String(purchase.sale), secret);
+    await expectRefused(mismatchedCode, {
       reason: 'unknown_sale',
       message: expect.stringContaining('has no ticket 4'),
     });
-    await say(`void ${String(sold.sale)} --manager`);
-    await expectRefused(two, {
+    await runCommand(`void ${String(purchase.sale)} --manager`);
+    await expectRefused(secondCode, {
       reason: 'already_void',
       undone: { kiosk: 1, clerk: 'operator', at: expect.any(Number) },
       message: expect.stringMatching(/^this ticket of sale .* was refunded, at kiosk 1 on .*\d{4}.*; let nobody in/),
@@ -96,37 +109,40 @@ describe('with the command-line client', () => {
     // Signed with a stolen key: the log has no such sale.
     await expectRefused(await encodeTicket('gala', 1, '1.1'), { reason: 'unknown_sale' });
     // Signed, but this kiosk does not know the sale yet.
-    expect(await say(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
-    expect(await say(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    expect(await say('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
-    expect(await say(`admit ${one}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
+    expect(await runCommand(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
+    expect(await runCommand(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await runCommand('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
+    expect(await runCommand(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     // A new signing key is used without a restart. Tickets of the old one stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
-    const renewed = await encodeTicket('gala', 1, String(sold.sale), secret);
-    expect(renewed).not.toBe(one);
-    for (const code of [one, renewed]) expect(await say(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    const renewed = await encodeTicket('gala', 1, String(purchase.sale), secret);
+    expect(renewed).not.toBe(firstCode);
+    for (const code of [firstCode, renewed])
+      expect(await runCommand(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 1');
-    expect(await say(`verify ${one}`)).toMatchObject({ ok: false, reason: 'bad_code' });
-    expect(await say(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await say(`reprint ${String(sold.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await say('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await runCommand(`verify ${firstCode}`)).toMatchObject({ ok: false, reason: 'bad_code' });
+    expect(await runCommand(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await runCommand(`reprint ${String(purchase.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await runCommand('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });
 
   it('currency, time zone and place are those of the log, whatever the site file says', async () => {
-    const sold = await say('buy 1 gala --id 1');
-    const code = await encodeTicket('gala', 1, String(sold.sale), await saleSecret(site, 1, '1'));
+    const purchase = await runCommand('buy 1 gala --id 1');
+    const code = await encodeTicket('gala', 1, String(purchase.sale), await saleSecret(site, 1, '1'));
     await site.end(1);
     await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo' }));
     await site.start(1);
-    await expect.poll(() => say(`admit ${code}`)).toMatchObject({ ok: true });
-    const again = await say(`admit ${code}`);
-    const { at } = again.first as { readonly at: number };
-    const there = new Intl.DateTimeFormat('en-GB', { timeZone: 'America/Los_Angeles', dateStyle: 'medium', timeStyle: 'short' }).format(at);
-    expect(again.message).toContain(there);
+    await expect.poll(() => runCommand(`admit ${code}`)).toMatchObject({ ok: true });
+    const secondScan = await runCommand(`admit ${code}`);
+    const { at } = secondScan.first as { readonly at: number };
+    const siteTime = new Intl.DateTimeFormat('en-GB', { timeZone: 'America/Los_Angeles', dateStyle: 'medium', timeStyle: 'short' }).format(
+      at,
+    );
+    expect(secondScan.message).toContain(siteTime);
     const warning = "this kiosk's site file says JPY, Asia/Tokyo, but the site uses USD, America/Los_Angeles";
-    expect(await say('status')).toMatchObject({ warnings: [expect.stringContaining(warning)] });
+    expect(await runCommand('status')).toMatchObject({ warnings: [expect.stringContaining(warning)] });
     expect(site.stderr(1)).toContain(`warning: ${warning}`);
   });
 });

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 
-const BUSY = 30;
+const BUSY_PROCESSES = 30;
 /** The busy processes exit after this time, in case the test fails to kill them. */
 const BUSY_SECONDS = 100;
 /** One campaign for each leader, and some that collide. A faulty election once needed 16. */
@@ -11,7 +11,7 @@ const ROUNDS_MAX = 6;
 describe('on a machine with thirty busy processes', () => {
   it('a site elects a leader in a few campaigns, and another one after a kill', async () => {
     const site = await LiveSite.create();
-    for (let count = 0; count < BUSY; count += 1) {
+    for (let count = 0; count < BUSY_PROCESSES; count += 1) {
       const busy = spawn('timeout', [String(BUSY_SECONDS), 'sh', '-c', 'while :; do :; done']);
       onTestFinished(() => void busy.kill());
     }

@@ -10,13 +10,13 @@ it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the ri
   const site = await LiveSite.create({ events: ['match=100:3000'] });
   const clock = await Clock.make(library, `${site.folder}/clock`);
   await clock.jump(13 * HOUR_S);
-  const begun = Date.now();
+  const startedAt = Date.now();
   await Promise.all([site.startAll([1, 3]), site.start(2, { env: clock.environment })]);
   await expect.poll(async () => (await site.status(2)).warnings.join()).toContain("this machine's clock is 13 h 0 min ahead");
   await expect.poll(async () => (await site.status(2)).leader).not.toBe(2);
   expect(await site.ask(2, { op: 'buy', items: [{ n: 2 }] })).toMatchObject({ ok: true, total: 6_000 });
   const { log } = await site.show(1, { from: 1 });
-  const sold = log.flatMap(({ commands }) => commands).find(({ op }) => op === 'buy')!.at!;
-  expect(sold).toBeGreaterThanOrEqual(begun);
-  expect(sold).toBeLessThanOrEqual(Date.now());
+  const soldAt = log.flatMap(({ commands }) => commands).find(({ op }) => op === 'buy')!.at!;
+  expect(soldAt).toBeGreaterThanOrEqual(startedAt);
+  expect(soldAt).toBeLessThanOrEqual(Date.now());
 });

@@ -11,36 +11,36 @@ beforeEach(async () => {
   await site.startAll(THREE);
 });
 
-function operator(program: string, ...args: string[]) {
+function runTool(program: string, ...args: string[]) {
   return site.program(program, [...args, '--site', site.siteFile]);
 }
 
 describe('a site that is lost', () => {
   it('can be restored from a backup of a running kiosk, and does not sell again what was sold after it', async () => {
-    const known = [await site.sellsAt(1, 'a', 2), await site.sellsAt(2, 'b', 3)].flat();
-    expect(known).toEqual([1, 2, 3, 4, 5]);
+    const backedUpTickets = [await site.sellsAt(1, 'a', 2), await site.sellsAt(2, 'b', 3)].flat();
+    expect(backedUpTickets).toEqual([1, 2, 3, 4, 5]);
     await expect.poll(() => site.event(3)).toMatchObject({ sold: 5 });
     const backup = path.join(site.folder, 'season.backup');
     const codeFile = path.join(site.folder, 'backup.code');
     expect(await site.program('backup', ['--new-code', codeFile])).toMatchObject({ status: 0, stderr: '' });
-    const written = await operator('backup', '3', backup, '--data', site.data(3), '--code-file', codeFile);
-    expect(written).toMatchObject({ status: 0, stderr: '' });
-    expect(await operator('audit', backup, site.data(1), site.data(2), '--code-file', codeFile)).toMatchObject({ status: 0 });
+    const backupRun = await runTool('backup', '3', backup, '--data', site.data(3), '--code-file', codeFile);
+    expect(backupRun).toMatchObject({ status: 0, stderr: '' });
+    expect(await runTool('audit', backup, site.data(1), site.data(2), '--code-file', codeFile)).toMatchObject({ status: 0 });
     // Sales after the backup, which are lost with all kiosks.
     expect(await site.sellsAt(1, 'lost', 3)).toEqual([6, 7, 8]);
     await site.endAll([1, 2, 3]);
-    const old = path.join(site.folder, 'old');
-    await rename(site.data(2), old);
+    const oldFolder = path.join(site.folder, 'old');
+    await rename(site.data(2), oldFolder);
     await Promise.all([1, 3].map((kiosk) => rm(site.data(kiosk), { recursive: true })));
 
-    const closed = await operator('restore', backup, '1', '--data', site.data(1), '--nothing-since');
-    expect(closed).toMatchObject({ status: 1, stderr: expect.stringContaining('is encrypted: add --code-file FILE') });
-    const silent = await operator('restore', backup, '1', '--data', site.data(1), '--code-file', codeFile);
-    expect(silent).toMatchObject({ status: 1, stderr: expect.stringMatching(/would be sold AGAIN.*95 of match \(5 sold\)/s) });
-    const restored = await operator('restore', backup, '1', '--data', site.data(1), '--sold-up-to', 'match=8', '--code-file', codeFile);
+    const withoutCode = await runTool('restore', backup, '1', '--data', site.data(1), '--nothing-since');
+    expect(withoutCode).toMatchObject({ status: 1, stderr: expect.stringContaining('is encrypted: add --code-file FILE') });
+    const withoutSoldUpTo = await runTool('restore', backup, '1', '--data', site.data(1), '--code-file', codeFile);
+    expect(withoutSoldUpTo).toMatchObject({ status: 1, stderr: expect.stringMatching(/would be sold AGAIN.*95 of match \(5 sold\)/s) });
+    const restored = await runTool('restore', backup, '1', '--data', site.data(1), '--sold-up-to', 'match=8', '--code-file', codeFile);
     expect(restored).toMatchObject({ status: 0, stderr: '' });
     expect(restored.stdout).toMatch(/Generation 2 of the site.*free numbers up to 8 of match are no longer for sale.*start kiosk 1/s);
-    expect(await operator('restore', backup, '1', '--data', site.data(1), '--nothing-since')).toMatchObject({
+    expect(await runTool('restore', backup, '1', '--data', site.data(1), '--nothing-since')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('already has data'),
     });
@@ -56,12 +56,12 @@ describe('a site that is lost', () => {
     for (const kiosk of [2, 3]) expect(await site.change(1, 'add', kiosk)).toMatchObject({ ok: true });
     expect(await site.sellsAt(3, 'three')).toEqual([99]);
     expect((await site.show(3)).state).toMatchObject({ members: [1, 2, 3], events: [{ sold: 7, heldBack: 3 }] });
-    await expect.poll(() => operator('audit', ...THREE.map((kiosk) => site.data(kiosk))), { interval: 1_000 }).toMatchObject({ status: 0 });
+    await expect.poll(() => runTool('audit', ...THREE.map((kiosk) => site.data(kiosk))), { interval: 1_000 }).toMatchObject({ status: 0 });
 
     // The old kiosk 2 comes back with the old log, and can't sell.
     await site.end(2);
     await rm(site.data(2), { recursive: true });
-    await rename(old, site.data(2));
+    await rename(oldFolder, site.data(2));
     await site.start(2);
     await expect.poll(() => site.stderr(2)).toMatch(/sells nothing: kiosk [13] continued the site as generation 2/);
     expect(await site.sellsAt(1, 'on')).toEqual([98]);
@@ -91,7 +91,7 @@ describe('a site that is lost', () => {
     expect(await site.event(1)).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
     expect(await site.ask(1, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(await site.text(1, 'show')).toMatch(/recovery {2}generation 2 begins, members 1, match up to number 6 not sold again/);
-    expect(await operator('audit', site.data(1))).toMatchObject({ status: 0 });
+    expect(await runTool('audit', site.data(1))).toMatchObject({ status: 0 });
     // The recovery survives a restart.
     await site.end(1);
     await site.start(1);

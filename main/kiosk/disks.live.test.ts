@@ -12,14 +12,14 @@ import { skipBecause } from '../../shared/testing/skip';
 const SILENT_DISK = { problem: expect.stringMatching(/the disk .* does not answer/) };
 
 /** Returns a site whose kiosks have their data folders on disks that can fail in this way. */
-async function mountedOn(failure: Failure, context: TestContext, kiosks = 3): Promise<DiskSite> {
+async function createMountedSite(failure: Failure, context: TestContext, kiosks = 3): Promise<DiskSite> {
   const site = await DiskSite.make(kiosks, orSkip(context, await Namespace.open()));
   for (let kiosk = 1; kiosk <= kiosks; kiosk += 1) orSkip(context, await site.mount(kiosk, failure));
   return site;
 }
 
-async function sellingOn(failure: Failure, context: TestContext): Promise<DiskSite> {
-  return (await mountedOn(failure, context)).startSelling();
+async function startMountedSite(failure: Failure, context: TestContext): Promise<DiskSite> {
+  return (await createMountedSite(failure, context)).startSelling();
 }
 
 /** Starts three kiosks. The third one waits for `ms` in its nth call on a file of its data folder. */
@@ -44,16 +44,16 @@ async function sellIntoFailure(site: DiskSite, kiosks: readonly number[], victim
 }
 
 /** After its first error ext4 is read-only: a running sync ends with EIO, and everything later with EROFS. */
-const GAVE_UP =
+const EXT4_ERROR =
   /\((EIO\); the disk reports an error: check or replace it|EROFS\); the disk has become read-only: check it), then restart this kiosk$/;
-const WORDS: Readonly<Record<Failure, RegExp>> = {
+const FAILURE_MESSAGES: Readonly<Record<Failure, RegExp>> = {
   ENOSPC: /\(ENOSPC\); the disk is full: free some space, then restart this kiosk$/,
-  EIO: GAVE_UP,
-  EROFS: GAVE_UP,
+  EIO: EXT4_ERROR,
+  EROFS: EXT4_ERROR,
 };
 /** ext4 is read-only after a disk error. */
 const READ_ONLY = /\(EROFS\); the disk has become read-only: check it, then restart this kiosk$/;
-const WORDS_AT_START: Readonly<Record<Failure, RegExp>> = { ENOSPC: WORDS.ENOSPC, EIO: READ_ONLY, EROFS: READ_ONLY };
+const STARTUP_MESSAGES: Readonly<Record<Failure, RegExp>> = { ENOSPC: FAILURE_MESSAGES.ENOSPC, EIO: READ_ONLY, EROFS: READ_ONLY };
 
 const CASES: readonly (readonly [Failure, Role])[] = [
   ['ENOSPC', 'follower'],
@@ -99,7 +99,7 @@ it('a kiosk still answers if its disk hangs for so long that writes to the page 
 it.for(['leader', 'follower'] as const)(
   'a %s whose disk is frozen says so soon, and sells again when the disk is back; the others continue',
   async (role, context) => {
-    const site = await sellingOn('EROFS', context);
+    const site = await startMountedSite('EROFS', context);
     const [victim, ...others] = await site.byRole(role);
     await site.freezeDisk(victim);
     await site.whileSelling([others[0]], async () => {
@@ -115,7 +115,7 @@ it.for(['leader', 'follower'] as const)(
 );
 
 it('a kiosk that starts on a frozen disk says what it waits for, and sells once the disk is back', async (context) => {
-  const site = await sellingOn('EROFS', context);
+  const site = await startMountedSite('EROFS', context);
   await site.end(3);
   await site.freezeDisk(3);
   const started = site.launch(3);
@@ -128,7 +128,7 @@ it('a kiosk that starts on a frozen disk says what it waits for, and sells once 
 });
 
 it('a power cut loses no acknowledged sale', async (context) => {
-  const site = await mountedOn('EROFS', context, 1);
+  const site = await createMountedSite('EROFS', context, 1);
   await site.start(1);
   await site.whileSelling([1], async () => {
     await site.sellUpTo(1, 60, 8);
@@ -142,12 +142,12 @@ describe('a disk that fails (S12)', () => {
   it.for(CASES)(
     '%s at the %s: it says so and stops voting, the others continue, and it has lost nothing after a restart',
     async ([failure, role], context) => {
-      const site = await sellingOn(failure, context);
+      const site = await startMountedSite(failure, context);
       const [victim, ...others] = await site.byRole(role);
       for (const kiosk of THREE) await site.sell(kiosk, 3);
 
       const message = await sellIntoFailure(site, THREE, victim, failure);
-      expect(message).toMatch(WORDS[failure]);
+      expect(message).toMatch(FAILURE_MESSAGES[failure]);
       for (const kiosk of others) {
         await site.sellsAt(kiosk);
         await site.sell(kiosk, 10);
@@ -161,12 +161,12 @@ describe('a disk that fails (S12)', () => {
       expect(show).toMatchObject({ exit: 0, ok: true, confirmed: false, ageSeconds: expect.any(Number) });
       const buy = await site.command(victim, 'buy 1');
       expect(buy).toMatchObject({ exit: 1, ok: false, reason: 'faulty', message: status.problem, requestId: expect.any(String) });
-      const lastWords = await site.log(victim);
+      const logAtFailure = await site.log(victim);
 
       expect(await site.end(victim, 'SIGTERM')).toBe(0);
-      const early = site.launch(victim);
-      expect(await early.waitForLine(/\(E[A-Z]+\)/), early.lines.join('\n')).toMatch(WORDS_AT_START[failure]);
-      await early.end();
+      const failedStart = site.launch(victim);
+      expect(await failedStart.waitForLine(/\(E[A-Z]+\)/), failedStart.lines.join('\n')).toMatch(STARTUP_MESSAGES[failure]);
+      await failedStart.end();
 
       await site.repairDisk(victim, failure);
       await site.start(victim);
@@ -177,7 +177,7 @@ describe('a disk that fails (S12)', () => {
       await site.sell(victim, 3);
       await site.start(others[0]);
       const log = await site.checkBooks();
-      expect(lastWords).toEqual(log.slice(0, lastWords.length));
+      expect(logAtFailure).toEqual(log.slice(0, logAtFailure.length));
     },
   );
 
@@ -185,20 +185,20 @@ describe('a disk that fails (S12)', () => {
     ['ENOSPC', 'leader'],
     ['EIO', 'follower'],
   ] as const)('%s at the %s: every sale that needed its vote is on the failed disk', async ([failure, role], context) => {
-    const site = await sellingOn(failure, context);
-    const [victim, mate, away] = await site.byRole(role);
+    const site = await startMountedSite(failure, context);
+    const [victim, partner, offlineKiosk] = await site.byRole(role);
     // From here on every sale needs the vote of the victim.
-    await site.end(away);
-    for (const kiosk of [victim, mate]) await site.sell(kiosk, 3);
-    await sellIntoFailure(site, [victim, mate], victim, failure);
-    expect(await site.buy(mate)).toMatchObject({ ok: false });
-    for (const kiosk of [victim, mate]) await site.end(kiosk);
+    await site.end(offlineKiosk);
+    for (const kiosk of [victim, partner]) await site.sell(kiosk, 3);
+    await sellIntoFailure(site, [victim, partner], victim, failure);
+    expect(await site.buy(partner)).toMatchObject({ ok: false });
+    for (const kiosk of [victim, partner]) await site.end(kiosk);
 
     await site.repairDisk(victim, failure);
-    await site.startAll([victim, away]);
+    await site.startAll([victim, offlineKiosk]);
     await site.sellsAt(victim);
-    await site.checkBooks([victim, away]);
-    await site.start(mate);
+    await site.checkBooks([victim, offlineKiosk]);
+    await site.start(partner);
     await site.checkBooks();
   });
 });

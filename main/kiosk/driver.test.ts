@@ -13,9 +13,9 @@ import { Driver, type DriverListener } from './driver';
 
 const MEMBER = { kiosk: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
 
-const nothing = async () => {};
-const STORE = { append: nothing, checkpoint: nothing, record: nothing, saveSnapshot: nothing };
-const HISTORY = { flush: nothing };
+const noop = async () => {};
+const STORE = { append: noop, checkpoint: noop, record: noop, saveSnapshot: noop };
+const HISTORY = { flush: noop };
 const TIMEOUT_MS = 5_000;
 
 let driver: Driver | null = null;
@@ -36,7 +36,7 @@ async function turns(): Promise<void> {
 }
 
 /** A bootstrapped site of one kiosk with an immediate disk. The clock does not tick, because a tick would end the wait for more commands. */
-async function bootstrapped() {
+async function bootstrapDriver() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const applied: AppliedEntry[] = [];
   const stops: Stop[] = [];
@@ -67,7 +67,7 @@ async function bootstrapped() {
     },
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
   );
-  const made = new Driver(engine, STORE, HISTORY, {
+  const newDriver = new Driver(engine, STORE, HISTORY, {
     links: { send: () => {} },
     onEffect: (effect) => {
       if (effect.type === 'applied') applied.push(effect.entry);
@@ -79,7 +79,7 @@ async function bootstrapped() {
       throw error;
     },
   });
-  driver = made;
+  driver = newDriver;
   await expect
     .poll(() => {
       vi.advanceTimersToNextTimer();
@@ -89,12 +89,12 @@ async function bootstrapped() {
   const before = applied.length;
   /** Returns the request ids in each slot applied after the bootstrap. */
   const slots = () => applied.slice(before).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
-  return { driver: made, slots, stops, faults };
+  return { driver: newDriver, slots, stops, faults };
 }
 
 describe('commands', () => {
   it('enter the log at once if alone; several at a time wait a turn for more', async () => {
-    const { driver, slots } = await bootstrapped();
+    const { driver, slots } = await bootstrapDriver();
     void driver.request(buy('a'), TIMEOUT_MS);
     await turns();
     expect(slots()).toEqual([['a']]);
@@ -107,7 +107,7 @@ describe('commands', () => {
   });
 
   it('are not proposed if they are withdrawn while they wait', async () => {
-    const { driver, slots } = await bootstrapped();
+    const { driver, slots } = await bootstrapDriver();
     void driver.request(buy('a'), TIMEOUT_MS);
     void driver.request(buy('b'), TIMEOUT_MS);
     await turn();
@@ -120,7 +120,7 @@ describe('commands', () => {
 });
 
 it('clients get a response when the kiosk fails, and afterwards', async () => {
-  const { driver, slots } = await bootstrapped();
+  const { driver, slots } = await bootstrapDriver();
   const waiting = driver.request(buy('a'), TIMEOUT_MS);
   driver.fail(new Error('disk full'));
   expect(await Promise.all([waiting, driver.request(buy('b'), TIMEOUT_MS), driver.confirm()])).toEqual([
@@ -132,7 +132,7 @@ it('clients get a response when the kiosk fails, and afterwards', async () => {
 });
 
 it('a fence that cannot be written fails the kiosk', async () => {
-  const { driver, faults } = await bootstrapped();
+  const { driver, faults } = await bootstrapDriver();
   driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom: 30 } });
   await driver.flushFences();
   expect(faults).toHaveLength(1);
@@ -140,29 +140,29 @@ it('a fence that cannot be written fails the kiosk', async () => {
 });
 
 it('a kiosk stops once a peer says that its log has commands of a newer version', async () => {
-  const { driver, stops } = await bootstrapped();
+  const { driver, stops } = await bootstrapDriver();
   const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status] : []));
-  const hear = (version: number) =>
+  const receivePing = (version: number) =>
     driver.input({ type: 'message', from: { ...MEMBER, kiosk: 2 }, message: { t: 'ping', round: 1, status: { ...status!, version } } });
-  hear(COMMANDS_VERSION);
+  receivePing(COMMANDS_VERSION);
   expect(stops).toEqual([]);
-  hear(COMMANDS_VERSION + 1);
+  receivePing(COMMANDS_VERSION + 1);
   expect(stops).toEqual([{ kind: 'too_old', version: COMMANDS_VERSION + 1 }]);
 });
 
 /** A driver whose engine returns these effects at the first tick, and none later. */
-function scripted(effects: readonly Effect[], store: Partial<typeof STORE> = {}, listener: Partial<DriverListener> = {}) {
+function createScriptedDriver(effects: readonly Effect[], store: Partial<typeof STORE> = {}, listener: Partial<DriverListener> = {}) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const events: Event['type'][] = [];
   const engine = {
     tickMs: TICK_MS,
-    step: (_now: number, ...given: Event[]) => {
-      events.push(...given.map(({ type }) => type));
+    step: (_now: number, ...inputs: Event[]) => {
+      events.push(...inputs.map(({ type }) => type));
       return events.length === 1 ? effects : [];
     },
   };
   const faults: string[] = [];
-  const made = new Driver(engine as unknown as Engine, { ...STORE, ...store }, HISTORY, {
+  const newDriver = new Driver(engine as unknown as Engine, { ...STORE, ...store }, HISTORY, {
     links: { send: () => {} },
     onEffect: () => {},
     onStep: () => {},
@@ -170,21 +170,21 @@ function scripted(effects: readonly Effect[], store: Partial<typeof STORE> = {},
     onFatal: ({ message }) => faults.push(message),
     ...listener,
   });
-  driver = made;
+  driver = newDriver;
   vi.advanceTimersByTime(TICK_MS);
   return { engine, events, faults };
 }
 
 describe('a driver', () => {
-  const full = () => Promise.reject(new Error('disk full'));
+  const failDiskFull = () => Promise.reject(new Error('disk full'));
   const snapshot = { slot: 1, hash: '', parts: [] };
 
   it.each<[string, Effect, Partial<typeof STORE>]>([
-    ['an append', { type: 'append', records: [], checkpoint: false }, { append: full }],
-    ['a checkpoint', { type: 'append', records: [], checkpoint: true }, { checkpoint: full }],
-    ['a snapshot', { type: 'save', snapshot }, { saveSnapshot: full }],
+    ['an append', { type: 'append', records: [], checkpoint: false }, { append: failDiskFull }],
+    ['a checkpoint', { type: 'append', records: [], checkpoint: true }, { checkpoint: failDiskFull }],
+    ['a snapshot', { type: 'save', snapshot }, { saveSnapshot: failDiskFull }],
   ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, store) => {
-    const { events, faults } = scripted([effect], store);
+    const { events, faults } = createScriptedDriver([effect], store);
     await turn();
     vi.advanceTimersByTime(10 * TICK_MS);
     expect(faults).toEqual(['disk full']);
@@ -192,13 +192,13 @@ describe('a driver', () => {
   });
 
   it('gives no events to a stopped engine', () => {
-    const { events } = scripted([{ type: 'stop', why: { kind: 'too_old', version: 2 } }]);
+    const { events } = createScriptedDriver([{ type: 'stop', why: { kind: 'too_old', version: 2 } }]);
     vi.advanceTimersByTime(10 * TICK_MS);
     expect(events).toEqual(['tick']);
   });
 
   it('ticks slowly on a quiet site', () => {
-    const { engine, events } = scripted([]);
+    const { engine, events } = createScriptedDriver([]);
     engine.tickMs = 10 * TICK_MS;
     vi.advanceTimersByTime(TICK_MS);
     events.splice(0);

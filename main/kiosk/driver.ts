@@ -48,7 +48,7 @@ export class Driver {
   private stopped = false;
   private failed = false;
   /** The engine has thrown an error, so it gets no events at all. */
-  private broken = false;
+  private hasCrashed = false;
 
   constructor(
     readonly engine: Engine,
@@ -83,7 +83,7 @@ export class Driver {
       this.batch.push({ type: 'request', handle, command, timeoutMs });
       // A cancel does not wait for others, because from now on its sale must not be printed.
       if (command.op === 'cancel') this.step(this.takeBatch());
-      else if (this.batch.length === 1) this.gather(0);
+      else if (this.batch.length === 1) this.collectBatch(0);
     });
   }
 
@@ -138,10 +138,10 @@ export class Driver {
    * Collects the requests of one turn of the event loop so that they share a slot, because a slot costs as much as ten commands. If
    * there are several, it waits another turn for more. A single request never waits.
    */
-  private gather(before: number): void {
+  private collectBatch(before: number): void {
     setImmediate(() => {
       const { length } = this.batch;
-      if (length - before >= BATCH_MIN && length < BATCH_MAX) this.gather(length);
+      if (length - before >= BATCH_MIN && length < BATCH_MAX) this.collectBatch(length);
       else if (length > 0) this.step(this.takeBatch());
     });
   }
@@ -153,7 +153,7 @@ export class Driver {
   }
 
   private step(events: readonly Event[]): void {
-    if (this.broken) return;
+    if (this.hasCrashed) return;
     this.queue.push(events);
     if (this.busy) return;
     this.busy = true;
@@ -161,7 +161,7 @@ export class Driver {
       for (let turn = this.queue.shift(); turn !== undefined; turn = this.queue.shift())
         for (const effect of this.engine.step(this.now(), ...turn)) this.execute(effect);
     } catch (error) {
-      this.broken = true;
+      this.hasCrashed = true;
       this.stop();
       this.listener.onFatal(error as Error);
     } finally {
@@ -209,14 +209,14 @@ export class Driver {
     this.listener.onEffect(effect);
   }
 
-  private async write(work: () => Promise<void>, then: 'appended' | 'recorded' | 'saved'): Promise<void> {
+  private async write(work: () => Promise<void>, doneEvent: 'appended' | 'recorded' | 'saved'): Promise<void> {
     try {
       await work();
     } catch (error) {
       if (!this.stopped) this.fail(error as Error);
       return;
     }
-    this.input({ type: then });
+    this.input({ type: doneEvent });
   }
 
   private saveFences(fences: FencesByKind): void {

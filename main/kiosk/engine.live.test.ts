@@ -11,7 +11,7 @@ import { scan } from '../storage/line';
 /** Scenarios of the simulator, with real kiosks: processes, sockets, files. */
 
 /** Sales between a sale and its cancel: more than fit into one page of the log. */
-const BETWEEN = 600;
+const SALES_BEFORE_CANCEL = 600;
 
 let site: LiveSite;
 beforeEach(async () => {
@@ -41,11 +41,11 @@ describe('a sale', () => {
     expect(await site.buy(1, 'three', { n: 3 })).toMatchObject({ ok: false, reason: 'cancelled' });
     expect(await site.command(1, 'cancel never')).toMatchObject({ ok: true, sale: null, tickets: [] });
     expect(await site.buy(2, 'never')).toMatchObject({ ok: false, reason: 'cancelled' });
-    const again = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
-    expect(again.tickets).toEqual(sale.tickets.slice(0, 2));
-    expect(await site.text(2, `void ${again.sale} --reason wrong day`)).toMatch(/^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/);
-    expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: again.sale, voided: true });
-    expect(await site.command(1, `void ${again.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    const repeat = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
+    expect(repeat.tickets).toEqual(sale.tickets.slice(0, 2));
+    expect(await site.text(2, `void ${repeat.sale} --reason wrong day`)).toMatch(/^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/);
+    expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: repeat.sale, voided: true });
+    expect(await site.command(1, `void ${repeat.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.command(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await site.event(1)).toMatchObject({ sold: 3 });
     const text = await site.text(3, 'show');
@@ -64,21 +64,21 @@ describe('a sale', () => {
   });
 
   it('S19: that had left a kiosk before it crashed is reported as unknown until the log has the answer', async () => {
-    const [leader, one, two] = await site.byRole('leader');
-    for (const kiosk of [leader, two]) site.signal(kiosk, 'SIGSTOP');
-    const inFlight = site.buy(one, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
+    const [leader, follower, otherFollower] = await site.byRole('leader');
+    for (const kiosk of [leader, otherFollower]) site.signal(kiosk, 'SIGSTOP');
+    const inFlight = site.buy(follower, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
     await expect
-      .poll(async () => (await journal(one)).some((record) => record.t === 'pending' && record.command.requestId === 'in-flight'))
+      .poll(async () => (await journal(follower)).some((record) => record.t === 'pending' && record.command.requestId === 'in-flight'))
       .toBe(true);
-    await site.end(one);
+    await site.end(follower);
     await inFlight;
-    await site.start(one);
+    await site.start(follower);
     // Without a majority, the kiosk can't know whether the tickets were sold.
-    expect(await site.buy(one, 'in-flight', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'timeout' });
-    expect(await site.buy(one, 'another', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'no_majority' });
-    for (const kiosk of [leader, two]) site.signal(kiosk, 'SIGCONT');
-    await site.sellsAt(one, 'in-flight');
-    expect(await site.event(one)).toMatchObject({ sold: 4 });
+    expect(await site.buy(follower, 'in-flight', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'timeout' });
+    expect(await site.buy(follower, 'another', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'no_majority' });
+    for (const kiosk of [leader, otherFollower]) site.signal(kiosk, 'SIGCONT');
+    await site.sellsAt(follower, 'in-flight');
+    expect(await site.event(follower)).toMatchObject({ sold: 4 });
   });
 });
 
@@ -86,10 +86,10 @@ describe('a repeated request', () => {
   it('S18: is sold once, at whichever kiosk it is repeated, when each kiosk is killed in turn', async () => {
     for (const victim of THREE) {
       const ids = Array.from({ length: 6 }, () => site.newId());
-      const running = ids.map((id, index) => site.buy(THREE[index % 3]!, id));
-      await Promise.race(running);
+      const purchases = ids.map((id, index) => site.buy(THREE[index % 3]!, id));
+      await Promise.race(purchases);
       await site.end(victim);
-      await Promise.all(running);
+      await Promise.all(purchases);
       for (const id of ids) await site.sellsAt((victim % 3) + 1, id);
       await site.start(victim);
     }
@@ -110,26 +110,26 @@ describe('a repeated request', () => {
   });
 
   it('S18: is never answered "sold" after the sale was cancelled, even if its kiosk has not heard of the cancel', async () => {
-    const [leader, one, behind] = await site.byRole('leader');
+    const [leader, follower, laggard] = await site.byRole('leader');
     for (let round = 0; round < 5; round += 1) {
       const id = `repeated-${round}`;
-      const sold = await site.buy(behind, id, { n: 2 });
+      const sold = await site.buy(laggard, id, { n: 2 });
       expect(sold).toMatchObject({ ok: true });
-      await expect.poll(() => site.buy(behind, id, { n: 2 })).toEqual(sold);
+      await expect.poll(() => site.buy(laggard, id, { n: 2 })).toEqual(sold);
       // It hears of the cancel late: the leader's messages wait in its socket.
-      const connection = await site.connect(behind);
-      site.signal(behind, 'SIGSTOP');
-      await expect.poll(() => site.ask(one, { op: 'cancel', target: id, id: `given-up-${round}` })).toMatchObject({ ok: true });
-      const again = connection.execute({ op: 'buy', items: [{ n: 2 }], id });
-      site.signal(behind, 'SIGCONT');
-      const response = await again;
+      const connection = await site.connect(laggard);
+      site.signal(laggard, 'SIGSTOP');
+      await expect.poll(() => site.ask(follower, { op: 'cancel', target: id, id: `given-up-${round}` })).toMatchObject({ ok: true });
+      const repeat = connection.execute({ op: 'buy', items: [{ n: 2 }], id });
+      site.signal(laggard, 'SIGCONT');
+      const response = await repeat;
       connection.close();
       expect(response).toMatchObject({ ok: false });
       if (!response.ok) expect(['cancelled', 'timeout', 'no_majority']).toContain(response.reason);
     }
-    await site.sellsAt(behind, 'kept');
-    await site.endAll([leader, one]);
-    expect(await site.buy(behind, 'kept')).toMatchObject({
+    await site.sellsAt(laggard, 'kept');
+    await site.endAll([leader, follower]);
+    expect(await site.buy(laggard, 'kept')).toMatchObject({
       ok: false,
       reason: 'timeout',
       message: expect.stringMatching(/it was sold, but without a majority it is unknown/),
@@ -137,17 +137,17 @@ describe('a repeated request', () => {
   });
 
   it('S18: is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
-    const [, one, behind] = await site.byRole('leader');
+    const [, follower, laggard] = await site.byRole('leader');
     for (const round of [0, 1, 2]) {
       const id = `unheard-${round}`;
-      await site.end(behind);
-      expect(await site.buy(one, id, { n: 2 })).toMatchObject({ ok: true });
-      await site.sell(one, BETWEEN);
-      expect(await site.ask(one, { op: 'cancel', target: id })).toMatchObject({ ok: true });
-      await site.start(behind);
-      let response = await site.buy(behind, id, { n: 2 });
+      await site.end(laggard);
+      expect(await site.buy(follower, id, { n: 2 })).toMatchObject({ ok: true });
+      await site.sell(follower, SALES_BEFORE_CANCEL);
+      expect(await site.ask(follower, { op: 'cancel', target: id })).toMatchObject({ ok: true });
+      await site.start(laggard);
+      let response = await site.buy(laggard, id, { n: 2 });
       // On a busy machine the links may take longer than the request waits.
-      while (!response.ok && response.reason === 'no_majority') response = await site.buy(behind, id, { n: 2 });
+      while (!response.ok && response.reason === 'no_majority') response = await site.buy(laggard, id, { n: 2 });
       expect(response).toMatchObject({ ok: false, reason: 'cancelled' });
     }
   });
@@ -155,80 +155,80 @@ describe('a repeated request', () => {
 
 describe('lost data', () => {
   it('S14: a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', async () => {
-    const [leader, one, lost] = await site.byRole('leader');
-    const before = (await site.status(lost)).incarnation;
-    await site.end(lost);
-    await rm(site.data(lost), { recursive: true });
-    await site.start(lost);
-    await site.expectStatus(lost, { role: 'learner', applied: (await site.status(leader)).applied });
-    expect((await site.status(lost)).incarnation).not.toBe(before);
+    const [leader, follower, victim] = await site.byRole('leader');
+    const before = (await site.status(victim)).incarnation;
+    await site.end(victim);
+    await rm(site.data(victim), { recursive: true });
+    await site.start(victim);
+    await site.expectStatus(victim, { role: 'learner', applied: (await site.status(leader)).applied });
+    expect((await site.status(victim)).incarnation).not.toBe(before);
     // Two kiosks run, and only one of them votes: nothing can be sold.
-    await site.end(one);
+    await site.end(follower);
     expect(await site.buy(leader, 'stranded', { timeoutMs: 1_500 })).toMatchObject({ ok: false });
-    expect(await site.change(leader, 'readmit', lost)).toMatchObject({
+    expect(await site.change(leader, 'readmit', victim)).toMatchObject({
       ok: false,
       reason: 'no_majority',
       message: expect.stringContaining(`some of the kiosks`),
     });
-    await site.start(one);
-    await expect.poll(() => site.change(leader, 'readmit', lost)).toMatchObject({ ok: true });
-    await site.expectStatus(lost, { role: 'follower' });
-    await site.end(one);
-    await site.sellsAt(lost, 'after');
+    await site.start(follower);
+    await expect.poll(() => site.change(leader, 'readmit', victim)).toMatchObject({ ok: true });
+    await site.expectStatus(victim, { role: 'follower' });
+    await site.end(follower);
+    await site.sellsAt(victim, 'after');
   });
 
   it('S13: a journal with a flipped bit is set aside, and its kiosk does not vote', async () => {
-    const [, , lost] = await site.byRole('leader');
-    await site.end(lost);
-    const file = path.join(site.data(lost), 'journal-000001.db');
+    const [, , victim] = await site.byRole('leader');
+    await site.end(victim);
+    const file = path.join(site.data(victim), 'journal-000001.db');
     const bytes = await readFile(file);
     bytes[bytes.length - 40]! ^= 4;
     await writeFile(file, bytes);
-    await site.start(lost);
-    expect(site.stderr(lost)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
-    await site.expectStatus(lost, { role: 'learner' });
-    expect(await readdir(path.join(site.data(lost), 'aside', '1'))).toContain('journal-000001.db');
-    expect(await site.change(1, 'readmit', lost)).toMatchObject({ ok: true });
-    await site.expectStatus(lost, { role: 'follower' });
+    await site.start(victim);
+    expect(site.stderr(victim)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
+    await site.expectStatus(victim, { role: 'learner' });
+    expect(await readdir(path.join(site.data(victim), 'aside', '1'))).toContain('journal-000001.db');
+    expect(await site.change(1, 'readmit', victim)).toMatchObject({ ok: true });
+    await site.expectStatus(victim, { role: 'follower' });
   });
 
   it('S13: the peers notice that a journal was replaced by an older copy', async () => {
-    const [leader, , lost] = await site.byRole('leader');
-    const file = path.join(site.data(lost), 'journal-000001.db');
-    await site.end(lost);
-    const early = await readFile(file);
-    await site.start(lost);
+    const [leader, , victim] = await site.byRole('leader');
+    const file = path.join(site.data(victim), 'journal-000001.db');
+    await site.end(victim);
+    const oldJournal = await readFile(file);
+    await site.start(victim);
     // Until it has caught up it only learns entries, and votes for none.
-    await site.expectStatus(lost, { role: 'follower' });
-    const { incarnation } = await site.status(lost);
+    await site.expectStatus(victim, { role: 'follower' });
+    const { incarnation } = await site.status(victim);
     const before = (await site.status(leader)).applied;
     await site.sell(leader, 10);
     // Now and then a kiosk saves the votes that it heard. It tells them to their sender at the next handshake.
-    const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === lost && record.slot > before;
+    const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === victim && record.slot > before;
     await expect.poll(async () => (await journal(leader)).some(isAhead)).toBe(true);
-    await site.end(lost);
-    await writeFile(file, early);
+    await site.end(victim);
+    await writeFile(file, oldJournal);
     // Delete the high-water mark and the archive, either of which would let the kiosk detect or repair the loss itself.
     await rm(path.join(highWaterMarkFolder(), incarnation));
-    await rm(path.join(site.data(lost), 'archive'), { recursive: true });
-    await site.start(lost);
-    await site.expectStatus(lost, {
+    await rm(path.join(site.data(victim), 'archive'), { recursive: true });
+    await site.start(victim);
+    await site.expectStatus(victim, {
       role: 'faulty',
       problem: expect.stringMatching(/the disk has lost data, so this kiosk must not vote; restart it/),
     });
-    await site.end(lost);
-    await site.start(lost);
-    await site.expectStatus(lost, { role: 'learner' });
-    expect(await site.change(leader, 'readmit', lost)).toMatchObject({ ok: true });
+    await site.end(victim);
+    await site.start(victim);
+    await site.expectStatus(victim, { role: 'learner' });
+    expect(await site.change(leader, 'readmit', victim)).toMatchObject({ ok: true });
   });
 });
 
 describe('members and leaders', () => {
   it('S29: a leader that was suspended for ten seconds sells and confirms nothing before a new heartbeat round', async () => {
-    const [leader, one] = await site.byRole('leader');
+    const [leader, follower] = await site.byRole('leader');
     const connection = await site.connect(leader);
     site.signal(leader, 'SIGSTOP');
-    await site.sellsAt(one, 'meanwhile', 5);
+    await site.sellsAt(follower, 'meanwhile', 5);
     await new Promise((resolve) => setTimeout(resolve, 10_000));
     // When it wakes up, both requests are in its sockets before any message of the others.
     const read = connection.execute({ op: 'show', last: 1 }) as Promise<ShowResponse>;
@@ -245,25 +245,25 @@ describe('members and leaders', () => {
   it('S31 and S32: leadership can be handed over, and the leader removed; a kiosk that was away is told of its removal', async () => {
     await site.start(4);
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true, members: [1, 2, 3, 4] });
-    const [leader, one] = await site.byRole('leader');
-    expect(await site.change(one, 'leader', one)).toMatchObject({ ok: true });
-    expect((await site.status(one)).leader).toBe(one);
+    const [leader, follower] = await site.byRole('leader');
+    expect(await site.change(follower, 'leader', follower)).toMatchObject({ ok: true });
+    expect((await site.status(follower)).leader).toBe(follower);
     for (const kind of ['leader', 'remove'] as const)
       expect(await site.change(leader, kind, 9)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
     await site.end(leader);
-    expect(await site.change(one, 'remove', leader)).toMatchObject({ ok: true });
+    expect(await site.change(follower, 'remove', leader)).toMatchObject({ ok: true });
     await site.start(leader);
     await site.expectStatus(leader, { role: 'removed' });
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
-    await site.expectStatus(one, { leader: expect.toBeOneOf(members) });
+    await site.expectStatus(follower, { leader: expect.toBeOneOf(members) });
     // A member that has not applied the removal yet may link with it for a moment.
     const removed = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site at slot \d+/) };
     await expect.poll(() => site.buy(leader)).toMatchObject(removed);
-    const [other = 0, rest = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== one);
-    expect(await site.change(other, 'remove', one)).toMatchObject({ ok: true });
+    const [other = 0, rest = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
+    expect(await site.change(other, 'remove', follower)).toMatchObject({ ok: true });
     expect(await site.buy(other)).toMatchObject({ ok: true });
     expect(await site.change(other, 'remove', rest)).toMatchObject({ ok: true, members: [other] });
-    await site.endAll([leader, one, rest, other]);
+    await site.endAll([leader, follower, rest, other]);
     await site.start(other);
     await site.sellsAt(other, 'alone');
     // A removed kiosk can be added again.
@@ -273,10 +273,10 @@ describe('members and leaders', () => {
   });
 
   it('S33: a waiting addition can be withdrawn at another kiosk', async () => {
-    const waiting = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
+    const addition = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
     // Refused as an unknown kiosk until the addition has arrived.
     await expect.poll(() => site.change(2, 'remove', 4)).toMatchObject({ ok: true });
-    expect(await waiting).toMatchObject({ ok: false, reason: 'withdrawn' });
+    expect(await addition).toMatchObject({ ok: false, reason: 'withdrawn' });
     expect(await site.change(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 });

@@ -21,13 +21,13 @@ describe('a kiosk', () => {
       return process;
     });
     const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
-    const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const stderrWrite = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     failStop();
     for (const name of ['uncaughtException', 'unhandledRejection']) listeners.get(name)!(new Error(name));
     expect(exit.mock.calls).toEqual([[FATAL_STATUS], [FATAL_STATUS]]);
     // Writing the last lines may hang, and so may the exit.
     expect(killSelfAfter).toHaveBeenCalledWith(STOP_KILL_MS, 'KILL');
-    expect(said.mock.calls.map(([text]) => String(text))).toEqual([
+    expect(stderrWrite.mock.calls.map(([text]) => String(text))).toEqual([
       expect.stringContaining('uncaught: Error: uncaughtException'),
       expect.stringContaining('uncaught: Error: unhandledRejection'),
     ]);

@@ -5,7 +5,7 @@ import { STOP_KILL_MS } from './timing';
 export const FATAL_STATUS = 70;
 
 /** Lines logged before the log file was open. */
-const early: string[] = [];
+const earlyLines: string[] = [];
 let file: LogFile | null = null;
 
 /** Private keys are removed from log lines: an error's text may contain one. */
@@ -17,7 +17,7 @@ export function withoutSecrets(line: string): string {
 
 /** Writes the log to this file from now on, in addition to standard error. Call it once the data folder is locked. */
 export function attachLogFile(logFile: LogFile): void {
-  const lines = file === null ? early.splice(0) : file.take();
+  const lines = file === null ? earlyLines.splice(0) : file.take();
   file = logFile;
   for (const line of lines) file.write(line);
 }
@@ -25,7 +25,7 @@ export function attachLogFile(logFile: LogFile): void {
 export function log(line: string): void {
   const text = `${new Date().toISOString()} ${withoutSecrets(line)}`;
   process.stderr.write(`${text}\n`);
-  if (file === null) early.push(text);
+  if (file === null) earlyLines.push(text);
   else file.write(text);
 }
 

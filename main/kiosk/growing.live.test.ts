@@ -5,7 +5,6 @@ import { LiveSite, THREE } from '../../e2e/harness/liveSite';
 import { freePorts } from '../../scripts/ports.mjs';
 import { SNAPSHOT_COMMANDS } from './timing';
 
-
 it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
   await site.startAll([1, 2, 3, 4, 5]);
@@ -60,9 +59,10 @@ it('S3: after a site has grown from three to five kiosks, three of them can deci
 
 it('a kiosk that has moved is found again, also after restarts that only have its address in a snapshot', async () => {
   const site = await LiveSite.create({ kiosks: 2, members: 1 });
-  const right = await site.readSite();
-  const [wrong = 0, moved = 0] = await freePorts(2);
-  const portOf = (port: number) => site.editSite(() => ({ ...right, kiosks: right.kiosks.map((k) => (k.id === 2 ? { ...k, port } : k)) }));
+  const originalSite = await site.readSite();
+  const [wrongPort = 0, newPort = 0] = await freePorts(2);
+  const setPort = (port: number) =>
+    site.editSite(() => ({ ...originalSite, kiosks: originalSite.kiosks.map((k) => (k.id === 2 ? { ...k, port } : k)) }));
   await site.startAll([1, 2]);
   await site.sellsAt(1, 'first');
   expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
@@ -70,20 +70,20 @@ it('a kiosk that has moved is found again, also after restarts that only have it
   await site.sellUpTo(1, SNAPSHOT_COMMANDS + 1);
   await expect.poll(() => readdir(path.join(site.data(1), 'snapshot'))).toContainEqual(expect.stringMatching(/^manifest.*\.db$/));
   await site.end(1);
-  await portOf(wrong);
+  await setPort(wrongPort);
   await site.start(1);
   await site.sellsAt(1, 'after-snapshot');
 
   // Kiosk 2 changes its port while it is down. Kiosk 1 learns the new one only when kiosk 2 dials it.
   await site.end(2);
-  await portOf(moved);
+  await setPort(newPort);
   await site.start(2);
-  await portOf(wrong);
+  await setPort(wrongPort);
   await site.end(1);
   await site.start(1);
   await site.sellsAt(1, 'moved');
   await expect
-    .poll(() => site.ask(1, { op: 'change', change: 'address', kiosk: 2, host: '127.0.0.1', port: moved }))
+    .poll(() => site.ask(1, { op: 'change', change: 'address', kiosk: 2, host: '127.0.0.1', port: newPort }))
     .toMatchObject({ ok: true, members: [1, 2] });
   await site.end(1);
   await site.start(1);

@@ -290,13 +290,13 @@ class Kiosk implements DriverListener {
 
   private async stopInTime(): Promise<void> {
     this.options.onStopping?.();
-    const giveUp = (error: unknown) => {
+    const logTimeout = (error: unknown) => {
       if (!(error instanceof TimeoutError)) throw error;
       this.options.log(`${error.message}; the kiosk stops anyway`);
     };
-    const printed = withTimeout(this.finishWork(STOP_PRINTING_MS), STOP_PRINTING_MS, 'printing').catch(giveUp);
-    const closed = printed.then(() => this.close());
-    await withTimeout(closed, STOP_MS, 'closing the links and the data folder').catch(giveUp);
+    const printingDone = withTimeout(this.finishWork(STOP_PRINTING_MS), STOP_PRINTING_MS, 'printing').catch(logTimeout);
+    const closed = printingDone.then(() => this.close());
+    await withTimeout(closed, STOP_MS, 'closing the links and the data folder').catch(logTimeout);
     this.resolveStopped(0);
   }
 

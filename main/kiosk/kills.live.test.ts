@@ -20,7 +20,7 @@ import { type Ballot, compareBallots } from '../../shared/ballot';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Number of sales before the first snapshot is due. */
-const LEFT_TO_SNAPSHOT = 16;
+const SALES_BEFORE_SNAPSHOT = 16;
 /** Each run tests only every nth step of a restart, starting at a random offset. */
 const STRIDE = 12;
 
@@ -56,7 +56,7 @@ async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Pr
 }
 
 /** Checks that the promised ballot on disk has not decreased, and returns it. */
-async function promisedAtLeast(site: DiskSite, kiosk: number, before: Ballot, when: string): Promise<Ballot> {
+async function expectPromiseKept(site: DiskSite, kiosk: number, before: Ballot, when: string): Promise<Ballot> {
   const promised = await site.promised(kiosk);
   expect(compareBallots(promised, before), `the promise has fallen: ${when}`).toBeGreaterThanOrEqual(0);
   return promised;
@@ -69,26 +69,26 @@ describe('kill -9 at every step (S11)', () => {
   ] as const)('of a %s: every sale that needed its vote is on its disk', async ([role, points]) => {
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
-    let selling: readonly number[] = [1, 2];
-    let away = 3;
-    await site.end(away);
+    let activeKiosks: readonly number[] = [1, 2];
+    let offlineKiosk = 3;
+    await site.end(offlineKiosk);
     for (const point of points) {
-      for (const kiosk of selling) await site.sellsAt(kiosk);
-      const [victim, mate] = await site.byRole(role, selling);
+      for (const kiosk of activeKiosks) await site.sellsAt(kiosk);
+      const [victim, partner] = await site.byRole(role, activeKiosks);
       const promised = await site.promised(victim);
-      await site.whileSelling(selling, async () => {
+      await site.whileSelling(activeKiosks, async () => {
         await site.sell(victim, 3);
         await crash(site.process(victim), site.data(victim), point);
         // Then the only other kiosk with these sales is killed, so that nobody can replace what the victim lost.
-        await site.end(mate);
+        await site.end(partner);
       });
-      await promisedAtLeast(site, victim, promised, `${point.calls} ${point.on}`);
-      selling = [victim, away];
-      await site.startAll(selling, TRACEABLE);
-      await site.checkBooks(selling);
-      away = mate;
+      await expectPromiseKept(site, victim, promised, `${point.calls} ${point.on}`);
+      activeKiosks = [victim, offlineKiosk];
+      await site.startAll(activeKiosks, TRACEABLE);
+      await site.checkBooks(activeKiosks);
+      offlineKiosk = partner;
     }
-    await site.start(away);
+    await site.start(offlineKiosk);
     await site.checkBooks();
   });
 
@@ -111,7 +111,7 @@ describe('kill -9 at every step (S11)', () => {
     const site = await DiskSite.make(1);
     await site.start(1);
     await site.sellsAt(1);
-    await site.sellUpTo(1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT);
+    await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
     await site.end(1);
     const restore = await site.save(1);
     const promised = await site.promised(1);
@@ -119,21 +119,21 @@ describe('kill -9 at every step (S11)', () => {
     const record = path.join(site.data(1), '..', 'steps');
     await site.start(1, recorded(record));
     await site.sellsAt(1);
-    await site.sell(1, LEFT_TO_SNAPSHOT - 1);
+    await site.sell(1, SALES_BEFORE_SNAPSHOT - 1);
     // The last sync is that of the folder, after the journal's first segment was deleted.
     const isDropped = async () => (await readSteps(record)).at(-2)?.call === 'unlink';
     await expect.poll(isDropped).toBe(true);
     await site.end(1);
-    await promisedAtLeast(site, 1, promised, 'after a snapshot');
+    await expectPromiseKept(site, 1, promised, 'after a snapshot');
     const steps = await readSteps(record);
     for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
     const firstSegment = path.join(site.data(1), 'journal-000001.db');
     const offset = randomInt(STRIDE);
-    const tried = steps.filter((_, index) => index % STRIDE === offset);
+    const sampledSteps = steps.filter((_, index) => index % STRIDE === offset);
     console.log(`${steps.length} steps, of which each ${STRIDE}th is tried, from number ${offset}`);
-    for (const step of tried) {
+    for (const step of sampledSteps) {
       const name = `${step.call} ${step.n}, ${step.file}`;
       await restore();
       const victim = site.launch(1, killedAt(step));
@@ -145,18 +145,18 @@ describe('kill -9 at every step (S11)', () => {
       }
       await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { message: name }).toBe(true);
       expect(await victim.end(), name).toBe('SIGKILL');
-      await promisedAtLeast(site, 1, promised, name);
+      await expectPromiseKept(site, 1, promised, name);
       const sold = new Map(site.sold);
       const unknown = site.unknown.size;
       await site.start(1);
       await site.sellsAt(1);
-      const inLog = (await site.show(1)).state.events[0]!.sold;
-      expect(inLog, name).toBeGreaterThanOrEqual(sold.size + 1);
-      expect(inLog, name).toBeLessThanOrEqual(sold.size + 1 + unknown);
+      const soldInLog = (await site.show(1)).state.events[0]!.sold;
+      expect(soldInLog, name).toBeGreaterThanOrEqual(sold.size + 1);
+      expect(soldInLog, name).toBeLessThanOrEqual(sold.size + 1 + unknown);
       // A repeat of the newest requests gets the same answers.
-      for (const [id, tickets] of [...sold].slice(-LEFT_TO_SNAPSHOT))
+      for (const [id, tickets] of [...sold].slice(-SALES_BEFORE_SNAPSHOT))
         expect(await site.buy(1, id), name).toMatchObject({ ok: true, tickets });
-      if (step === tried.at(-1)) await site.checkBooks([1]);
+      if (step === sampledSteps.at(-1)) await site.checkBooks([1]);
       await site.end(1);
     }
   });
@@ -164,14 +164,14 @@ describe('kill -9 at every step (S11)', () => {
   it('of all three during their snapshots: no sale is lost, and all have the same log', async () => {
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
-    await site.sellUpTo(1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT);
+    await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
     const promised = await Promise.all(THREE.map((kiosk) => site.promised(kiosk)));
     await site.whileSelling(THREE, async () => {
       // While it writes the parts, before it renames the manifest, and before it deletes the segment.
       await Promise.all([killAtCall(site.process(1), { call: 'fsync', n: 4 }), killAtCall(site.process(2), { call: 'rename', n: 1 })]);
       await site.end(3);
     });
-    for (const [index, kiosk] of THREE.entries()) await promisedAtLeast(site, kiosk, promised[index]!, `kiosk ${kiosk}`);
+    for (const [index, kiosk] of THREE.entries()) await expectPromiseKept(site, kiosk, promised[index]!, `kiosk ${kiosk}`);
     await site.startSelling();
     await site.checkBooks();
   });

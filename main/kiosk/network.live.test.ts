@@ -15,7 +15,7 @@ import { bundleFolder } from '../site/load';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-const KNOCK = `
+const FLOOD_SCRIPT = `
   const knock = (to) => require('node:net').connect(to.port, to.host).on('error', () => {}).on('close', () => setTimeout(knock, 20, to));
   for (const to of JSON.parse(process.argv[1])) for (let count = 0; count < 100; count += 1) knock(to);
 `;
@@ -25,7 +25,7 @@ beforeEach(async () => {
   site = await LiveSite.create();
 });
 
-async function sells(kiosk: number, id: string, ticket: number): Promise<void> {
+async function expectSale(kiosk: number, id: string, ticket: number): Promise<void> {
   expect(await site.sellsAt(kiosk, id)).toEqual([ticket]);
 }
 
@@ -39,10 +39,10 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await place((kiosk) => `gate-${kiosk}`);
   // At first each hosts file has only Debian's entry for the machine itself, as before the network is up.
   const hostsFile = (kiosk: number) => path.join(site.folder, `hosts-${kiosk}`);
-  const names = (kiosk: number, ...lines: readonly string[]) =>
+  const hostNames = (kiosk: number, ...lines: readonly string[]) =>
     writeFile(hostsFile(kiosk), ['127.0.0.1 localhost', ...lines, ''].join('\n'));
   for (const kiosk of [1, 2, 3]) {
-    await names(kiosk, `127.0.1.1 gate-${kiosk}`);
+    await hostNames(kiosk, `127.0.1.1 gate-${kiosk}`);
     await machines.run(kiosk, `mount --bind ${hostsFile(kiosk)} /etc/hosts`);
   }
   await machines.run(3, 'iptables -A INPUT -i cable3 -p tcp --syn -j DROP');
@@ -53,35 +53,35 @@ it('a site of three machines works despite firewalls, unknown names and old addr
     notSelling: expect.stringMatching(/^waiting for the network: the address of gate-[23] \(kiosk [23]\) can't be found/),
   });
   for (const kiosk of [1, 2, 3])
-    await names(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
-  await sells(3, 'first', 1);
+    await hostNames(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
+  await expectSale(3, 'first', 1);
   // The majority needs the kiosk whose firewall blocks incoming connections.
   await site.end(2);
-  await sells(1, 'with-3', 2);
+  await expectSale(1, 'with-3', 2);
 
   // The log has the old addresses, and only the site file has the new ones.
   await site.endAll([1, 3]);
   await machines.renumber('10.77.1');
   const { kiosks } = await place((kiosk) => `10.77.1.${kiosk}`);
   // A stranger opens a hundred silent connections to each kiosk before they link.
-  const [program = '', ...words] = [...machines.on(4), process.execPath, '-e', KNOCK, JSON.stringify(kiosks)];
-  const stranger = spawn(program, words, { stdio: 'ignore' });
+  const [program = '', ...args] = [...machines.on(4), process.execPath, '-e', FLOOD_SCRIPT, JSON.stringify(kiosks)];
+  const attacker = spawn(program, args, { stdio: 'ignore' });
   try {
     await site.startAll([1, 2, 3]);
-    await sells(2, 'moved', 3);
+    await expectSale(2, 'moved', 3);
     await site.endAll([1, 3]);
     await site.startAll([1, 3]);
-    await sells(2, 'besieged', 4);
+    await expectSale(2, 'besieged', 4);
     expect(site.stderr(2)).toContain('turned away connections from 10.77.1.4');
   } finally {
-    stranger.kill('SIGKILL');
+    attacker.kill('SIGKILL');
   }
 
   // The router assigns new addresses while the kiosks run, and no file says so.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
   await machines.renumber('10.77.2');
   await site.expectStatus(1, { majority: false });
-  await sells(3, 'found', 5);
+  await expectSale(3, 'found', 5);
 });
 
 it('two members that swap addresses find each other through the third, and a missing link is a warning', async (context) => {
@@ -101,7 +101,7 @@ it('two members that swap addresses find each other through the third, and a mis
 
 it('the members find a kiosk that was away while the members changed', async () => {
   await site.startAll([1, 2, 3]);
-  await sells(1, 'first', 1);
+  await expectSale(1, 'first', 1);
   await site.end(1);
   await site.startAll([4, 5]);
   for (const kiosk of [4, 5]) expect(await site.ask(2, { op: 'add_kiosk', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
@@ -110,14 +110,15 @@ it('the members find a kiosk that was away while the members changed', async () 
   // Kiosk 1 has an old site file.
   await site.editSite((file) => ({ ...file, kiosks: file.kiosks.filter(({ id }) => id <= 3) }));
   await site.start(1);
-  await sells(1, 'back', 2);
+  await expectSale(1, 'back', 2);
 });
 
 it('a kiosk waits for a correct clock and for its port', async () => {
   const { port } = (await site.readSite()).kiosks[0]!;
   const folder = bundleFolder(site.siteFolder, 1);
   const authority = path.join(site.siteFolder, 'authority');
-  const read = (from: string, names: readonly string[]) => Promise.all(names.map((name) => readFile(path.join(from, name), 'utf8')));
+  const read = (from: string, hostNames: readonly string[]) =>
+    Promise.all(hostNames.map((name) => readFile(path.join(from, name), 'utf8')));
   const [key = '', cert = ''] = await read(authority, ['ca.key', 'ca.crt']);
   const [ownKey = '', ownCert = ''] = await read(folder, ['kiosk.key', 'kiosk.crt']);
   const place = async (bundle: { readonly key: string; readonly cert: string }) => {
@@ -145,9 +146,9 @@ it('a kiosk waits for a correct clock and for its port', async () => {
 it('a machine with the files of another kiosk does not take its links', async () => {
   await site.startSelling();
   const data = `${site.data(2)}-wrong`;
-  const wrong = site.launch(2, { args: ['--data', data] });
+  const impostor = site.launch(2, { args: ['--data', data] });
   const before = await site.status(2);
-  expect(await wrong.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
+  expect(await impostor.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
   const connection = await Connection.open(await findEndpoint(data));
   await expect
     .poll(() => connection.execute({ op: 'status' }))

@@ -1,29 +1,29 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { StorageError, Store, type StoreOptions } from '../storage';
-import { ENDING_MS, ENDING_POLL_MS, OPENING_MS } from './timing';
+import { LOCK_POLL_MS, LOCK_WAIT_MS, OPEN_WARNING_MS } from './timing';
 
 /** Opens the data folder, and logs a warning if that takes too long. @throws StorageError */
 export async function openStore(options: StoreOptions, log: (line: string) => void): Promise<Store> {
-  const late = setTimeout(() => {
+  const warningTimer = setTimeout(() => {
     log(`still waiting for the disk with ${options.folder}: if this goes on, check the disk`);
-  }, OPENING_MS);
+  }, OPEN_WARNING_MS);
   try {
     return await openUnlocked(options, log);
   } finally {
-    clearTimeout(late);
+    clearTimeout(warningTimer);
   }
 }
 
 /** Waits if an earlier process of this kiosk is still ending. */
 async function openUnlocked(options: StoreOptions, log: (line: string) => void): Promise<Store> {
-  const deadline = performance.now() + ENDING_MS;
+  const deadline = performance.now() + LOCK_WAIT_MS;
   for (let tries = 0; ; tries += 1) {
     try {
       return await Store.open(options);
     } catch (error) {
       if (!(error instanceof StorageError) || error.fault !== 'locked' || performance.now() > deadline) throw error;
       if (tries === 0) log(`waiting for another process to leave the data folder ${options.folder}`);
-      await sleep(ENDING_POLL_MS);
+      await sleep(LOCK_POLL_MS);
     }
   }
 }

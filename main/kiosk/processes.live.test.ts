@@ -67,9 +67,9 @@ describe('three headless kiosks', () => {
 
   it('can add kiosk 4 with progress, and remove one; a dead new kiosk stops nobody', async () => {
     const site = await LiveSite.open();
-    const absent = await site.client(1, ['add_kiosk', '4', '--timeout', '500']);
-    expect(absent.status).toBe(4);
-    expect(absent.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
+    const timedOut = await site.client(1, ['add_kiosk', '4', '--timeout', '500']);
+    expect(timedOut.status).toBe(4);
+    expect(timedOut.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
     expect((await site.client(2, ['buy', '1'])).status).toBe(0);
     await site.start(4);
     const added = await site.client(1, ['add_kiosk', '4']);
@@ -84,7 +84,7 @@ describe('three headless kiosks', () => {
         percent: expect.any(Number),
       });
     // Each step is reported once, or again if the new kiosk was unreachable for a moment.
-    for (const { responses } of [absent, added]) {
+    for (const { responses } of [timedOut, added]) {
       const steps = responses.slice(0, -1).map((response) => JSON.stringify(response));
       expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
     }
@@ -96,16 +96,16 @@ describe('three headless kiosks', () => {
 
   it('hand over leadership on SIGTERM and stop, and end at once on exit', async () => {
     const site = await LiveSite.open();
-    const [leader, one, two] = await site.byRole('leader');
+    const [leader, follower, otherFollower] = await site.byRole('leader');
     expect(await site.end(leader, 'SIGTERM')).toBe(0);
-    expect((await site.client(one, ['buy', '1'])).status).toBe(0);
+    expect((await site.client(follower, ['buy', '1'])).status).toBe(0);
     await site.start(leader);
-    const exit = await site.client(two, ['exit']);
+    const exit = await site.client(otherFollower, ['exit']);
     expect(exit).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
-    expect(await site.process(two).ended).toBe('SIGKILL');
-    const stop = await site.client(one, ['stop']);
+    expect(await site.process(otherFollower).ended).toBe('SIGKILL');
+    const stop = await site.client(follower, ['stop']);
     expect(stop).toMatchObject({ status: 0, responses: [{ ok: true, op: 'stop' }] });
-    expect(await site.process(one).ended).toBe(0);
+    expect(await site.process(follower).ended).toBe(0);
   });
 
   it('S21: refuse sales when alone, without waiting for their timeout, and show their last known state', async () => {
@@ -138,12 +138,12 @@ describe('the log file', () => {
     await expect.poll(() => site.stderr(1)).toMatch(/the certificate of kiosk 1 was renewed/);
     const log = () => readFile(path.join(site.data(1), 'logs', 'kiosk.log'), 'utf8');
     // The file may be a moment behind.
-    const said = site.stderr(1).trim().split('\n');
-    const missing = async () => {
+    const stderrLines = site.stderr(1).trim().split('\n');
+    const missingLines = async () => {
       const text = await log();
-      return said.filter((line) => !text.includes(line));
+      return stderrLines.filter((line) => !text.includes(line));
     };
-    await expect.poll(missing).toEqual([]);
+    await expect.poll(missingLines).toEqual([]);
     const text = await log();
     expect(text).toContain('kiosk 1 of site test runs');
     const secrets = [pin, 'PRIVATE KEY', 'QK2'];
@@ -202,10 +202,10 @@ describe('wrong input', () => {
 
   it('a client reaches a kiosk whose data folder has a long path', async () => {
     const site = await LiveSite.create({ kiosks: 1 });
-    const deep = path.join(site.folder, 'a'.repeat(60), 'b'.repeat(60));
-    await mkdir(deep, { recursive: true });
-    await site.start(1, { args: ['--data', deep] });
-    const run = await site.program('client', [...site.kioskArgs(1, deep), '--json', 'buy', '1', '--timeout', '20000']);
+    const deepFolder = path.join(site.folder, 'a'.repeat(60), 'b'.repeat(60));
+    await mkdir(deepFolder, { recursive: true });
+    await site.start(1, { args: ['--data', deepFolder] });
+    const run = await site.program('client', [...site.kioskArgs(1, deepFolder), '--json', 'buy', '1', '--timeout', '20000']);
     expect(run.responses[0]).toMatchObject({ ok: true, tickets: [1] });
   });
 });

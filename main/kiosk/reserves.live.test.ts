@@ -9,14 +9,14 @@ import { encodeTicket, saleSecret } from './testing/codes';
 /** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
 
 let site: LiveSite;
-let sold: BuyResponse;
+let offlineSale: BuyResponse;
 let reserve: string;
 let codes: string[];
 
 const start = (...kiosks: number[]) => site.startAll(kiosks);
 const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
 
-async function othersGoOn(): Promise<void> {
+async function continueWithoutThird(): Promise<void> {
   await site.end(3);
   await start(1, 2);
   await expect.poll(async () => (await site.status(1)).notSelling).toBeNull();
@@ -29,26 +29,27 @@ beforeEach(async () => {
   await expect.poll(async () => (await site.status(3)).reserves?.length).toBe(3);
   await site.converge([1, 2, 3]);
   await Promise.all([site.end(1), site.end(2)]);
-  sold = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
+  offlineSale = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
   reserve = (await site.status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
   const secret = await saleSecret(site, 3, 'first');
   codes = [];
-  for (const number of sold.tickets) codes.push(await encodeTicket(site, { event: 'match', number, sale: sold.sale, secret }));
+  for (const number of offlineSale.tickets)
+    codes.push(await encodeTicket(site, { event: 'match', number, sale: offlineSale.sale, secret }));
 });
 
 describe('a reserve', () => {
   it('remembers sales and claims over a kill, and is known to the gates, the audit and show', async () => {
-    const claim = { op: 'print' as const, sale: sold.sale, tickets: [{ event: 'match', number: sold.tickets[0]! }] };
+    const claim = { op: 'print' as const, sale: offlineSale.sale, tickets: [{ event: 'match', number: offlineSale.tickets[0]! }] };
     expect(await site.ask(3, claim)).toMatchObject({ copies: [0] });
     await site.end(3);
     await start(3);
     const repeats = await Promise.all([2, 2, 1].map((n) => site.buy(3, 'first', { n })));
-    expect(repeats).toMatchObject([sold, sold, { reason: 'id_reused' }]);
+    expect(repeats).toMatchObject([offlineSale, offlineSale, { reason: 'id_reused' }]);
     expect(await site.ask(3, claim)).toMatchObject({ copies: [1] });
     expect(await site.buy(3, 'many', { n: 9 })).toMatchObject({ reason: 'no_majority', remaining: 8 });
     expect(await site.text(3, 'status')).toContain('cut off: 8 of match left here');
 
-    await othersGoOn();
+    await continueWithoutThird();
     expect(await site.text(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
     expect(await admit(codes[0]!)).toMatchObject({ ok: true, unreported: true });
     expect(await site.text(1, 'show')).toContain(`reserve ${reserve}: kiosk 3 holds 10 of match`);
@@ -64,10 +65,10 @@ describe('a reserve', () => {
 
   it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
     const ledger = path.join(site.data(3), 'ledger.db');
-    const noon = await readFile(ledger);
-    const forgotten = (await site.buy(3, 'forgotten')) as BuyResponse;
+    const oldLedger = await readFile(ledger);
+    const lostSale = (await site.buy(3, 'forgotten')) as BuyResponse;
     await site.end(3);
-    await writeFile(ledger, noon);
+    await writeFile(ledger, oldLedger);
     await start(3);
     expect(await site.buy(3, 'again')).toMatchObject({ reason: 'no_majority' });
 
@@ -76,9 +77,9 @@ describe('a reserve', () => {
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
     expect(await site.text(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
     const line = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
-    expect(await site.text(1, line)).toContain(`sale ${sold.sale}`);
+    expect(await site.text(1, line)).toContain(`sale ${offlineSale.sale}`);
     expect(await site.text(1, line)).toContain('no new sales');
-    expect(await site.text(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(
+    expect(await site.text(1, `write-off ${reserve} match=${lostSale.tickets[0]}`)).toMatch(
       /7 of match .* back, 1 of match .* out of sale/,
     );
     expect((await site.converge([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
@@ -86,15 +87,15 @@ describe('a reserve', () => {
   });
 
   it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {
-    const later = [await site.buy(3), await site.buy(3)] as BuyResponse[];
-    await othersGoOn();
+    const laterSales = [await site.buy(3), await site.buy(3)] as BuyResponse[];
+    await continueWithoutThird();
     const file = path.join(site.data(3), 'ledger.db');
     const bytes = await readFile(file);
     // Damages the first record, and the newline after the second sale.
-    for (const at of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${later[0]!.sale}"`)]) bytes[at]! ^= 1;
+    for (const at of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[at]! ^= 1;
     await writeFile(file, bytes);
     expect(await site.text(1, `import ${file}`)).toMatch(
-      `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${later[0]!.sale} is missing`,
+      `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${laterSales[0]!.sale} is missing`,
     );
     expect(await site.event(1)).toMatchObject({ sold: 3 });
   });
@@ -114,20 +115,20 @@ describe('a reserve', () => {
     await start(1, 3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserve}`);
-    expect(await site.text(3, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect(await site.text(3, `write-off ${reserve} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await site.expectStatus(3, { warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
   it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
     const backup = path.join(site.folder, 'backup');
-    const place = ['--site', site.siteFile, '--data', site.data(3)];
-    expect((await site.program('backup', ['3', backup, ...place])).stdout).toContain('1 offline sales');
+    const locationArgs = ['--site', site.siteFile, '--data', site.data(3)];
+    expect((await site.program('backup', ['3', backup, ...locationArgs])).stdout).toContain('1 offline sales');
     await site.end(3);
     await rm(site.data(3), { recursive: true });
-    await site.program('restore', [backup, '3', '--nothing-since', ...place]);
+    await site.program('restore', [backup, '3', '--nothing-since', ...locationArgs]);
     await start(3);
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
-    expect(await site.buy(3, 'first', { n: 2 })).toMatchObject({ sale: sold.sale, tickets: sold.tickets });
+    expect(await site.buy(3, 'first', { n: 2 })).toMatchObject({ sale: offlineSale.sale, tickets: offlineSale.tickets });
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
     await rm(site.data(1), { recursive: true });
     await start(1);
@@ -136,7 +137,7 @@ describe('a reserve', () => {
   });
 
   it('admits nobody after `site stolen`, and stays out of sale', async () => {
-    await othersGoOn();
+    await continueWithoutThird();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
     const { id, items } = (await site.status(1)).reserves![0]!;
     const forged = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
@@ -171,9 +172,9 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   }
 
   it('after it has heard of its removal, until it is added again', async () => {
-    await othersGoOn();
+    await continueWithoutThird();
     await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
-    expect(await site.text(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect(await site.text(1, `write-off ${reserve} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
     expect(await site.status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });

@@ -27,7 +27,7 @@ async function openSite(context: TestContext) {
 }
 
 it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', async (context) => {
-  const tryOut = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
+  const runOnNetwork = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
     const { network, site } = await openSite(context);
     for (const kiosk of THREE) network.set(kiosk, line);
     network.set(1, from1, ['from']);
@@ -45,7 +45,7 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
     const { ballot } = await site.status(others[0]!);
     expect(Number(ballot.split('.')[0]), name).toBeLessThanOrEqual(ROUNDS_MAX);
   };
-  await Promise.all(NETWORKS.map(tryOut));
+  await Promise.all(NETWORKS.map(runOnNetwork));
 });
 
 it('S1: a kiosk that was off catches up over a slow link and says so, installs a snapshot, and fetches the older history', async (context) => {
@@ -56,29 +56,29 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   await site.sellUpTo(1, 2_500, 2);
   const { applied } = await site.status(1);
   network.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
-  const first = network.received(3);
+  const bytesBeforeLog = network.received(3);
   await site.start(3);
   const responses: Response[] = [];
-  const sellAndLook = async () => {
+  const sellAndGetApplied = async () => {
     responses.push(await site.buy(3));
     return (await site.status(3)).applied;
   };
-  await expect.poll(sellAndLook).toBeGreaterThanOrEqual(applied);
-  const isBehind = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
-  expect(responses).toContainEqual(expect.objectContaining(isBehind));
-  expect(network.received(3) - first).toBeLessThan(2_000_000);
+  await expect.poll(sellAndGetApplied).toBeGreaterThanOrEqual(applied);
+  const behindRefusal = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
+  expect(responses).toContainEqual(expect.objectContaining(behindRefusal));
+  expect(network.received(3) - bytesBeforeLog).toBeLessThan(2_000_000);
 
   // It needs a snapshot now, and the site needs its vote before the snapshot has arrived.
   await site.end(3);
   await site.sellUpTo(1, 17_000, 20);
   network.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
-  const second = network.received(3);
-  const returned = await site.start(3);
-  await expect.poll(() => network.received(3) - second).toBeGreaterThan(200_000);
+  const bytesBeforeSnapshot = network.received(3);
+  const restarted = await site.start(3);
+  await expect.poll(() => network.received(3) - bytesBeforeSnapshot).toBeGreaterThan(200_000);
   await site.end(2);
   await site.sellsAt(1);
-  expect(await returned.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
-  expect(network.received(3) - second).toBeLessThan(4_000_000);
+  expect(await restarted.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
+  expect(network.received(3) - bytesBeforeSnapshot).toBeLessThan(4_000_000);
   // The older history comes last.
   network.set(3, {});
   await expect.poll(async () => (await site.show(3)).firstSlot).toBe(1);

@@ -21,7 +21,6 @@ const LATE_CLOCK: LaunchOptions = {
   },
 };
 
-
 /** Starts three kiosks, each on a host that can be cut off. */
 async function openOnHosts(context: TestContext) {
   const hosts = orSkip(context, await Hosts.open(THREE));
@@ -32,7 +31,7 @@ async function openOnHosts(context: TestContext) {
 }
 
 /** Makes data folders of three kiosks of one site with different logs. */
-async function foundApart(site: LiveSite, buyers: readonly string[]): Promise<void> {
+async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Promise<void> {
   const { uid, kiosks, events } = await site.readSite();
   const stores = await Promise.all(
     THREE.map((kiosk) => Store.open({ folder: site.data(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
@@ -44,11 +43,11 @@ async function foundApart(site: LiveSite, buyers: readonly string[]): Promise<vo
   const founding: Bootstrap = { kind: 'founding', uid, locality: LOCALITY, members, events };
   const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
-    const learned = Array.from({ length: HASH_INTERVAL }, (_, before): JournalRecord => {
+    const learnRecords = Array.from({ length: HASH_INTERVAL }, (_, before): JournalRecord => {
       const slot = before + 1;
       return { t: 'learn', slot, ballot, value: slot === 1 ? founding : sale(slot, buyers[index]!) };
     });
-    await store.append([{ t: 'sign', founding }, ...learned]);
+    await store.append([{ t: 'sign', founding }, ...learnRecords]);
     await store.close();
   }
 }
@@ -58,7 +57,7 @@ function sale(slot: number, clerk: string): Value {
   return { kind: 'batch', at: 0, commands: [{ op: 'buy', requestId: `sale-${slot}`, kiosk: 1, clerk, issued: 1, at: 0, items }] };
 }
 
-async function lead(site: LiveSite, kiosk: number): Promise<void> {
+async function makeLeader(site: LiveSite, kiosk: number): Promise<void> {
   await expect
     .poll(async () => {
       await site.ask(2, { op: 'change', change: 'leader', kiosk });
@@ -72,7 +71,7 @@ function expectEachOnce(site: LiveSite): void {
   expect(new Set(all).size, `sold twice: ${all.join(' ')}`).toBe(all.length);
 }
 
-async function written(folder: string): Promise<string> {
+async function readAllFiles(folder: string): Promise<string> {
   return (await Promise.all((await readdir(folder)).map((name) => readFile(path.join(folder, name), 'utf8')))).join('');
 }
 
@@ -129,7 +128,7 @@ describe('nothing is sold twice', () => {
 
   it('by a leader that was cut off during a sale and then recovered, also if all are restarted before they meet', async (context) => {
     const { hosts, site } = await openOnHosts(context);
-    await lead(site, 3);
+    await makeLeader(site, 3);
     await hosts.unplug(3);
     expect(await site.buy(3, 'open', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'timeout' });
     await site.expectStatus(3, { majority: false });
@@ -165,17 +164,17 @@ describe('nothing is sold twice', () => {
     const site = await LiveSite.create();
     await Promise.all([site.start(1, slowFile(path.join(site.data(1), 'journal-000001.db'), 400)), site.start(2), site.start(3)]);
     for (const kiosk of THREE) await site.sellsAt(kiosk);
-    await lead(site, 1);
+    await makeLeader(site, 1);
     for (let sale = 0; sale < 3; sale += 1) await site.sellsAt(1);
     // The journal still waits for the disk, but the history already has the sale.
-    await expect.poll(() => written(path.join(site.data(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
+    await expect.poll(() => readAllFiles(path.join(site.data(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
     await site.endAll(THREE);
     expectEachOnce(site);
 
     await site.start(1);
     expect(await site.client(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
-    const later = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
-    expect(later).toHaveLength(2);
+    const newTickets = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
+    expect(newTickets).toHaveLength(2);
     expectEachOnce(site);
     const log = await site.log(1);
     expect(log.map(({ slot }) => slot)).toEqual(log.map((_, index) => index + 1));
@@ -206,7 +205,7 @@ describe('nothing is sold twice', () => {
 
   it('by kiosks with different states: the wrong one stops, also after a restart', async () => {
     const site = await LiveSite.create({ kiosks: 3 });
-    await foundApart(site, ['ann', 'ben', 'ben']);
+    await writeDivergentLogs(site, ['ann', 'ben', 'ben']);
     await site.startAll(THREE);
     expect(await site.process(1).ended).toBe(FATAL_STATUS);
     expect(site.stderr(1)).toMatch(/a majority of the members holds another state at slot 64/);

@@ -8,7 +8,7 @@ export const KEPT_SLOTS = 512;
 /** Allows the next batch to be proposed while the disks are writing the previous one. */
 export const BATCHES_IN_FLIGHT = 2;
 /** A data folder that is not open after this time is reported. With a million sales it takes two seconds. */
-export const OPENING_MS = 10_000;
+export const OPEN_WARNING_MS = 10_000;
 /** `stop` waits at most this long for the return of the reserve. */
 export const RETURN_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
@@ -21,7 +21,7 @@ export const STOP_MS = 8_000;
 /** This long after `stop`, a process that has not managed to exit is killed. The documented limit is 10 s. */
 export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
-export const ENDING_MS = 5_000;
-export const ENDING_POLL_MS = 100;
+export const LOCK_WAIT_MS = 5_000;
+export const LOCK_POLL_MS = 100;
 /** How often the site file, the certificate and the links with removed kiosks are checked. */
 export const RELOAD_MS = 2_000;

@@ -6,8 +6,8 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 
 /** Tests which machines can link with a running site, and what other local users can read. */
 
-const POLL = { timeout: 40_000, interval: 100 };
-const SLOW = { timeout: 120_000 };
+const POLL_OPTIONS = { timeout: 40_000, interval: 100 };
+const LONG_TIMEOUT = { timeout: 120_000 };
 
 let site: Site;
 beforeEach(async () => {
@@ -21,7 +21,7 @@ function buy(kiosk: number, id: string, timeoutMs = 5_000): Promise<Response> {
 
 async function open(): Promise<void> {
   await site.startAll([1, 2, 3]);
-  for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL).toMatchObject({ ok: true });
+  for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
 }
 
 function change(at: number, kind: 'add' | 'remove', kiosk: number): Promise<Response> {
@@ -29,13 +29,13 @@ function change(at: number, kind: 'add' | 'remove', kiosk: number): Promise<Resp
 }
 
 describe('a stolen kiosk', () => {
-  it('is excluded by change remove, with or without its data, until it is added again', SLOW, async () => {
+  it('is excluded by change remove, with or without its data, until it is added again', LONG_TIMEOUT, async () => {
     await open();
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
     // It is told so on its link, which is then closed.
-    await expect.poll(() => site.status(1), POLL).toMatchObject({ connected: [2] });
-    await expect.poll(() => site.status(3), POLL).toMatchObject({ role: 'removed', connected: [], majority: false });
-    const known = (await site.status(3)).applied;
+    await expect.poll(() => site.status(1), POLL_OPTIONS).toMatchObject({ connected: [2] });
+    await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ role: 'removed', connected: [], majority: false });
+    const appliedSlot = (await site.status(3)).applied;
     expect(await buy(3, 'stolen')).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(await buy(2, 'after')).toMatchObject({ ok: true });
 
@@ -44,29 +44,29 @@ describe('a stolen kiosk', () => {
     await rm(site.data(3), { recursive: true });
     await site.start(3);
     await expect
-      .poll(() => site.stderr(1) + site.stderr(2), POLL)
+      .poll(() => site.stderr(1) + site.stderr(2), POLL_OPTIONS)
       .toMatch(/kiosk 3 was removed from the site at slot \d+; add it again with add_kiosk 3/);
-    await expect.poll(() => site.status(3), POLL).toMatchObject({ role: 'removed', connected: [], applied: 0 });
-    expect(known).toBeGreaterThan(0);
+    await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ role: 'removed', connected: [], applied: 0 });
+    expect(appliedSlot).toBeGreaterThan(0);
     expect(await buy(3, 'wiped', 1_000)).toMatchObject({ ok: false, reason: 'no_majority' });
 
     expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
-    await expect.poll(() => buy(3, 'back'), POLL).toMatchObject({ ok: true });
+    await expect.poll(() => buy(3, 'back'), POLL_OPTIONS).toMatchObject({ ok: true });
     const show = (await site.ask(1, { op: 'show' })) as ShowResponse;
     expect(show.state.events[0]!.sold).toBe(5);
   });
 
-  it('is excluded by site stolen, also with an older certificate or after it was replaced', SLOW, async () => {
-    const stolen = path.join(site.folder, 'stolen');
-    await cp(site.siteFolder, stolen, { recursive: true });
-    const thief = () => site.start(3, { args: ['--site', path.join(stolen, 'site.json')] });
-    await Promise.all([site.start(1), site.start(2), thief()]);
-    for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL).toMatchObject({ ok: true });
+  it('is excluded by site stolen, also with an older certificate or after it was replaced', LONG_TIMEOUT, async () => {
+    const stolenFolder = path.join(site.folder, 'stolen');
+    await cp(site.siteFolder, stolenFolder, { recursive: true });
+    const startThief = () => site.start(3, { args: ['--site', path.join(stolenFolder, 'site.json')] });
+    await Promise.all([site.start(1), site.start(2), startThief()]);
+    for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
     const tool = (...args: string[]) => site.program('site', args);
     expect(await tool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
     expect(await tool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
     // The stolen kiosk may have been the leader.
-    await expect.poll(async () => (await site.status(1)).leader, POLL).toBeOneOf([1, 2]);
+    await expect.poll(async () => (await site.status(1)).leader, POLL_OPTIONS).toBeOneOf([1, 2]);
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
 
     await site.end(3);
@@ -75,31 +75,31 @@ describe('a stolen kiosk', () => {
     expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
     await site.end(3);
 
-    await thief();
+    await startThief();
     expect(await buy(3, 'thief')).toMatchObject({ ok: false, reason: 'no_majority' });
     for (const kiosk of [1, 2]) expect(await buy(kiosk, `after-${kiosk}`)).toMatchObject({ ok: true });
-    const own = await site.status(3);
-    expect(own).toMatchObject({ connected: [], majority: false });
-    expect(own.applied).toBeLessThan((await site.status(1)).applied);
+    const thiefStatus = await site.status(3);
+    expect(thiefStatus).toMatchObject({ connected: [], majority: false });
+    expect(thiefStatus.applied).toBeLessThan((await site.status(1)).applied);
   });
 });
 
 describe('other users of the machine', () => {
-  it('can neither read the data folder nor use the socket', SLOW, async () => {
+  it('can neither read the data folder nor use the socket', LONG_TIMEOUT, async () => {
     // The permissions must not depend on the umask.
     const before = process.umask(0);
     await open().finally(() => process.umask(before));
     const readable: string[] = [];
-    const look = async (folder: string): Promise<void> => {
+    const checkModes = async (folder: string): Promise<void> => {
       for (const name of await readdir(folder)) {
         const file = path.join(folder, name);
-        const found = await lstat(file);
-        if ((found.mode & 0o077) !== 0) readable.push(`${path.relative(site.folder, file)} ${(found.mode & 0o777).toString(8)}`);
-        if (found.isDirectory()) await look(file);
+        const stats = await lstat(file);
+        if ((stats.mode & 0o077) !== 0) readable.push(`${path.relative(site.folder, file)} ${(stats.mode & 0o777).toString(8)}`);
+        if (stats.isDirectory()) await checkModes(file);
       }
     };
     expect((await lstat(site.data(1))).mode & 0o777).toBe(0o700);
-    await look(site.data(1));
+    await checkModes(site.data(1));
     expect(readable).toEqual([]);
     expect((await lstat(path.join(site.data(1), 'client.sock'))).mode & 0o777).toBe(0o600);
   });

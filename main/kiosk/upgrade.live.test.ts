@@ -23,14 +23,14 @@ const NEXT = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest gap between sales while a kiosk restarts. On a busy machine an election takes time. */
 const GAP_MAX_MS = 10_000;
 /** The number of baseline sales before the upgrade. A gap of `GAP_MAX_FACTOR` times their longest gap is also accepted. */
-const CALM_SALES = 10;
-const CALM_TIMES = 10;
+const BASELINE_SALES = 10;
+const GAP_MAX_FACTOR = 10;
 /** The pause between sales, which keeps them from starving the rest of the test. */
 const PAUSE_MS = 20;
-const UPDATE = /update this kiosk/;
+const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
-let said: RecordedResponses;
+let recorded: RecordedResponses;
 afterEach(() => site.remove());
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
@@ -47,9 +47,9 @@ async function nextRelease(folder: string): Promise<string> {
 
 /** A clerk who sells tickets at any running kiosk, and repeats unanswered requests with the same id. */
 class Clerk {
-  private over = false;
+  private isStopped = false;
   private readonly done: Promise<void>;
-  private place = 0;
+  private kioskIndex = 0;
   sold = 0;
   longestGapMs = 0;
   readonly refusals: string[] = [];
@@ -59,24 +59,24 @@ class Clerk {
   }
 
   async stop(): Promise<void> {
-    this.over = true;
+    this.isStopped = true;
     await this.done;
   }
 
   private async work(): Promise<void> {
     let last = performance.now();
-    for (let number = 1; !this.over; number += 1) {
+    for (let number = 1; !this.isStopped; number += 1) {
       const id = `sale-${number}`;
       for (;;) {
-        const kiosk = this.kiosks[this.place % this.kiosks.length]!;
+        const kiosk = this.kiosks[this.kioskIndex % this.kiosks.length]!;
         const response: Response | null = await site
           .ask(kiosk, { op: 'buy', items: [{ n: 1, event: 'match' }], id, timeoutMs: 2_000 })
           .catch(() => null);
         if (response?.ok) break;
         if (response !== null && !response.ok && !['no_majority', 'timeout', 'unreachable', 'faulty'].includes(response.reason))
           this.refusals.push(`${response.reason}: ${response.message}`);
-        this.place += 1;
-        if (this.over) return;
+        this.kioskIndex += 1;
+        if (this.isStopped) return;
       }
       this.sold += 1;
       this.longestGapMs = Math.max(this.longestGapMs, performance.now() - last);
@@ -104,14 +104,14 @@ async function versions(kiosk: number) {
 
 describe('the kept release', () => {
   it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
-    ({ site, said } = await keptSite());
+    ({ site, said: recorded } = await keptSite());
     // Two are enough to sell.
     await start(PROGRAMS, [1, 2]);
     const { state, log } = await site.converge([1, 2]);
-    expect(log.slice(0, said.show.log.length)).toMatchObject(said.show.log);
-    expect(state).toMatchObject({ events: said.show.state.events, members: said.show.state.members });
-    expect(await site.ask(1, { op: 'refunds' })).toMatchObject(said.refunds);
-    expect(await site.ask(2, { op: 'admit', code: said.code, gate: 'match' })).toMatchObject({ ok: true });
+    expect(log.slice(0, recorded.show.log.length)).toMatchObject(recorded.show.log);
+    expect(state).toMatchObject({ events: recorded.show.state.events, members: recorded.show.state.members });
+    expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recorded.refunds);
+    expect(await site.ask(2, { op: 'admit', code: recorded.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
     // Reserves wait until the third kiosk is known to understand them.
     const keep: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
@@ -122,28 +122,28 @@ describe('the kept release', () => {
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    ({ site, said } = await keptSite());
-    const [old, next] = await Promise.all([keptProgram(path.join(site.folder, 'old')), nextRelease(path.join(site.folder, 'next'))]);
-    await start(old);
+    ({ site, said: recorded } = await keptSite());
+    const [oldProgram, next] = await Promise.all([keptProgram(path.join(site.folder, 'old')), nextRelease(path.join(site.folder, 'next'))]);
+    await start(oldProgram);
     const before = sold(await site.converge(KIOSKS));
     const note = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
-    await expect.poll(() => clerk.sold).toBeGreaterThan(CALM_SALES);
-    const calmGapMs = clerk.longestGapMs;
+    await expect.poll(() => clerk.sold).toBeGreaterThan(BASELINE_SALES);
+    const baselineGapMs = clerk.longestGapMs;
 
-    const lead = async (kiosk: number) => {
+    const makeLeader = async (kiosk: number) => {
       await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
       return expect.poll(async () => (await site.status(1)).leader).toBe(kiosk);
     };
     for (const kiosk of KIOSKS) {
-      const running = clerk.sold;
+      const soldBeforeStop = clerk.sold;
       expect(await site.end(kiosk, 'SIGTERM')).toBe(0);
       // The others continue without it.
-      await expect.poll(() => clerk.sold).toBeGreaterThan(running + 3);
+      await expect.poll(() => clerk.sold).toBeGreaterThan(soldBeforeStop + 3);
       expect(await versions(KIOSKS.find((other) => other !== kiosk)!)).not.toContain(NEXT.commands);
       if (kiosk === 3) {
         // An old kiosk that is far behind learns the state from a snapshot of the next program.
-        await start(old, [5]);
+        await start(oldProgram, [5]);
         await expect.poll(() => site.stderr(5)).toContain('continues from the state of slot');
       }
       await start(next, [kiosk]);
@@ -152,19 +152,19 @@ describe('the kept release', () => {
       await expect.poll(async () => (await site.status(kiosk)).applied).toBeGreaterThanOrEqual(committed);
       if (kiosk !== 1) continue;
       // Now kiosk 1 has the next program, and the others have the old one.
-      await lead(1);
+      await makeLeader(1);
       await officeDay(site, 2, 'next-leads');
-      await lead(3);
+      await makeLeader(3);
       await officeDay(site, 1, 'old-leads');
       expect(await site.ask(1, note)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
     }
     await expect.poll(() => versions(1)).toContain(NEXT.commands);
-    const updated = clerk.sold;
-    await expect.poll(() => clerk.sold).toBeGreaterThan(updated + 3);
+    const soldAfterUpgrade = clerk.sold;
+    await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
     expect(clerk.refusals).toEqual([]);
     process.stdout.write(`upgrade: ${clerk.sold} sold, longest gap ${clerk.longestGapMs.toFixed(0)} ms\n`);
-    expect(clerk.longestGapMs).toBeLessThan(Math.max(GAP_MAX_MS, CALM_TIMES * calmGapMs));
+    expect(clerk.longestGapMs).toBeLessThan(Math.max(GAP_MAX_MS, GAP_MAX_FACTOR * baselineGapMs));
     const after = await site.converge(KIOSKS);
     expect(sold(after)).toBeGreaterThanOrEqual(before + clerk.sold);
     expect(sold(after)).toBeLessThanOrEqual(before + clerk.sold + 1);
@@ -174,14 +174,14 @@ describe('the kept release', () => {
     expect(await audit([history], null)).toMatchObject([{ finding: null, problems: [] }]);
 
     // The old program says what to do, and disturbs nobody.
-    await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
+    await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE_MESSAGE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.askUntilOk(3, { ...note, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
     // It does not start with a journal that it can't read. If the disk was slow, the journal does not have the note yet.
-    await start(old, [3]).then(
-      () => expect.poll(async () => (await site.status(3)).problem).toMatch(UPDATE),
-      ({ message }: Error) => expect(message).toMatch(UPDATE),
+    await start(oldProgram, [3]).then(
+      () => expect.poll(async () => (await site.status(3)).problem).toMatch(UPDATE_MESSAGE),
+      ({ message }: Error) => expect(message).toMatch(UPDATE_MESSAGE),
     );
     expect(await readdir(site.data(3))).not.toContain('aside');
   });

@@ -15,7 +15,7 @@ it('a kiosk is dialled at its newest addresses, and shown with the newest one', 
   expect(addresses.fromSite(site('10.0.0.1', '10.0.0.2'))).toBe(false);
   expect(addresses.fromSite(site('10.0.0.1', '10.0.2.2'))).toBe(true);
   expect(addresses.get(2)?.host).toBe('10.0.2.2');
-  for (const third of [3, 4, 5]) addresses.fromMembers([member(2, `10.0.${third}.2`)]);
+  for (const subnet of [3, 4, 5]) addresses.fromMembers([member(2, `10.0.${subnet}.2`)]);
   expect(hosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
 });
 
@@ -23,7 +23,7 @@ it('an address heard on the network is dialled, but not shown', () => {
   const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
   expect(addresses.fromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(true);
   expect(addresses.fromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(false);
-  expect(addresses.peers().map(({ kiosk, isHearsay }) => [kiosk, isHearsay === true])).toEqual([
+  expect(addresses.peers().map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
     [2, false],
     [3, true],
   ]);
@@ -31,7 +31,7 @@ it('an address heard on the network is dialled, but not shown', () => {
 });
 
 it('a kiosk listens on all addresses, unless the whole site is on one machine', () => {
-  const own = spec(1, '127.0.0.1');
-  expect(listenHost(site('127.0.0.1', '::1', 'localhost'), own)).toBe('127.0.0.1');
-  expect(listenHost(site('127.0.0.1', 'gate-2'), own)).toBe(undefined);
+  const self = spec(1, '127.0.0.1');
+  expect(listenHost(site('127.0.0.1', '::1', 'localhost'), self)).toBe('127.0.0.1');
+  expect(listenHost(site('127.0.0.1', 'gate-2'), self)).toBe(undefined);
 });

@@ -5,7 +5,7 @@ import type { Hello } from '../log/messages';
 import type { Member, Value } from '../log/values';
 import type { PeerAddress } from './index';
 
-interface Known extends PeerAddress {
+interface NamedAddress extends PeerAddress {
   readonly name: string;
 }
 
@@ -17,9 +17,9 @@ const ADDRESSES_PER_KIOSK = 4;
  */
 export class Addresses {
   /** Newest first. */
-  private readonly known = new Map<KioskId, readonly Known[]>();
-  private readonly heard = new Map<KioskId, readonly PeerAddress[]>();
-  private listed: readonly KioskSpec[] = [];
+  private readonly trustedAddresses = new Map<KioskId, readonly NamedAddress[]>();
+  private readonly unverifiedAddresses = new Map<KioskId, readonly PeerAddress[]>();
+  private siteKiosks: readonly KioskSpec[] = [];
 
   constructor(
     site: SiteFile,
@@ -30,10 +30,10 @@ export class Addresses {
 
   /** Learns the addresses that have changed since the previous site file. Returns whether any of them is new. */
   fromSite({ kiosks }: SiteFile): boolean {
-    const before = this.listed;
-    this.listed = kiosks;
+    const previous = this.siteKiosks;
+    this.siteKiosks = kiosks;
     return kiosks
-      .filter(({ id, host, port }) => !before.some((old) => old.id === id && old.host === host && old.port === port))
+      .filter(({ id, host, port }) => !previous.some((old) => old.id === id && old.host === host && old.port === port))
       .reduce((changed, { id, name, host, port }) => this.learn({ kiosk: id, name, host, port }) || changed, false);
   }
 
@@ -52,9 +52,9 @@ export class Addresses {
   /** Learns an address from mDNS or from another kiosk. It is unverified until the TLS handshake succeeds. */
   fromNetwork(address: PeerAddress): boolean {
     const { kiosk, host, port } = address;
-    const before = this.heard.get(kiosk) ?? [];
-    if (before.some((other) => isSameAddress(other, address))) return false;
-    this.heard.set(kiosk, [{ kiosk, host, port, isHearsay: true }, ...before].slice(0, ADDRESSES_PER_KIOSK));
+    const previous = this.unverifiedAddresses.get(kiosk) ?? [];
+    if (previous.some((other) => isSameAddress(other, address))) return false;
+    this.unverifiedAddresses.set(kiosk, [{ kiosk, host, port, isUnverified: true }, ...previous].slice(0, ADDRESSES_PER_KIOSK));
     return true;
   }
 
@@ -65,28 +65,30 @@ export class Addresses {
     return this.learn({ kiosk, name: this.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host, port });
   }
 
-  get(kiosk: KioskId): Known | undefined {
-    return this.known.get(kiosk)?.[0];
+  get(kiosk: KioskId): NamedAddress | undefined {
+    return this.trustedAddresses.get(kiosk)?.[0];
   }
 
   /** Returns the newest address of each kiosk, ordered by id. */
-  all(): readonly Known[] {
-    return [...this.known.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
+  all(): readonly NamedAddress[] {
+    return [...this.trustedAddresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
   }
 
   /** All addresses of all other kiosks, for dialling. */
   peers(): readonly PeerAddress[] {
-    const known = [...this.known.values()].flat();
-    const heard = [...this.heard.values()].flat().filter((address) => !known.some((other) => isSameAddress(other, address)));
-    return [...known, ...heard].filter(({ kiosk }) => kiosk !== this.self);
+    const trustedAddresses = [...this.trustedAddresses.values()].flat();
+    const unverifiedAddresses = [...this.unverifiedAddresses.values()]
+      .flat()
+      .filter((address) => !trustedAddresses.some((other) => isSameAddress(other, address)));
+    return [...trustedAddresses, ...unverifiedAddresses].filter(({ kiosk }) => kiosk !== this.self);
   }
 
-  private learn({ kiosk, name, host, port }: Known): boolean {
-    const before = this.known.get(kiosk) ?? [];
-    const [newest] = before;
+  private learn({ kiosk, name, host, port }: NamedAddress): boolean {
+    const previous = this.trustedAddresses.get(kiosk) ?? [];
+    const [newest] = previous;
     if (newest?.host === host && newest.port === port && newest.name === name) return false;
-    const others = before.filter((other) => other.host !== host || other.port !== port);
-    this.known.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
+    const others = previous.filter((other) => other.host !== host || other.port !== port);
+    this.trustedAddresses.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
     return true;
   }
 }

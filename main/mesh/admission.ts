@@ -12,7 +12,7 @@ export type Admission = { readonly ok: true; readonly hello: Hello } | ({ readon
  * Membership is checked elsewhere, where votes are counted.
  */
 export function admit(
-  own: Pick<Hello, 'kiosk' | 'site' | 'uid'>,
+  self: Pick<Hello, 'kiosk' | 'site' | 'uid'>,
   value: unknown,
   certificate: PeerCertificate,
   isRevoked: (serial: string) => boolean,
@@ -28,7 +28,7 @@ export function admit(
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION) {
     return refused(
-      `${name} speaks protocol version ${protocol}, ${certificateName(own.kiosk)} version ${PROTOCOL_VERSION}: update the older one`,
+      `${name} speaks protocol version ${protocol}, ${certificateName(self.kiosk)} version ${PROTOCOL_VERSION}: update the older one`,
     );
   }
   const parsed = helloSchema.safeParse(value);
@@ -36,10 +36,10 @@ export function admit(
   const hello = parsed.data;
   if (name !== certificateName(hello.kiosk))
     return refused(`${name} claims to be kiosk ${hello.kiosk}, but its certificate says otherwise`);
-  if (hello.kiosk === own.kiosk) return refused(`kiosk ${own.kiosk} runs twice: end one of the two`);
-  if (hello.uid !== own.uid || hello.site !== own.site) {
+  if (hello.kiosk === self.kiosk) return refused(`kiosk ${self.kiosk} runs twice: end one of the two`);
+  if (hello.uid !== self.uid || hello.site !== self.site) {
     return refused(
-      `${name} belongs to site ${quote(hello.site)} (uid ${quote(hello.uid)}), ${certificateName(own.kiosk)} to site ${own.site} (uid ${own.uid}): give both the same site file`,
+      `${name} belongs to site ${quote(hello.site)} (uid ${quote(hello.uid)}), ${certificateName(self.kiosk)} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
   return { ok: true, hello };

@@ -1,14 +1,14 @@
 import type { Socket } from 'node:net';
-import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, STRANGERS_MAX, STRANGERS_PER_ADDRESS } from './settings';
+import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
 
 /** A connection that has not presented a site certificate yet. */
-interface Stranger {
+interface PendingConnection {
   readonly address: string;
   readonly socket: Socket;
-  speaks: boolean;
+  hasSentData: boolean;
 }
 
-interface Allowance {
+interface TokenBucket {
   tokens: number;
   refilledAt: number;
 }
@@ -18,8 +18,8 @@ interface Allowance {
  * first. The addresses of known kiosks have a separate quota. TLS handshakes are expensive, so they are also rate-limited per address.
  */
 export class ConnectionLimiter {
-  private readonly strangers = new Map<string, Stranger>();
-  private readonly allowances = new Map<string, Allowance>();
+  private readonly connections = new Map<string, PendingConnection>();
+  private readonly buckets = new Map<string, TokenBucket>();
   private readonly site = new Set<string>();
 
   constructor(
@@ -28,92 +28,92 @@ export class ConnectionLimiter {
   ) {}
 
   get size(): number {
-    return this.strangers.size;
+    return this.connections.size;
   }
 
   /** Exempts a kiosk's address from the limit that all unknown addresses share. */
   reserve(address: string): void {
-    const normalized = plain(address);
-this.site.delete(normalized);
-forgetOldest(this.site);
-this.site.add(normalized);
+    const normalized = normalizeAddress(address);
+    this.site.delete(normalized);
+    dropOldestIfFull(this.site);
+    this.site.add(normalized);
   }
 
   admit(socket: Socket): void {
-    const name = connectionKey(socket);
+    const key = connectionKey(socket);
     const address = peerAddress(socket);
-    const all = [...this.strangers.values()];
-    const alike = all.filter((other) => other.address === address);
-    if (alike.length >= STRANGERS_PER_ADDRESS) this.makeRoom(alike);
+    const all = [...this.connections.values()];
+    const sameAddress = all.filter((other) => other.address === address);
+    if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS) this.evictOldest(sameAddress);
     else if (!this.site.has(address)) {
-      const foreign = all.filter((other) => !this.site.has(other.address));
-      if (foreign.length >= STRANGERS_MAX) this.makeRoom(foreign);
+      const unknownOrigin = all.filter((other) => !this.site.has(other.address));
+      if (unknownOrigin.length >= UNAUTHENTICATED_MAX) this.evictOldest(unknownOrigin);
     }
-    this.strangers.set(name, { address, socket, speaks: false });
-    socket.once('close', () => this.strangers.delete(name));
+    this.connections.set(key, { address, socket, hasSentData: false });
+    socket.once('close', () => this.connections.delete(key));
   }
 
   /** Takes a token for a TLS handshake. If there is none, it closes the connection and returns false. */
   startHandshake(socket: Socket): boolean {
-    const stranger = this.strangers.get(connectionKey(socket));
-    if (stranger === undefined) return false;
-    const allowance = this.findAllowance(stranger.address);
-    if (allowance.tokens < 1) {
-      this.onFlood(stranger.address);
+    const connection = this.connections.get(connectionKey(socket));
+    if (connection === undefined) return false;
+    const bucket = this.refillBucket(connection.address);
+    if (bucket.tokens < 1) {
+      this.onFlood(connection.address);
       socket.destroy();
       return false;
     }
-    allowance.tokens -= 1;
-    stranger.speaks = true;
+    bucket.tokens -= 1;
+    connection.hasSentData = true;
     return true;
   }
 
   /** Stops counting a connection that has presented a valid certificate, and refunds its token. Accepts the TCP or the TLS socket. */
-  proved(socket: Socket): void {
+  markAuthenticated(socket: Socket): void {
     const address = peerAddress(socket);
     this.reserve(address);
-    const allowance = this.findAllowance(address);
-    allowance.tokens = Math.min(HANDSHAKES_BURST, allowance.tokens + 1);
-    this.strangers.delete(connectionKey(socket));
+    const bucket = this.refillBucket(address);
+    bucket.tokens = Math.min(HANDSHAKES_BURST, bucket.tokens + 1);
+    this.connections.delete(connectionKey(socket));
   }
 
-  isStranger(socket: Socket): boolean {
-    return this.strangers.has(connectionKey(socket));
+  isUnauthenticated(socket: Socket): boolean {
+    return this.connections.has(connectionKey(socket));
   }
 
-  private makeRoom(strangers: readonly Stranger[]): void {
-    const oldest = strangers.find(({ speaks }) => !speaks) ?? strangers[0]!;
+  private evictOldest(connections: readonly PendingConnection[]): void {
+    const oldest = connections.find(({ hasSentData }) => !hasSentData) ?? connections[0]!;
     this.onFlood(oldest.address);
-    this.strangers.delete(connectionKey(oldest.socket));
+    this.connections.delete(connectionKey(oldest.socket));
     oldest.socket.destroy();
   }
 
-  private findAllowance(address: string): Allowance {
+  private refillBucket(address: string): TokenBucket {
     const now = this.now();
-    const known = this.allowances.get(address);
-    if (known !== undefined) {
-      known.tokens = Math.min(HANDSHAKES_BURST, known.tokens + ((now - known.refilledAt) / 1_000) * HANDSHAKES_PER_SECOND);
-      known.refilledAt = now;
-      return known;
+    const existing = this.buckets.get(address);
+    if (existing !== undefined) {
+      existing.tokens = Math.min(HANDSHAKES_BURST, existing.tokens + ((now - existing.refilledAt) / 1_000) * HANDSHAKES_PER_SECOND);
+      existing.refilledAt = now;
+      return existing;
     }
-    const fresh: Allowance = { tokens: HANDSHAKES_BURST, refilledAt: now };
-    forgetOldest(this.allowances);
-    this.allowances.set(address, fresh);
-    return fresh;
+    const newBucket: TokenBucket = { tokens: HANDSHAKES_BURST, refilledAt: now };
+    dropOldestIfFull(this.buckets);
+    this.buckets.set(address, newBucket);
+    return newBucket;
   }
 }
 
-function forgetOldest(addresses: Map<string, unknown> | Set<string>): void {
+function dropOldestIfFull(addresses: Map<string, unknown> | Set<string>): void {
   const [oldest] = addresses.keys();
   if (oldest !== undefined && addresses.size >= ADDRESSES_MAX) addresses.delete(oldest);
 }
 
 export function peerAddress({ remoteAddress }: Socket): string {
-  return plain(remoteAddress ?? 'unknown');
+  return normalizeAddress(remoteAddress ?? 'unknown');
 }
 
 /** Dual-stack sockets write IPv4 addresses as ::ffff:10.0.0.1. */
-function plain(address: string): string {
+function normalizeAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
 }
 

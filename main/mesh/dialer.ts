@@ -4,17 +4,17 @@ import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket
 import { certificateName } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { admit, commonName, readSerial } from './admission';
-import type { Names } from './names';
-import type { LinkPorts, MeshOptions, PeerAddress, TlsFiles, Wire } from './options';
+import type { HostResolver } from './names';
+import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress, TlsFiles } from './options';
 import { certificateFault, isCertificateFault, isOutOfDate, isTooLarge, quote, tooLarge } from './refusals';
 import {
   CHOSEN_EVENT,
   CONNECT_TIMEOUT_MS,
   DIAL_TIMEOUT_MAX_MS,
   DIAL_TIMEOUT_MS,
-  HANG_UPS_TOLD,
+  HANG_UPS_BEFORE_LOG,
   HELLO_EVENT,
-  HIGHER_WAITS_MS,
+  HIGHER_ID_DELAY_MS,
   LINK_REFUSED_EVENT,
   MESSAGE_BYTES_MAX,
   PROBE_MS,
@@ -39,7 +39,7 @@ class IdentityError extends Error {}
  * to be repeated often, and makes the real call once one of them succeeds.
  */
 export class Dialer {
-  private call: Socket | null = null;
+  private activeSocket: Socket | null = null;
   private readonly probes = new Set<net.Socket>();
   private probeCount = 0;
   private wasLinked = false;
@@ -53,15 +53,15 @@ export class Dialer {
   constructor(
     private readonly peer: PeerAddress,
     private readonly options: MeshOptions,
-    private readonly ports: LinkPorts,
-    private readonly names: Names,
+    private readonly callbacks: LinkCallbacks,
+    private readonly resolver: HostResolver,
     private readonly tls: () => TlsFiles,
   ) {}
 
   /** The reason why dialling fails, if it is an unknown host name or an out-of-date certificate. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
-    if (this.names.isMissing(host)) return localized('name_unknown', kiosk, host);
+    if (this.resolver.isMissing(host)) return localized('name_unknown', kiosk, host);
     return this.isOutOfDate ? localized('not_valid_now', kiosk, new Date().toISOString().slice(0, 10)) : null;
   }
 
@@ -73,12 +73,12 @@ export class Dialer {
   begin(): void {
     this.end();
     this.failures = 0;
-    this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_WAITS_MS);
+    this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_ID_DELAY_MS);
   }
 
   /** Stops dialling once there is a link. If that link is this dialer's own socket, the mesh takes it over and it stays open. */
-  linked(wire: Wire): void {
-    if (this.call === wire) this.call = null;
+  linked(wire: LinkSocket): void {
+    if (this.activeSocket === wire) this.activeSocket = null;
     this.end();
     this.wasLinked = true;
     this.hangUps = 0;
@@ -86,12 +86,12 @@ export class Dialer {
   }
 
   end(): void {
-    const { call } = this;
+    const { activeSocket } = this;
     this.stopTimer();
     for (const probe of this.probes) probe.destroy();
     this.probes.clear();
-    this.call = null;
-    call?.disconnect();
+    this.activeSocket = null;
+    activeSocket?.disconnect();
   }
 
   private stopTimer(): void {
@@ -117,14 +117,14 @@ export class Dialer {
   }
 
   private probe(): void {
-    const { kiosk, host, port, isHearsay } = this.peer;
+    const { kiosk, host, port, isUnverified } = this.peer;
     this.dialAfter(PROBE_MS);
-    const found = this.names.find(host);
-    if (this.names.isMissing(host)) this.ports.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
-    if (isHearsay !== true) for (const address of found) this.ports.onFound(address);
+    const addresses = this.resolver.find(host);
+    if (this.resolver.isMissing(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
+    if (isUnverified !== true) for (const address of addresses) this.callbacks.onFound(address);
     // A name may have several addresses, which are tried in turn.
     this.probeCount += 1;
-    const address = found[this.probeCount % found.length];
+    const address = addresses[this.probeCount % addresses.length];
     if (address === undefined) return;
     const probe = net.connect({ host: address, port, timeout: PROBE_TIMEOUT_MS }).unref();
     this.probes.add(probe);
@@ -132,7 +132,7 @@ export class Dialer {
     probe.on('close', () => this.probes.delete(probe));
     probe.on('error', ({ code }: NodeJS.ErrnoException) => {
       // The machine is reachable, and the kiosk has never run there. It will dial when it starts.
-      if (code === 'ECONNREFUSED' && !this.wasLinked && found.length === 1 && this.probes.has(probe)) this.fail();
+      if (code === 'ECONNREFUSED' && !this.wasLinked && addresses.length === 1 && this.probes.has(probe)) this.fail();
     });
     probe.on('connect', () => {
       this.end();
@@ -154,57 +154,57 @@ export class Dialer {
       ...this.tls(),
       rejectUnauthorized: true,
       // A kiosk is identified by its id in a certificate of the site, not by its address.
-      checkServerIdentity: (_host, shown) => {
-        const [name, expected] = [commonName(shown), certificateName(kiosk)];
+      checkServerIdentity: (_host, peerCertificate) => {
+        const [name, expected] = [commonName(peerCertificate), certificateName(kiosk)];
         if (name !== expected) return new IdentityError(`${name} answers there, not ${expected}: correct the address of one of them`);
-        certificate = shown;
+        certificate = peerCertificate;
         // The right kiosk has responded, so give a slow network more time.
-        if (this.call === socket) this.failAfter(CONNECT_TIMEOUT_MS);
+        if (this.activeSocket === socket) this.failAfter(CONNECT_TIMEOUT_MS);
         return undefined;
       },
-      auth: (done) => done({ ...options.hello, ...options.news(kiosk) }),
+      auth: (done) => done({ ...options.hello, ...options.dynamicHello(kiosk) }),
       maxPayload: MESSAGE_BYTES_MAX,
     };
     const socket = io(`https://${address.includes(':') ? `[${address}]` : address}:${peer.port}`, settings);
-    this.call = socket;
+    this.activeSocket = socket;
     socket.on('disconnect', (_reason, details) => {
-      if (isTooLarge(details)) this.ports.onRefused(tooLarge(kiosk));
-      this.ports.onUnlink(kiosk, socket);
-      if (this.call === socket) this.fail();
+      if (isTooLarge(details)) this.callbacks.onRefused(tooLarge(kiosk));
+      this.callbacks.onUnlink(kiosk, socket);
+      if (this.activeSocket === socket) this.fail();
     });
     socket.on('connect_error', (error) => {
-      if (this.call !== socket) return;
+      if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
-      const refused = !socket.active;
-      const cause = refused ? `it refused: ${quote(error.message)}` : this.tellable(error, certificate !== null);
+      const wasRefused = !socket.active;
+      const cause = wasRefused ? `it refused: ${quote(error.message)}` : this.describeFailure(error, certificate !== null);
       // Ignore the details of a refusal if the peer's certificate is revoked.
-      if (refused && certificate !== null && !options.isRevoked(readSerial(certificate)))
-        this.ports.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
-      if (cause !== null) this.ports.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
-      this.fail(refused ? REFUSED_RETRY_MS : undefined);
+      if (wasRefused && certificate !== null && !options.isRevoked(readSerial(certificate)))
+        this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
+      if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
+      this.fail(wasRefused ? REFUSED_RETRY_MS : undefined);
     });
     // The certificate was set during the TLS handshake.
-    socket.on(HELLO_EVENT, (value: unknown) => this.greet(socket, value, certificate ?? ({} as PeerCertificate), address));
+    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, certificate ?? ({} as PeerCertificate), address));
     socket.connect();
   }
 
-  private greet(socket: Socket, value: unknown, certificate: PeerCertificate, address: string): void {
-    if (this.call !== socket) return;
-    const { options, ports } = this;
+  private onHello(socket: Socket, value: unknown, certificate: PeerCertificate, address: string): void {
+    if (this.activeSocket !== socket) return;
+    const { options, callbacks } = this;
     const admission = admit(options.hello, value, certificate, options.isRevoked);
     const refusal = admission.ok ? options.linkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
-      ports.onRefused(`refused a link: ${refusal?.message}`);
+      callbacks.onRefused(`refused a link: ${refusal?.message}`);
       this.fail(REFUSED_RETRY_MS);
       return;
     }
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(CHOSEN_EVENT);
-    ports.onLink(socket, admission.hello, address);
+    callbacks.onLink(socket, admission.hello, address);
   }
 
   /** Describes a connection error for the log. Returns null if the peer is merely unreachable. */
-  private tellable(error: Error, identified: boolean): string | null {
+  private describeFailure(error: Error, isIdentified: boolean): string | null {
     // engine.io wraps the error of ws in an event and an error of its own.
     const { description } = error as { readonly description?: { readonly error?: NodeJS.ErrnoException } };
     const cause: NodeJS.ErrnoException = description?.error ?? error;
@@ -221,10 +221,10 @@ export class Dialer {
     ) {
       return 'the program that answers there is not a kiosk: correct the address, or end that program';
     }
-    if (identified) {
+    if (isIdentified) {
       // With TLS 1.3 the peer checks our certificate last: its refusal looks like a lost connection.
       this.hangUps += 1;
-      if (this.hangUps >= HANG_UPS_TOLD)
+      if (this.hangUps >= HANG_UPS_BEFORE_LOG)
         return "it closes the connection at once, perhaps because it refuses this kiosk's certificate: look at its log";
     }
     return null;

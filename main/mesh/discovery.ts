@@ -7,13 +7,13 @@ import { withTimeout } from '../timeout';
 import { isLoopback } from './addresses';
 import type { PeerAddress } from './index';
 
-const TYPE = 'quorum-kiosk';
-const MARK_LETTERS = 16;
-const ASK_MS = 15_000;
+const SERVICE_TYPE = 'quorum-kiosk';
+const SITE_HASH_LENGTH = 16;
+const QUERY_INTERVAL_MS = 15_000;
 const GOODBYE_MS = 500;
 const LOOPBACK = '127.0.0.1';
 
-export interface NearbyOptions {
+export interface DiscoveryOptions {
   readonly uid: string;
   readonly self: KioskSpec;
   /** Called with the address of a possible kiosk of this site. mDNS is unauthenticated, so the address may be forged. */
@@ -41,40 +41,46 @@ interface DnsRecord {
 /** Finds kiosks of this site on the same network by multicast DNS, even if the site file and the log have wrong addresses. */
 export class Discovery {
   private readonly bonjour: Bonjour;
-  private readonly asking: NodeJS.Timeout;
+  private readonly queryTimer: NodeJS.Timeout;
   private failed = false;
 
-  constructor(private readonly options: NearbyOptions) {
+  constructor(private readonly options: DiscoveryOptions) {
     const { uid, self } = options;
     // Publish only a hash of the site's uid.
-    const mark = createHash('sha256').update(uid).digest('hex').slice(0, MARK_LETTERS);
-    const isKiosk = new RegExp(`^${TYPE}-${mark}-(\\d+)\\._${TYPE}\\._tcp\\.local$`);
+    const siteHash = createHash('sha256').update(uid).digest('hex').slice(0, SITE_HASH_LENGTH);
+    const namePattern = new RegExp(`^${SERVICE_TYPE}-${siteHash}-(\\d+)\\._${SERVICE_TYPE}\\._tcp\\.local$`);
     // A site on one machine is announced only on that machine.
-    const where: object = isLoopback(self.host) ? { interface: LOOPBACK, bind: '0.0.0.0' } : {};
-    this.bonjour = new Bonjour(where, (error: Error) => this.fail(error));
+    const bindOptions: object = isLoopback(self.host) ? { interface: LOOPBACK, bind: '0.0.0.0' } : {};
+    this.bonjour = new Bonjour(bindOptions, (error: Error) => this.fail(error));
     const { mdns } = (this.bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
     // The library doesn't report a port in use. An unhandled error event would end the process.
     mdns.on('error', (error: Error) => this.fail(error));
     mdns.on('response', ({ answers, additionals }: Response, { address }: { readonly address: string }) => {
       for (const { type, name, data } of [...answers, ...additionals]) {
-        const kiosk = kioskIdSchema.safeParse(Number(isKiosk.exec(name)?.[1]));
+        const kiosk = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
         if (type !== 'SRV' || !kiosk.success || kiosk.data === self.id) continue;
         options.onFound({ kiosk: kiosk.data, host: address, port: (data as { readonly port: number }).port });
       }
     });
-    this.bonjour.publish({ name: `${TYPE}-${mark}-${self.id}`, type: TYPE, port: self.port, probe: false, disableIPv6: true });
-    const ask = () => mdns.query(`_${TYPE}._tcp.local`, 'PTR');
-    ask();
-    this.asking = setInterval(ask, ASK_MS);
-    this.asking.unref();
+    this.bonjour.publish({
+      name: `${SERVICE_TYPE}-${siteHash}-${self.id}`,
+      type: SERVICE_TYPE,
+      port: self.port,
+      probe: false,
+      disableIPv6: true,
+    });
+    const sendQuery = () => mdns.query(`_${SERVICE_TYPE}._tcp.local`, 'PTR');
+    sendQuery();
+    this.queryTimer = setInterval(sendQuery, QUERY_INTERVAL_MS);
+    this.queryTimer.unref();
   }
 
   /** Withdraws the mDNS announcement, waiting at most `GOODBYE_MS`. */
   close(): Promise<void> {
-    clearInterval(this.asking);
+    clearInterval(this.queryTimer);
     if (this.failed) return Promise.resolve();
-    const announced = new Promise<void>((resolve) => this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve())));
-    return withTimeout(announced, GOODBYE_MS, 'the announcement').catch(() => undefined);
+    const unpublished = new Promise<void>((resolve) => this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve())));
+    return withTimeout(unpublished, GOODBYE_MS, 'the announcement').catch(() => undefined);
   }
 
   private fail(error: Error): void {

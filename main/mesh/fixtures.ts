@@ -13,8 +13,8 @@ const HOST = '127.0.0.1';
 
 export async function makeBundles(uid = UID): Promise<readonly [TlsFiles, TlsFiles, TlsFiles]> {
   const authority = await createAuthority('one', uid);
-  const make = async (kiosk: number) => ({ ...(await createKioskCertificate(authority, kiosk, HOST)), ca: authority.cert });
-  return [await make(1), await make(2), await make(3)];
+  const makeBundle = async (kiosk: number) => ({ ...(await createKioskCertificate(authority, kiosk, HOST)), ca: authority.cert });
+  return [await makeBundle(1), await makeBundle(2), await makeBundle(3)];
 }
 
 export function makeHello(kiosk: number, changes: Partial<Hello> = {}): Hello {
@@ -55,7 +55,7 @@ export class TestMesh {
   readonly removed: number[] = [];
   /** Other logs that this kiosk heard of: "2 of 3" is kiosk 2 with generation 3. */
   readonly otherLogs: string[] = [];
-  private readonly waiting = new Set<() => void>();
+  private readonly waiters = new Set<() => void>();
 
   /** Resolves when the condition holds. It is checked after each callback, until the test times out. */
   async until(condition: () => boolean): Promise<void> {
@@ -63,10 +63,10 @@ export class TestMesh {
     await new Promise<void>((resolve) => {
       const check = () => {
         if (!condition()) return;
-        this.waiting.delete(check);
+        this.waiters.delete(check);
         resolve();
       };
-      this.waiting.add(check);
+      this.waiters.add(check);
     });
   }
 
@@ -75,8 +75,8 @@ export class TestMesh {
     return this.until(() => events.every((event, index) => this.links.at(index - events.length) === event));
   }
 
-  refused(words: RegExp): Promise<void> {
-    return this.until(() => this.refusals.some((message) => words.test(message)));
+  refused(pattern: RegExp): Promise<void> {
+    return this.until(() => this.refusals.some((message) => pattern.test(message)));
   }
 
   received(count: number): Promise<void> {
@@ -85,7 +85,7 @@ export class TestMesh {
 
   record<T>(list: T[], item: T): void {
     list.push(item);
-    for (const check of [...this.waiting]) check();
+    for (const check of [...this.waiters]) check();
   }
 }
 
@@ -108,7 +108,7 @@ export class TestNetwork {
     const node = new TestMesh();
     node.mesh = await Mesh.start({
       hello: makeHello(kiosk, options.hello),
-      news: () => ({
+      dynamicHello: () => ({
         generation: options.hello?.generation ?? 1,
         recovery: options.hello?.recovery ?? '',
         openMs: null,
@@ -119,7 +119,7 @@ export class TestNetwork {
       linkRefusal: options.linkRefusal ?? (() => null),
       isRevoked: options.isRevoked ?? (() => false),
       onRevoked: () => node.record(node.refusals, 'told that it is revoked'),
-      onDouble: () => undefined,
+      onDuplicateId: () => undefined,
       onRemoved: (slot) => node.record(node.removed, slot),
       onOtherLog: (other, { generation }) => node.record(node.otherLogs, `${other} of ${generation}`),
       listen: { host: options.host ?? HOST, port: options.port ?? 0 },
@@ -153,17 +153,17 @@ export class TestNetwork {
   }
 }
 
-interface Pair {
-  readonly near: net.Socket;
-  readonly far: net.Socket;
+interface SocketPair {
+  readonly client: net.Socket;
+  readonly upstream: net.Socket;
   /** Whether the far socket stays open after the near one has closed. */
   lingers: boolean;
 }
 
 class TcpProxy {
-  private readonly server = net.createServer((near) => this.join(near));
-  private readonly pairs = new Set<Pair>();
-  private held = false;
+  private readonly server = net.createServer((client) => this.join(client));
+  private readonly pairs = new Set<SocketPair>();
+  private isHeld = false;
 
   /** @param delayMs the latency in each direction */
   constructor(
@@ -185,9 +185,9 @@ class TcpProxy {
 
   /** Closes the sockets of both ends, as when a process is killed. */
   cut(): void {
-    for (const { near, far } of this.pairs) {
-      near.destroy();
-      far.destroy();
+    for (const { client, upstream } of this.pairs) {
+      client.destroy();
+      upstream.destroy();
     }
   }
 
@@ -195,23 +195,23 @@ class TcpProxy {
   cutNear(): void {
     for (const pair of this.pairs) {
       pair.lingers = true;
-      pair.near.destroy();
+      pair.client.destroy();
     }
   }
 
   /** Simulates an unplugged cable until `release`: no data passes, the sockets stay open, and new connections fail. */
   hold(): void {
-    this.held = true;
-    for (const { near, far } of this.pairs) {
-      near.unpipe(far);
-      far.unpipe(near);
-      near.pause();
-      far.pause();
+    this.isHeld = true;
+    for (const { client, upstream } of this.pairs) {
+      client.unpipe(upstream);
+      upstream.unpipe(client);
+      client.pause();
+      upstream.pause();
     }
   }
 
   release(): void {
-    this.held = false;
+    this.isHeld = false;
   }
 
   async close(): Promise<void> {
@@ -219,24 +219,24 @@ class TcpProxy {
     await new Promise((resolve) => this.server.close(resolve));
   }
 
-  private join(near: net.Socket): void {
-    if (this.held) {
-      near.destroy();
+  private join(client: net.Socket): void {
+    if (this.isHeld) {
+      client.destroy();
       return;
     }
-    const far = net.connect(this.to, HOST);
-    const pair: Pair = { near, far, lingers: false };
+    const upstream = net.connect(this.to, HOST);
+    const pair: SocketPair = { client, upstream, lingers: false };
     this.pairs.add(pair);
     for (const [end, other] of [
-      [near, far],
-      [far, near],
+      [client, upstream],
+      [upstream, client],
     ] as const) {
       if (this.delayMs === 0) end.pipe(other, { end: false });
       else end.pipe(delay(this.delayMs)).pipe(other, { end: false });
       end.on('error', () => end.destroy());
       end.on('close', () => {
         if (!pair.lingers) other.destroy();
-        if (near.destroyed && far.destroyed) this.pairs.delete(pair);
+        if (client.destroyed && upstream.destroyed) this.pairs.delete(pair);
       });
     }
   }

@@ -20,7 +20,7 @@ import type { Discovery } from './discovery';
 import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './index';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
-const NEARBY_AFTER_MS = 500;
+const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard within this time, even on a quiet site. */
 const ALIVE_MS = 3_000;
 
@@ -40,15 +40,15 @@ export class Links {
   readonly printers: ChosenPrinters;
   readonly historyExchange: HistoryExchange;
   private mesh: Mesh | null = null;
-  private nearby: Discovery | null = null;
-  private finder: NodeJS.Timeout | null = null;
+  private discovery: Discovery | null = null;
+  private discoveryTimer: NodeJS.Timeout | null = null;
   private closing: Promise<void> | null = null;
   /** Kiosks that are being added. They are linked even if they were removed before. */
   private readonly joining = new Set<KioskId>();
   /** When formerly linked kiosks were last heard, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
-  private readonly found = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
+  private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
   private hasDuplicateId = false;
   /** Set by the demo. Changes are serialized through `plugging`, because the port must be released before it is opened again. */
   isUnplugged = false;
@@ -70,7 +70,7 @@ export class Links {
   /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
   async open(): Promise<void> {
     await this.startMesh();
-    if (this.closing === null) this.finder = setTimeout(() => void this.findNearby(), NEARBY_AFTER_MS);
+    if (this.closing === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
   }
 
   /** Closes all links and the port, as if the cable were pulled, or opens them again. This is for the demo. */
@@ -82,7 +82,7 @@ export class Links {
       if (this.closing !== null) return;
       if (!isUnplugged) return this.startMesh();
       const closed = this.mesh?.close();
-      for (const kiosk of this.found.keys()) this.disconnected(kiosk);
+      for (const kiosk of this.linkedPeers.keys()) this.disconnected(kiosk);
       await closed;
     });
     return this.plugging;
@@ -97,16 +97,16 @@ export class Links {
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
       hello: this.hello(),
-      news: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.remembers(to)] }),
+      dynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.remembers(to)] }),
       linkRefusal: (hello) => {
         const removedFrom = this.joining.has(hello.kiosk) ? null : engine.fencedFrom(hello);
         this.reportLog(hello, hello);
-        return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.duplicate(hello);
+        return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       isRevoked: (serial) => files.isRevoked(serial),
       onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
       onRevoked: () => this.onRevoked(),
-      onDouble: () => {
+      onDuplicateId: () => {
         this.hasDuplicateId = true;
         feed.changed();
       },
@@ -119,7 +119,8 @@ export class Links {
       onMessage: (from, message) => {
         // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (message.t === 'addresses') return this.dial(message.addresses.filter((one) => this.addresses.fromNetwork(one)).length > 0);
+        if (message.t === 'addresses')
+          return this.dial(message.addresses.filter((candidate) => this.addresses.fromNetwork(candidate)).length > 0);
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
@@ -211,15 +212,15 @@ export class Links {
   }
 
   private async end(): Promise<void> {
-    if (this.finder !== null) clearTimeout(this.finder);
-    await Promise.all([this.mesh?.close(), this.nearby?.close()]);
+    if (this.discoveryTimer !== null) clearTimeout(this.discoveryTimer);
+    await Promise.all([this.mesh?.close(), this.discovery?.close()]);
   }
 
   /**
    * Two machines may have the files of one kiosk. Only one of them is linked: the member, or else the first. Otherwise they would take
    * the link from each other again and again.
    */
-  private duplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
+  private refuseDuplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
     const { engine } = this.deps;
     const members = engine.tickets.memberships.at(-1)?.members ?? [];
     if (members.some((member) => member.kiosk === kiosk && member.incarnation === incarnation)) return null;
@@ -238,37 +239,42 @@ export class Links {
     this.hasDuplicateId = false;
     this.dial(this.addresses.fromHello(hello));
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
-    const remembers = hello.remembers.find((of) => of.kiosk === self.id && of.incarnation === incarnation) ?? null;
+    const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });
     this.printers.connected(hello.kiosk);
-    this.found.set(hello.kiosk, { hello, address });
+    this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();
   }
 
   /** Tells each linked kiosk where the others are. Two that have both moved would otherwise never find each other. */
   private shareAddresses(): void {
-    const found = [...this.found.values()];
-    const addresses = found.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
-      [...new Set([host, address])].map((one) => ({ kiosk, host: one, port })),
+    const linkedPeers = [...this.linkedPeers.values()];
+    const addresses = linkedPeers.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
+      [...new Set([host, address])].map((candidate) => ({ kiosk, host: candidate, port })),
     );
-    for (const { hello } of found) if (hello.supports >= OFFLINE_VERSION) this.send(hello.kiosk, { t: 'addresses', addresses });
+    for (const { hello } of linkedPeers) if (hello.supports >= OFFLINE_VERSION) this.send(hello.kiosk, { t: 'addresses', addresses });
   }
 
   private disconnected(kiosk: KioskId): void {
     const now = performance.now();
     const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
-    this.found.delete(kiosk);
+    this.linkedPeers.delete(kiosk);
     this.printers.disconnected(kiosk);
     this.deps.driver.input({ type: 'disconnected', kiosk });
   }
 
   /** Starts mDNS discovery. The module is large, so it is imported lazily. */
-  private async findNearby(): Promise<void> {
+  private async startDiscovery(): Promise<void> {
     const { Discovery } = await import('./discovery');
     if (this.closing !== null) return;
     const { self, files, log } = this.deps;
-    this.nearby = new Discovery({ uid: files.site.uid, self, onFound: (address) => this.dial(this.addresses.fromNetwork(address)), log });
+    this.discovery = new Discovery({
+      uid: files.site.uid,
+      self,
+      onFound: (address) => this.dial(this.addresses.fromNetwork(address)),
+      log,
+    });
   }
 
   private hello(): MeshOptions['hello'] {
@@ -286,11 +292,11 @@ export class Links {
  * @param ownStatus the log of this kiosk
  * @param removedFrom the slot at which the other kiosk was removed, or null
  */
-function linkRefusal(hello: Hello, self: KioskId, own: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
-  if (isOtherLog(hello, own)) {
+function linkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
+  if (isOtherLog(hello, ownStatus)) {
     return {
-      message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${own.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
-      standing: own,
+      message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${ownStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
+      standing: ownStatus,
     };
   }
   if (removedFrom === null) return null;

@@ -6,7 +6,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/m
 import type { Hello } from '../log/messages';
 import { admit } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
-import type { LinkPorts, MeshOptions, TlsFiles } from './options';
+import type { LinkCallbacks, MeshOptions, TlsFiles } from './options';
 import { certificateFault, isTooLarge, tooLarge } from './refusals';
 import {
   CHOSEN_EVENT,
@@ -31,26 +31,26 @@ export class MeshError extends Error {
 /** Accepts connections from other kiosks. Each must pass the limiter, present a site certificate, and send a valid hello. */
 export class Listener {
   /** Accepts TCP connections, and hands those that pass the limiter to `https`. */
-  private readonly door = net.createServer({ noDelay: true }, (socket) => this.knock(socket));
-  private readonly gate: ConnectionLimiter;
+  private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
+  private readonly limiter: ConnectionLimiter;
   private readonly https: https.Server;
   private readonly server: Server;
   private readonly sockets = new Set<TcpSocket>();
-  private listensOn = 0;
-  private retry: NodeJS.Timeout | null = null;
-  private why: LocalizedMessage | null = null;
+  private boundPort = 0;
+  private retryTimer: NodeJS.Timeout | null = null;
+  private listenError: LocalizedMessage | null = null;
 
   constructor(
     private readonly options: MeshOptions,
-    private readonly ports: LinkPorts,
+    private readonly callbacks: LinkCallbacks,
   ) {
-    this.gate = new ConnectionLimiter(
+    this.limiter = new ConnectionLimiter(
       () => performance.now(),
-      (address) => ports.onRefused(`turned away connections from ${address}: too many at once that show no certificate of this site`),
+      (address) => callbacks.onRefused(`turned away connections from ${address}: too many at once that show no certificate of this site`),
     );
     this.https = https.createServer(
       {
-        ...secure(options.tls),
+        ...secureContextOptions(options.tls),
         requestCert: true,
         rejectUnauthorized: true,
         handshakeTimeout: CONNECT_TIMEOUT_MS,
@@ -74,85 +74,85 @@ export class Listener {
       perMessageDeflate: false,
     });
     this.https.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.refuseHandshake(error, socket));
-    this.server.use((socket, next) => this.judge(socket, next));
-    this.server.on('connection', (socket) => this.take(socket));
+    this.server.use((socket, next) => this.authorize(socket, next));
+    this.server.on('connection', (socket) => this.onSocket(socket));
   }
 
   /** The bound port, or 0 before `listen`. It keeps its value after `close`. */
   get port(): number {
-    return this.listensOn;
+    return this.boundPort;
   }
 
   /** The reason why the port can't be bound at the moment. The listener keeps retrying. */
   get linkError(): LocalizedMessage | null {
-    return this.why;
+    return this.listenError;
   }
 
   /** Resolves after the first attempt, and retries in the background if the port is in use. @throws MeshError for other errors */
   async listen(): Promise<void> {
     const { host, port } = this.options.listen;
     const error = await new Promise<NodeJS.ErrnoException | null>((resolve) => {
-      this.door.once('error', resolve);
-      this.door.listen(port, host, () => {
-        this.door.off('error', resolve);
+      this.tcpServer.once('error', resolve);
+      this.tcpServer.listen(port, host, () => {
+        this.tcpServer.off('error', resolve);
         resolve(null);
       });
     });
     if (error === null) {
-      this.why = null;
-      this.listensOn = (this.door.address() as AddressInfo).port;
+      this.listenError = null;
+      this.boundPort = (this.tcpServer.address() as AddressInfo).port;
       // From now on only accepting can fail (too many open files). The callers try again.
-      this.door.on('error', (fault) => this.ports.onRefused(`can't accept a link: ${fault.message}`));
+      this.tcpServer.on('error', (fault) => this.callbacks.onRefused(`can't accept a link: ${fault.message}`));
       return;
     }
     // A process that is exiting may hold the port a little longer, so retry. Any other error is a configuration error.
     if (error.code !== 'EADDRINUSE') throw new MeshError(listenErrorMessage(port, error));
-    this.why = localized('port_taken', port);
-    this.ports.onRefused(toEnglish(this.why));
-    this.retry = setTimeout(() => void this.listen(), LISTEN_RETRY_MS);
+    this.listenError = localized('port_taken', port);
+    this.callbacks.onRefused(toEnglish(this.listenError));
+    this.retryTimer = setTimeout(() => void this.listen(), LISTEN_RETRY_MS);
   }
 
   async close(): Promise<void> {
-    if (this.retry !== null) clearTimeout(this.retry);
+    if (this.retryTimer !== null) clearTimeout(this.retryTimer);
     const forceClose = setTimeout(() => {
       for (const socket of this.sockets) socket.destroy();
     }, CLOSE_GRACE_MS);
     // A server that does not listen never calls back.
-    const shut = this.door.listening ? new Promise((resolve) => this.door.close(resolve)) : Promise.resolve();
+    const tcpClosed = this.tcpServer.listening ? new Promise((resolve) => this.tcpServer.close(resolve)) : Promise.resolve();
     await this.server.close();
     this.https.closeIdleConnections();
-    await shut;
+    await tcpClosed;
     clearTimeout(forceClose);
   }
 
   /** Uses this certificate for new connections. Existing ones are not affected. */
   renew(tls: TlsFiles): void {
-    this.https.setSecureContext(secure(tls));
+    this.https.setSecureContext(secureContextOptions(tls));
   }
 
   reserve(address: string): void {
-    this.gate.reserve(address);
+    this.limiter.reserve(address);
   }
 
-  private knock(socket: TcpSocket): void {
+  private onConnection(socket: TcpSocket): void {
     socket.on('error', () => socket.destroy());
-    this.gate.admit(socket);
+    this.limiter.admit(socket);
     this.sockets.add(socket);
     // Node enforces its request timeouts only after `listen()`, which `https` never gets, so we set our own.
-    const silent = setTimeout(() => socket.destroy(), SILENCE_MS);
-    const late = setTimeout(() => {
-      if (this.gate.isStranger(socket)) socket.destroy();
+    const idleTimer = setTimeout(() => socket.destroy(), SILENCE_MS);
+    const authTimer = setTimeout(() => {
+      if (this.limiter.isUnauthenticated(socket)) socket.destroy();
     }, CONNECT_TIMEOUT_MS);
     socket.once('close', () => {
-      clearTimeout(silent);
-      clearTimeout(late);
+      clearTimeout(idleTimer);
+      clearTimeout(authTimer);
       this.sockets.delete(socket);
     });
     // A connection that was closed without sending anything is readable, too.
     socket.once('readable', () => {
-      clearTimeout(silent);
+      clearTimeout(idleTimer);
       if (socket.readableLength === 0) socket.destroy();
-      else if (this.gate.startHandshake(socket)) this.https.emit('connection', socket);
+      else if (this.limiter.startHandshake(socket)) this.https.emit('connection', socket);
     });
   }
 
@@ -161,14 +161,14 @@ export class Listener {
     const code: unknown = socket.authorizationError;
     const from = socket.remoteAddress === undefined ? '' : ` from ${socket.remoteAddress}`;
     if (code !== null && code !== undefined) {
-      this.ports.onRefused(`refused a link${from}: ${certificateFault(String(code))}`);
+      this.callbacks.onRefused(`refused a link${from}: ${certificateFault(String(code))}`);
     } else if (error.code?.startsWith('ERR_SSL')) {
-      this.ports.onRefused(`refused a link${from}: the caller is not a kiosk, it shows no certificate of this site (${error.code})`);
+      this.callbacks.onRefused(`refused a link${from}: the caller is not a kiosk, it shows no certificate of this site (${error.code})`);
     }
     // Otherwise the connection was lost, or the peer refused our certificate and logs that itself.
   }
 
-  private judge(socket: Socket, next: (error?: Error) => void): void {
+  private authorize(socket: Socket, next: (error?: Error) => void): void {
     const { hello } = this.options;
     const admission = admit(
       hello,
@@ -180,35 +180,35 @@ export class Listener {
     if (admission.ok) socket.data = admission.hello;
     if (refusal === null) next();
     else {
-      this.ports.onRefused(`refused a link: ${refusal.message}`);
+      this.callbacks.onRefused(`refused a link: ${refusal.message}`);
       next(Object.assign(new Error(refusal.message), { data: refusal }));
     }
   }
 
-  private take(socket: Socket): void {
+  private onSocket(socket: Socket): void {
     const hello = socket.data as Hello;
-    const { hello: own, news } = this.options;
-    const decides = own.kiosk < hello.kiosk;
-    if (decides && !this.ports.wants(hello)) {
+    const { hello: ownHello, dynamicHello } = this.options;
+    const isDecider = ownHello.kiosk < hello.kiosk;
+    if (isDecider && !this.callbacks.shouldAccept(hello)) {
       socket.disconnect(true);
       return;
     }
     socket.on('disconnect', (_reason, details) => {
-      if (isTooLarge(details)) this.ports.onRefused(tooLarge(hello.kiosk));
-      this.ports.onUnlink(hello.kiosk, socket);
+      if (isTooLarge(details)) this.callbacks.onRefused(tooLarge(hello.kiosk));
+      this.callbacks.onUnlink(hello.kiosk, socket);
     });
-    socket.on(LINK_REFUSED_EVENT, (value: unknown) => this.ports.onRefusedBy(hello.kiosk, value));
-    socket.emit(HELLO_EVENT, { ...own, ...news(hello.kiosk) });
+    socket.on(LINK_REFUSED_EVENT, (value: unknown) => this.callbacks.onRefusedBy(hello.kiosk, value));
+    socket.emit(HELLO_EVENT, { ...ownHello, ...dynamicHello(hello.kiosk) });
     const link = () => {
-      this.gate.proved(socket.request.socket);
-      this.ports.onLink(socket, hello, peerAddress(socket.request.socket));
+      this.limiter.markAuthenticated(socket.request.socket);
+      this.callbacks.onLink(socket, hello, peerAddress(socket.request.socket));
     };
-    if (decides) link();
+    if (isDecider) link();
     else socket.once(CHOSEN_EVENT, link);
   }
 }
 
-function secure({ key, cert, ca }: TlsFiles) {
+function secureContextOptions({ key, cert, ca }: TlsFiles) {
   return { key, cert, ca, minVersion: 'TLSv1.3' as const };
 }
 

@@ -7,7 +7,7 @@ import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
 import { at, makeBundles, request, type TestMesh, TestNetwork } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
-import { HIGHER_WAITS_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
+import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
 let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
 const network = new TestNetwork();
@@ -33,10 +33,10 @@ async function linkThroughProxy(delayMs = 0) {
 }
 
 describe('links', () => {
-  it.each(['lower', 'higher'])('can be dialled by the %s id; messages arrive in order both ways', async (dials) => {
+  it.each(['lower', 'higher'])('can be dialled by the %s id; messages arrive in order both ways', async (dialer) => {
     const one = await network.mesh(1, bundles[0]);
     const two = await network.mesh(2, bundles[1]);
-    if (dials === 'lower') one.mesh.setPeers([at(2, two)]);
+    if (dialer === 'lower') one.mesh.setPeers([at(2, two)]);
     else two.mesh.setPeers([at(1, one)]);
     await Promise.all([one.linked('+2'), two.linked('+1')]);
     expect([one.mesh.linked(), two.mesh.linked()]).toEqual([[2], [1]]);
@@ -57,10 +57,10 @@ describe('links', () => {
         // At most six pairs dial at once. On a busy machine, more handshakes would all run into their timeout.
         await pairs[index - 6]?.[0].linked('+2');
         // Each kiosk knows two addresses of the other, so up to four connections are opened at once.
-        const ways = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
-        const [toOne, toTwo] = [await ways(1, one), await ways(2, two)];
+        const addressesOf = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
+        const [toOne, toTwo] = [await addressesOf(1, one), await addressesOf(2, two)];
         two.mesh.setPeers(toOne);
-        await setTimeout(HIGHER_WAITS_MS - 100 + 8 * index);
+        await setTimeout(HIGHER_ID_DELAY_MS - 100 + 8 * index);
         one.mesh.setPeers(toTwo);
         await Promise.all([one.linked('+2'), two.linked('+1')]);
       }),
@@ -84,11 +84,11 @@ describe('links', () => {
 
   it('are tried at each address of a kiosk, and by host name', async () => {
     const two = await network.mesh(2, bundles[1]);
-    const nobody = await network.mesh(3, bundles[2]);
-    const old = at(2, nobody);
-    await nobody.mesh.close();
+    const closedNode = await network.mesh(3, bundles[2]);
+    const staleAddress = at(2, closedNode);
+    await closedNode.mesh.close();
     const one = await network.mesh(1, bundles[0], {
-      peers: [old, { ...old, host: 'no-such-kiosk.invalid' }, { ...at(2, two), host: 'localhost' }],
+      peers: [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }, { ...at(2, two), host: 'localhost' }],
     });
     await one.linked('+2');
     expect(one.refusals).toEqual(['no link with kiosk 2: the name no-such-kiosk.invalid is not known']);
@@ -162,11 +162,11 @@ describe('links', () => {
     await one.linked('-2');
     expect(one.mesh.linked()).toEqual([]);
     for (let slot = 1; slot <= 5; slot += 1) expect(one.mesh.send(2, request(slot))).toBe(false);
-    const again = await network.mesh(2, bundles[1], { port });
+    const restarted = await network.mesh(2, bundles[1], { port });
     await one.linked('+2', '-2', '+2');
     one.mesh.send(2, request(99));
-    await again.received(1);
-    expect(again.messages).toEqual([request(99)]);
+    await restarted.received(1);
+    expect(restarted.messages).toEqual([request(99)]);
     expect(two.messages).toEqual([]);
   });
 
@@ -241,15 +241,15 @@ describe('links', () => {
 
 describe('start and end', () => {
   it('waits for a port in use, and dials others meanwhile', async () => {
-    const busy = net.createServer();
-    await new Promise<void>((resolve) => busy.listen(0, '127.0.0.1', resolve));
-    network.onCleanup(() => busy.close());
-    const { port } = busy.address() as net.AddressInfo;
+    const blocker = net.createServer();
+    await new Promise<void>((resolve) => blocker.listen(0, '127.0.0.1', resolve));
+    network.onCleanup(() => blocker.close());
+    const { port } = blocker.address() as net.AddressInfo;
     const one = await network.mesh(1, bundles[0]);
     const two = await network.mesh(2, bundles[1], { port, peers: [at(1, one)] });
     expect(two.mesh.linkError).toEqual(localized('port_taken', port));
     await Promise.all([one.linked('+2'), two.linked('+1')]);
-    busy.close();
+    blocker.close();
     await expect.poll(() => two.mesh.linkError, { timeout: 10_000 }).toBe(null);
     const three = await network.mesh(3, bundles[2], { peers: [at(2, two)] });
     await three.linked('+2');

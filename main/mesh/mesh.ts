@@ -5,8 +5,8 @@ import { invariant } from '../../shared/invariant';
 import { type Hello, logStatusSchema, type Message, messageSchema } from '../log/messages';
 import { Dialer } from './dialer';
 import { Listener } from './listener';
-import { Names } from './names';
-import type { LinkPorts, LinkRefusal, MeshOptions, PeerAddress, TlsFiles, Wire } from './options';
+import { HostResolver } from './names';
+import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress, TlsFiles } from './options';
 import { quote, Refusals } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
 
@@ -18,13 +18,13 @@ const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((opti
  * refuse bad input and never throw, since an uncaught error would end the process.
  */
 export class Mesh {
-  private readonly links = new Map<KioskId, { readonly wire: Wire; readonly hello: Hello; isSilent: boolean }>();
+  private readonly links = new Map<KioskId, { readonly wire: LinkSocket; readonly hello: Hello; isSilent: boolean }>();
   private readonly dialers = new Map<KioskId, readonly Dialer[]>();
   private readonly listener: Listener;
   private readonly refusals: Refusals;
-  private readonly names = new Names();
-  private readonly ports: LinkPorts = {
-    wants: (hello) => this.wants(hello),
+  private readonly resolver = new HostResolver();
+  private readonly callbacks: LinkCallbacks = {
+    shouldAccept: (hello) => this.shouldAccept(hello),
     onFound: (address) => this.listener.reserve(address),
     onLink: (wire, hello, address) => this.link(wire, hello, address),
     onUnlink: (kiosk, wire) => this.unlink(kiosk, wire),
@@ -32,10 +32,10 @@ export class Mesh {
     onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
   };
   /** When each link was first found to be no longer allowed. It is closed `REMOVED_GRACE_MS` later. */
-  private readonly unwanted = new WeakMap<Wire, number>();
+  private readonly disallowedSince = new WeakMap<LinkSocket, number>();
   private tls: TlsFiles;
   private closed = false;
-  private ended: Promise<void> = Promise.resolve();
+  private closePromise: Promise<void> = Promise.resolve();
 
   private constructor(private readonly options: MeshOptions) {
     this.tls = options.tls;
@@ -45,7 +45,7 @@ export class Mesh {
       },
       () => performance.now(),
     );
-    this.listener = new Listener(options, this.ports);
+    this.listener = new Listener(options, this.callbacks);
   }
 
   /**
@@ -72,8 +72,8 @@ export class Mesh {
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {
-      const [why = null, ...others] = dialers.map(({ linkError }) => linkError);
-      if (why !== null && !others.includes(null) && !this.links.has(kiosk)) return why;
+      const [firstError = null, ...others] = dialers.map(({ linkError }) => linkError);
+      if (firstError !== null && !others.includes(null) && !this.links.has(kiosk)) return firstError;
     }
     return null;
   }
@@ -97,14 +97,14 @@ export class Mesh {
     for (const kiosk of new Set([...this.dialers.keys(), ...peers.map((peer) => peer.kiosk)])) {
       const addresses = peers.filter((peer) => peer.kiosk === kiosk);
       const before = this.findDialers(kiosk);
-      const kept = before.filter((dialer) => addresses.some((address) => dialer.isFor(address)));
-      const added = addresses
+      const keptDialers = before.filter((dialer) => addresses.some((address) => dialer.isFor(address)));
+      const newDialers = addresses
         .filter((address) => !before.some((dialer) => dialer.isFor(address)))
-        .map((address) => new Dialer(address, this.options, this.ports, this.names, () => this.tls));
+        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, () => this.tls));
       const link = this.links.get(kiosk);
-      for (const dialer of before) if (!kept.includes(dialer)) dialer.end();
-      if (link === undefined || link.isSilent) for (const dialer of added) dialer.begin();
-      this.dialers.set(kiosk, [...kept, ...added]);
+      for (const dialer of before) if (!keptDialers.includes(dialer)) dialer.end();
+      if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.begin();
+      this.dialers.set(kiosk, [...keptDialers, ...newDialers]);
     }
   }
 
@@ -142,9 +142,9 @@ export class Mesh {
     const now = performance.now();
     for (const [kiosk, { wire, hello }] of [...this.links]) {
       const refusal = this.options.linkRefusal(hello);
-      const since = this.unwanted.get(wire) ?? now;
-      if (refusal === null) this.unwanted.delete(wire);
-      else if (now - since < REMOVED_GRACE_MS) this.unwanted.set(wire, since);
+      const since = this.disallowedSince.get(wire) ?? now;
+      if (refusal === null) this.disallowedSince.delete(wire);
+      else if (now - since < REMOVED_GRACE_MS) this.disallowedSince.set(wire, since);
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
         wire.emit(LINK_REFUSED_EVENT, refusal);
@@ -156,9 +156,9 @@ export class Mesh {
   private refusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
     const { removedFrom, isRevoked, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
-    if (isWhole(removedFrom)) this.options.onRemoved(removedFrom);
+    if (isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
     if (isRevoked === true) this.options.onRevoked();
-    if (isDouble === true) this.options.onDouble();
+    if (isDouble === true) this.options.onDuplicateId();
     const parsed = logStatusSchema.safeParse(standing);
     if (parsed.success) this.options.onOtherLog(kiosk, parsed.data);
   }
@@ -167,9 +167,9 @@ export class Mesh {
   close(): Promise<void> {
     if (!this.closed) {
       this.closed = true;
-      this.ended = this.end();
+      this.closePromise = this.end();
     }
-    return this.ended;
+    return this.closePromise;
   }
 
   private end(): Promise<void> {
@@ -181,22 +181,22 @@ export class Mesh {
   }
 
   /** Accepts a connection unless there is already a live link with the same incarnation of that kiosk. */
-  private wants({ kiosk, incarnation }: Hello): boolean {
+  private shouldAccept({ kiosk, incarnation }: Hello): boolean {
     const link = this.links.get(kiosk);
     return link === undefined || !link.wire.connected || link.hello.incarnation !== incarnation;
   }
 
   /** A new link replaces the old one, which may be dead without this side having noticed. */
-  private link(wire: Wire, hello: Hello, address: string): void {
-    const old = this.links.get(hello.kiosk);
-    if (this.closed || old?.wire === wire) return;
-    if (old !== undefined) {
-      if (old.hello.incarnation !== hello.incarnation) {
+  private link(wire: LinkSocket, hello: Hello, address: string): void {
+    const oldLink = this.links.get(hello.kiosk);
+    if (this.closed || oldLink?.wire === wire) return;
+    if (oldLink !== undefined) {
+      if (oldLink.hello.incarnation !== hello.incarnation) {
         this.refusals.add(`kiosk ${hello.kiosk} runs twice, with two data folders: end one of the two`);
       }
       this.links.delete(hello.kiosk);
       this.options.onDisconnected(hello.kiosk);
-      old.wire.disconnect(true);
+      oldLink.wire.disconnect(true);
     }
     this.links.set(hello.kiosk, { wire, hello, isSilent: false });
     wire.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, wire, value));
@@ -204,19 +204,19 @@ export class Mesh {
     this.options.onConnected(hello, address);
   }
 
-  private drop(kiosk: KioskId, wire: Wire): void {
+  private drop(kiosk: KioskId, wire: LinkSocket): void {
     this.unlink(kiosk, wire);
     wire.disconnect(true);
   }
 
-  private unlink(kiosk: KioskId, wire: Wire): void {
+  private unlink(kiosk: KioskId, wire: LinkSocket): void {
     if (this.closed || this.links.get(kiosk)?.wire !== wire) return;
     this.links.delete(kiosk);
     for (const dialer of this.findDialers(kiosk)) dialer.begin();
     this.options.onDisconnected(kiosk);
   }
 
-  private receive(kiosk: KioskId, wire: Wire, value: unknown): void {
+  private receive(kiosk: KioskId, wire: LinkSocket, value: unknown): void {
     const link = this.links.get(kiosk);
     if (this.closed || link?.wire !== wire) return;
     const parsed = messageSchema.safeParse(value);
@@ -238,7 +238,7 @@ export class Mesh {
   }
 }
 
-function isWhole(value: unknown): value is number {
+function isSafeInteger(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value);
 }
 

@@ -3,8 +3,8 @@ import { isIP } from 'node:net';
 import { LOOKUP_MS } from './settings';
 
 /** Resolves host names in the background. If the name service fails or hangs, the last result is used. */
-export class Names {
-  private readonly known = new Map<string, readonly string[]>();
+export class HostResolver {
+  private readonly cache = new Map<string, readonly string[]>();
   /** When each name may be looked up again. A lookup occupies a thread until it ends, so only one runs at a time for each name. */
   private readonly dueAt = new Map<string, number>();
 
@@ -12,18 +12,18 @@ export class Names {
   find(host: string): readonly string[] {
     if (isIP(host) !== 0) return [host];
     if (performance.now() >= (this.dueAt.get(host) ?? 0)) void this.lookUp(host);
-    return this.known.get(host) ?? [];
+    return this.cache.get(host) ?? [];
   }
 
   /** Reports whether a name was looked up, and never found. */
   isMissing(host: string): boolean {
-    return this.known.get(host)?.length === 0;
+    return this.cache.get(host)?.length === 0;
   }
 
   private async lookUp(host: string): Promise<void> {
     this.dueAt.set(host, Number.POSITIVE_INFINITY);
-    const found = await lookup(host, { all: true }).catch(() => null);
-    this.known.set(host, found?.map(({ address }) => address) ?? this.known.get(host) ?? []);
+    const results = await lookup(host, { all: true }).catch(() => null);
+    this.cache.set(host, results?.map(({ address }) => address) ?? this.cache.get(host) ?? []);
     this.dueAt.set(host, performance.now() + LOOKUP_MS);
   }
 }

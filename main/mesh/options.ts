@@ -7,7 +7,7 @@ export interface PeerAddress {
   readonly host: string;
   readonly port: number;
   /** True if the address comes from an unauthenticated source, such as mDNS. */
-  readonly isHearsay?: boolean;
+  readonly isUnverified?: boolean;
 }
 
 export interface TlsFiles {
@@ -33,7 +33,7 @@ export interface MeshOptions {
   /** The constant part of this kiosk's hello. */
   readonly hello: Omit<Hello, keyof LogStatus | 'remembers'>;
   /** Returns the part of the hello that depends on the time and on the peer. */
-  news(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
+  dynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   linkRefusal(hello: Hello): LinkRefusal | null;
   isRevoked(serial: string): boolean;
@@ -41,7 +41,7 @@ export interface MeshOptions {
   onRemoved(slot: Slot): void;
   onRevoked(): void;
   /** Called when a peer reports that another machine is using this kiosk's id. */
-  onDouble(): void;
+  onDuplicateId(): void;
   /** Another kiosk has a different log. It may have been removed since. */
   onOtherLog(kiosk: KioskId, status: LogStatus): void;
   /** Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
@@ -59,20 +59,20 @@ export interface MeshOptions {
 }
 
 /** One end of a link: a client or server socket of socket.io. */
-export interface Wire {
+export interface LinkSocket {
   readonly connected: boolean;
   emit(event: string, value: unknown): unknown;
   on(event: string, listener: (value: unknown) => void): unknown;
   disconnect(close?: boolean): unknown;
 }
 
-export interface LinkPorts {
+export interface LinkCallbacks {
   /** Whether this connection should become the link. Asked only on the side that decides. */
-  wants(hello: Hello): boolean;
+  shouldAccept(hello: Hello): boolean;
   /** A kiosk of the site is at this IP address. */
   onFound(address: string): void;
-  onLink(wire: Wire, hello: Hello, address: string): void;
-  onUnlink(kiosk: KioskId, wire: Wire): void;
+  onLink(wire: LinkSocket, hello: Hello, address: string): void;
+  onUnlink(kiosk: KioskId, wire: LinkSocket): void;
   onRefused(message: string): void;
   /** The other side refused the link; `value` is its reason. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;

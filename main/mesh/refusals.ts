@@ -29,7 +29,7 @@ export function quote(text: string): string {
 }
 
 /** OpenSSL's codes for certificates of another authority. */
-const FOREIGN = new Set([
+const UNKNOWN_ISSUER_CODES = new Set([
   'CERT_SIGNATURE_FAILURE',
   'DEPTH_ZERO_SELF_SIGNED_CERT',
   'SELF_SIGNED_CERT_IN_CHAIN',
@@ -37,23 +37,23 @@ const FOREIGN = new Set([
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
 ]);
-const OUT_OF_DATE = new Set(['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID']);
+const OUT_OF_DATE_CODES = new Set(['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID']);
 
 export function certificateFault(code: string): string {
-  if (FOREIGN.has(code)) return 'its certificate is from another site';
-  if (OUT_OF_DATE.has(code)) return 'its certificate has expired, or the clocks of the two machines differ';
+  if (UNKNOWN_ISSUER_CODES.has(code)) return 'its certificate is from another site';
+  if (OUT_OF_DATE_CODES.has(code)) return 'its certificate has expired, or the clocks of the two machines differ';
   return `its certificate is not accepted (${code})`;
 }
 
 export function isOutOfDate(code: string): boolean {
-  return OUT_OF_DATE.has(code);
+  return OUT_OF_DATE_CODES.has(code);
 }
 
 export function isCertificateFault(code: string): boolean {
-  return FOREIGN.has(code) || OUT_OF_DATE.has(code);
+  return UNKNOWN_ISSUER_CODES.has(code) || OUT_OF_DATE_CODES.has(code);
 }
 
-interface Described {
+interface DisconnectDetails {
   readonly message?: unknown;
   readonly description?: { readonly message?: unknown } | null;
 }
@@ -64,7 +64,7 @@ interface Described {
  */
 export function isTooLarge(details: unknown): boolean {
   if (typeof details !== 'object' || details === null) return false;
-  const { message, description } = details as Described;
+  const { message, description } = details as DisconnectDetails;
   return [message, description?.message].some((text) => typeof text === 'string' && text.includes('Max payload size exceeded'));
 }
 

@@ -7,7 +7,7 @@ export const CONNECT_TIMEOUT_MS = 10_000;
 export const DIAL_TIMEOUT_MS = 2_000;
 export const DIAL_TIMEOUT_MAX_MS = 16_000;
 /** The kiosk with the higher id waits this long before it dials, so that two kiosks rarely dial each other at once. */
-export const HIGHER_WAITS_MS = 1_000;
+export const HIGHER_ID_DELAY_MS = 1_000;
 /** While a kiosk is dialled, its name is looked up this often. */
 export const LOOKUP_MS = 1_000;
 /**
@@ -22,7 +22,7 @@ export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
 export const REFUSED_RETRY_MS = 2_000;
 /** This many consecutive hang-ups are logged. A single one may be a crash, but a peer that rejects our certificate hangs up every time. */
-export const HANG_UPS_TOLD = 3;
+export const HANG_UPS_BEFORE_LOG = 3;
 /** `close` waits this long for a frozen peer (ws would wait 30 s). */
 export const CLOSE_GRACE_MS = 500;
 /** The maximum message size. A larger message closes the link. It must exceed `PAGE_BYTES` characters of three bytes each. */
@@ -39,8 +39,8 @@ export const MESSAGE_EVENT = 'm';
 /** Tells a kiosk why it is refused, before the connection is closed. */
 export const LINK_REFUSED_EVENT = 'turned-away';
 /** The limits on unauthenticated connections: from all unknown addresses together, and from any one address. */
-export const STRANGERS_MAX = 64;
-export const STRANGERS_PER_ADDRESS = 24;
+export const UNAUTHENTICATED_MAX = 64;
+export const UNAUTHENTICATED_PER_ADDRESS = 24;
 /** A connection that sends nothing is closed after this. */
 export const SILENCE_MS = 3_000;
 /** TLS handshakes per second for one address, after a first burst. One takes about a millisecond. */

@@ -12,11 +12,11 @@ import { Refusals } from './refusals';
 import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
 
 let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
-let strangers: readonly [TlsFiles, TlsFiles, TlsFiles];
+let foreignBundles: readonly [TlsFiles, TlsFiles, TlsFiles];
 const network = new TestNetwork();
 
 beforeAll(async () => {
-  [bundles, strangers] = await Promise.all([makeBundles(), makeBundles('uid11111')]);
+  [bundles, foreignBundles] = await Promise.all([makeBundles(), makeBundles('uid11111')]);
 });
 afterEach(() => network.closeAll());
 
@@ -37,13 +37,13 @@ function rogueClient(node: TestMesh, files: TlsFiles, hello: object): Socket {
 }
 
 /** Starts a raw socket.io server with a kiosk's certificate, and returns its port. `onConnection` handles each connection. */
-async function rogueServer(files: TlsFiles, behave: (socket: ServerSocket) => void): Promise<number> {
-  const secure = https.createServer({ ...files, requestCert: true, rejectUnauthorized: true });
-  const server = new Server(secure, { transports: ['websocket'], serveClient: false });
-  server.on('connection', behave);
-  await new Promise<void>((resolve) => secure.listen(0, '127.0.0.1', resolve));
+async function rogueServer(files: TlsFiles, onConnection: (socket: ServerSocket) => void): Promise<number> {
+  const httpsServer = https.createServer({ ...files, requestCert: true, rejectUnauthorized: true });
+  const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
+  server.on('connection', onConnection);
+  await new Promise<void>((resolve) => httpsServer.listen(0, '127.0.0.1', resolve));
   network.onCleanup(() => server.close());
-  return (secure.address() as AddressInfo).port;
+  return (httpsServer.address() as AddressInfo).port;
 }
 
 function refusal(socket: Socket): Promise<string> {
@@ -53,7 +53,7 @@ function refusal(socket: Socket): Promise<string> {
 describe('strangers (S15)', () => {
   it('a certificate of another site is refused, and both sides say why', async () => {
     const two = await network.mesh(2, bundles[1]);
-    const one = await network.mesh(1, { ...strangers[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
+    const one = await network.mesh(1, { ...foreignBundles[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
     await two.refused(/refused a link.*: its certificate is from another site/);
     await one.refused(
       /no link with kiosk 2 at 127\.0\.0\.1:\d+: it closes the connection at once, perhaps because it refuses this kiosk's certificate/,
@@ -62,16 +62,16 @@ describe('strangers (S15)', () => {
   });
 
   it('a kiosk does not link with a kiosk of another site', async () => {
-    const two = await network.mesh(2, strangers[1]);
+    const two = await network.mesh(2, foreignBundles[1]);
     const one = await network.mesh(1, bundles[0], { peers: [at(2, two)] });
     await one.refused(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its certificate is from another site/);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
-  it.each<[string, (place: { host: string; port: number }) => net.Socket]>([
-    ['no certificate', (place) => tls.connect({ ...place, rejectUnauthorized: false })],
-    ['an old TLS', (place) => tls.connect({ ...place, ...bundles[0], maxVersion: 'TLSv1.2' })],
-    ['plain text', (place) => net.connect(place).end('GET / HTTP/1.0\r\n\r\n')],
+  it.each<[string, (address: { host: string; port: number }) => net.Socket]>([
+    ['no certificate', (address) => tls.connect({ ...address, rejectUnauthorized: false })],
+    ['an old TLS', (address) => tls.connect({ ...address, ...bundles[0], maxVersion: 'TLSv1.2' })],
+    ['plain text', (address) => net.connect(address).end('GET / HTTP/1.0\r\n\r\n')],
   ])('%s is refused', async (_what, dial) => {
     const two = await network.mesh(2, bundles[1]);
     const socket = dial({ host: '127.0.0.1', port: two.mesh.port });
@@ -92,10 +92,10 @@ describe('strangers (S15)', () => {
       { protocol: PROTOCOL_VERSION + 1 },
       new RegExp(`kiosk-1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`),
     ],
-  ])('%s is refused, and both sides say why', async (_what, changes, words) => {
+  ])('%s is refused, and both sides say why', async (_what, changes, pattern) => {
     const two = await network.mesh(2, bundles[1]);
     const one = await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: changes });
-    await Promise.all([one.refused(words), two.refused(words)]);
+    await Promise.all([one.refused(pattern), two.refused(pattern)]);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
@@ -169,10 +169,10 @@ describe('rogue peers (S34)', () => {
     await two.received(1);
     expect(two.messages).toEqual([request(2)]);
     expect(two.links).toEqual(['+1']);
-    const said = (words: string) => two.refusals.filter((message) => message.includes(words)).length;
-    expect(said('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 0.1.0')).toBe(1);
-    expect(said('ignored a malformed "accepted" message of kiosk 1: ballot')).toBe(1);
-    expect(said('without a type')).toBe(1);
+    const countRefusals = (pattern: string) => two.refusals.filter((message) => message.includes(pattern)).length;
+    expect(countRefusals('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 0.1.0')).toBe(1);
+    expect(countRefusals('ignored a malformed "accepted" message of kiosk 1: ballot')).toBe(1);
+    expect(countRefusals('without a type')).toBe(1);
     expect(two.refusals).toHaveLength(5);
   });
 
@@ -223,20 +223,20 @@ describe('rogue peers (S34)', () => {
 
 describe('refusals', () => {
   it('are logged once a minute each, and their number is bounded', () => {
-    const told: string[] = [];
+    const logLines: string[] = [];
     let now = 0;
     const refusals = new Refusals(
-      (message) => told.push(message),
+      (message) => logLines.push(message),
       () => now,
     );
     for (let turn = 0; turn < 3; turn += 1) refusals.add('a');
     refusals.add('b', 'key');
     refusals.add('c', 'key');
-    expect(told).toEqual(['a', 'b']);
+    expect(logLines).toEqual(['a', 'b']);
     now = REPEAT_REFUSAL_MS;
     refusals.add('a');
-    expect(told).toEqual(['a', 'b', 'a']);
+    expect(logLines).toEqual(['a', 'b', 'a']);
     for (let index = 0; index < 2 * REFUSALS_MAX; index += 1) refusals.add(`flood ${index}`);
-    expect(told).toHaveLength(2 + REFUSALS_MAX);
+    expect(logLines).toHaveLength(2 + REFUSALS_MAX);
   });
 });

@@ -50,19 +50,19 @@ async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps)
     case 'sales':
       return salesTable(query.query, texts, deps);
     case 'report': {
-      const table = tableWith(REPORT_COLUMNS, texts, deps);
+      const table = createTable(REPORT_COLUMNS, texts, deps);
       table.add(reportRows(await deps.report(query.query), texts));
       return table;
     }
     case 'shifts': {
-      const table = tableWith(SHIFT_COLUMNS, texts, deps);
+      const table = createTable(SHIFT_COLUMNS, texts, deps);
       table.add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
       return table;
     }
   }
 }
 
-function tableWith(columns: readonly (keyof CsvTexts['columns'])[], texts: CsvTexts, { locality }: ExportDeps): CsvTable {
+function createTable(columns: readonly (keyof CsvTexts['columns'])[], texts: CsvTexts, { locality }: ExportDeps): CsvTable {
   return new CsvTable(
     columns.map((column) => texts.columns[column]),
     { ...locality, decimalComma: texts.decimalComma },
@@ -70,7 +70,7 @@ function tableWith(columns: readonly (keyof CsvTexts['columns'])[], texts: CsvTe
 }
 
 async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
-  const table = tableWith(SALE_COLUMNS, texts, deps);
+  const table = createTable(SALE_COLUMNS, texts, deps);
   let before: number | null = null;
   do {
     const page: SearchPage = await deps.search({ ...query, limit: PAGE_SALES, ...(before === null ? {} : { before }) });
@@ -85,13 +85,13 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
 /** One row per category, and one more for each refund of its tickets. */
 function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
-    const left = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
+    const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
     const reversed = sale.reversals.flatMap((reversal) =>
       reversal.items
         .filter(({ event, category }) => event === item.event && category === item.category)
         .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), reversal })),
     );
-    return [{ tickets: left, reversal: null }, ...reversed]
+    return [{ tickets: liveTickets, reversal: null }, ...reversed]
       .filter(({ tickets }) => tickets.length > 0)
       .map(({ tickets, reversal }) => [
         { id: sale.sale },
@@ -118,9 +118,9 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
 }
 
 function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, texts: CsvTexts): CsvCell[][] {
-  const row = (by: keyof CsvTexts['groups'], of: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
+  const row = (by: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
     texts.groups[by],
-    of,
+    key,
     name,
     figures.sales,
     figures.tickets,

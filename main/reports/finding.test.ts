@@ -50,9 +50,19 @@ function apply(tickets: Tickets, command: Command): void {
 /** Makes these sales, and undoes some of them. */
 function applySales(specs: readonly Partial<SaleSpec>[], tickets = openOffice()): Tickets {
   for (const [index, saleSpec] of specs.entries()) {
-    const { n = 1, two = false, event: of = 'match', category = 'adult', kiosk = 1, clerk = 0, at = 0, payment = 'cash', end } = saleSpec;
+    const {
+      n = 1,
+      two = false,
+      event: value = 'match',
+      category = 'adult',
+      kiosk = 1,
+      clerk = 0,
+      at = 0,
+      payment = 'cash',
+      end,
+    } = saleSpec;
     const base = { kiosk, clerk: CLERKS[clerk]!, issued: 0, at };
-    const items = [{ event: of, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
+    const items = [{ event: value, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
     const slot = tickets.applied + 1;
     apply(tickets, { op: 'buy', requestId: `r${slot}`, ...base, items, payment: { kind: payment } });
     // Undone later, by another clerk at another kiosk.
@@ -120,32 +130,33 @@ describe('a search', () => {
       { requiredKeys: [] },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(saleSpec, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (specs, asked, limit) => {
+      fc.asyncProperty(fc.array(saleSpec, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (specs, criteria, limit) => {
         const tickets = applySales(specs);
-        const number = asked.text === undefined ? null : Number(asked.text);
+        const number = criteria.text === undefined ? null : Number(criteria.text);
         const expected = listSales(tickets)
           .filter(
             (sale) =>
-              (asked.kiosk === undefined || sale.kiosk === asked.kiosk) &&
-              (asked.clerk === undefined || sale.clerk === asked.clerk) &&
-              (asked.payment === undefined || sale.payment.kind === asked.payment) &&
-              (asked.status === undefined || sale.status === asked.status) &&
-              (asked.from === undefined || sale.at >= asked.from) &&
-              (asked.to === undefined || sale.at < asked.to) &&
+              (criteria.kiosk === undefined || sale.kiosk === criteria.kiosk) &&
+              (criteria.clerk === undefined || sale.clerk === criteria.clerk) &&
+              (criteria.payment === undefined || sale.payment.kind === criteria.payment) &&
+              (criteria.status === undefined || sale.status === criteria.status) &&
+              (criteria.from === undefined || sale.at >= criteria.from) &&
+              (criteria.to === undefined || sale.at < criteria.to) &&
               sale.items.some(
-                (item) => (asked.event === undefined || item.event === asked.event) && (number === null || item.tickets.includes(number)),
+                (item) =>
+                  (criteria.event === undefined || item.event === criteria.event) && (number === null || item.tickets.includes(number)),
               ),
           )
           .reverse();
-        const found: SaleView[] = [];
+        const matches: SaleView[] = [];
         for (let before: number | undefined; ; ) {
-          const page = await searchSales({ ...asked, limit, ...(before === undefined ? {} : { before }) }, searchDeps(tickets));
-          found.push(...page.sales);
+          const page = await searchSales({ ...criteria, limit, ...(before === undefined ? {} : { before }) }, searchDeps(tickets));
+          matches.push(...page.sales);
           expect(page.sales.length).toBeLessThanOrEqual(limit);
           if (page.next === null) break;
           before = page.next;
         }
-        expect(found).toEqual(expected);
+        expect(matches).toEqual(expected);
       }),
       { numRuns: 60 },
     );
@@ -173,7 +184,7 @@ describe('a search', () => {
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
       const count = async (rest: object) =>
         (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...rest }, searchDeps(tickets))).sales.length;
-      for (const [fits, not] of [
+      for (const [matching, mismatching] of [
         [{ event: 'gala' }, { event: 'match' }],
         [{ kiosk: 1 }, { kiosk: 2 }],
         [{ clerk: 'ann' }, { clerk: 'bob' }],
@@ -183,8 +194,8 @@ describe('a search', () => {
         [{ from: 5 }, { from: 6 }],
         [{ to: 6 }, { to: 5 }],
       ]) {
-        expect(await count(fits!), `${text} ${JSON.stringify(fits)}`).toBe(1);
-        expect(await count(not!), `${text} ${JSON.stringify(not)}`).toBe(0);
+        expect(await count(matching!), `${text} ${JSON.stringify(matching)}`).toBe(1);
+        expect(await count(mismatching!), `${text} ${JSON.stringify(mismatching)}`).toBe(0);
       }
     }
   });
@@ -250,17 +261,22 @@ describe('an open screen', () => {
       tickets.inventory.pools[1]!.cancelled = true;
       const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
       const reports = new Reports({ ...searchDeps(tickets), history, salesTotals: createTotals(() => tickets) } as never);
-      const ask = () =>
+      const runQueries = () =>
         Promise.all([
           reports.search({ event: 'gala', limit: 60 }),
           reports.report({}),
           refunds({ op: 'refunds' }, tickets),
           reports.membershipChanges(),
         ]);
-      await ask();
+      await runQueries();
       applySales([sale], tickets);
       vi.clearAllMocks();
-      expect(await ask()).toMatchObject([{ sales: [{ sale: '2.1' }] }, { totals: { sales: sales + 2 } }, { sales: 1 }, [{ slot: 1 }]]);
+      expect(await runQueries()).toMatchObject([
+        { sales: [{ sale: '2.1' }] },
+        { totals: { sales: sales + 2 } },
+        { sales: 1 },
+        [{ slot: 1 }],
+      ]);
       return [...spies, history.range].map(({ mock }) => mock.calls.length);
     };
     expect(await measure(3_000)).toEqual(await measure(300));
@@ -284,7 +300,7 @@ describe('reports', () => {
       { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' },
     ]);
     const totals = createTotals(() => tickets);
-    const left = async (from: SalesTotals, event?: string) => {
+    const netSales = async (from: SalesTotals, event?: string) => {
       const { sales, backSales } = (await from.report({ event })).totals;
       return sales - backSales;
     };
@@ -295,7 +311,7 @@ describe('reports', () => {
     ] as const) {
       apply(tickets, { op: 'void', requestId: event + number, ...ANN, sale: '2.1', tickets: [{ event, number }] });
       for (const from of [totals, createTotals(() => tickets)])
-        expect([await left(from), await left(from, 'gala'), await left(from, 'match')]).toEqual(expected);
+        expect([await netSales(from), await netSales(from, 'gala'), await netSales(from, 'match')]).toEqual(expected);
     }
   });
 
@@ -305,27 +321,27 @@ describe('reports', () => {
         fc.array(saleSpec, { maxLength: 12 }),
         fc.array(saleSpec, { maxLength: 6 }),
         fc.boolean(),
-        async (first, second, jump) => {
+        async (first, second, usesSnapshot) => {
           let tickets = applySales(first);
           const salesTotals = createTotals(() => tickets);
           await salesTotals.report({});
           // Sometimes a snapshot replaces the state.
-          if (jump) tickets = new Tickets(tickets.snapshot());
+          if (usesSnapshot) tickets = new Tickets(tickets.snapshot());
           applySales(second, tickets);
           const report = await salesTotals.report({});
           const sales = listSales(tickets).filter(({ status }) => status !== 'cancelled');
           const voids = sales.filter(({ status }) => status === 'void');
-          const figures = (sold: readonly SaleView[], back: readonly SaleView[]) => ({
+          const figures = (sold: readonly SaleView[], refunded: readonly SaleView[]) => ({
             sales: sold.length,
             tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
             cents: sold.reduce((sum, { total }) => sum + total, 0),
-            backSales: back.length,
-            backTickets: back.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
-            backCents: back.reduce((sum, { total }) => sum + total, 0),
+            backSales: refunded.length,
+            backTickets: refunded.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
+            backCents: refunded.reduce((sum, { total }) => sum + total, 0),
           });
           expect(report.totals).toEqual(figures(sales, voids));
           for (const kiosk of [1, 2, 3, 9])
-            expect(report.kiosks.find((one) => one.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
+            expect(report.kiosks.find((row) => row.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
               kiosk,
               name: `Gate ${kiosk}`,
               ...figures(
@@ -334,14 +350,14 @@ describe('reports', () => {
               ),
             });
           for (const clerk of [...CLERKS, 'max'])
-            expect(report.clerks.find((one) => one.clerk === clerk)?.cents ?? 0).toBe(
+            expect(report.clerks.find((row) => row.clerk === clerk)?.cents ?? 0).toBe(
               figures(
                 sales.filter((sale) => sale.clerk === clerk),
                 [],
               ).cents,
             );
           for (const payment of ['cash', 'card'] as const)
-            expect(report.payments.find((one) => one.payment === payment)).toEqual({
+            expect(report.payments.find((row) => row.payment === payment)).toEqual({
               payment,
               ...figures(
                 sales.filter((sale) => sale.payment.kind === payment),
@@ -351,7 +367,7 @@ describe('reports', () => {
           for (const { from, sales: count } of report.hours)
             expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
           const ticketCount = report.events.reduce((sum, { tickets: n, categories }) => {
-            expect(categories.reduce((of, category) => of + category.tickets, 0)).toBe(n);
+            expect(categories.reduce((value, category) => value + category.tickets, 0)).toBe(n);
             return sum + n;
           }, 0);
           expect(ticketCount).toBe(report.totals.tickets);
@@ -409,7 +425,7 @@ describe('reports', () => {
     expect((await salesTotals.report({ to: HOUR_MS })).totals.sales).toBe(1);
     const gala = await salesTotals.report({ event: 'gala' });
     expect(gala.totals.sales).toBe(1);
-    expect(gala.events.map((one) => one.event)).toEqual(['gala']);
+    expect(gala.events.map((row) => row.event)).toEqual(['gala']);
     expect((await salesTotals.report({ event: 'opera' })).events).toEqual([]);
   });
 

@@ -14,12 +14,12 @@ export class Hours {
   /** Start of the hour that contains `at`; both in ms since 1970. */
   hourStart(at: number): number {
     const quarter = Math.floor(at / QUARTER_MS);
-    const known = this.starts.get(quarter);
-    if (known !== undefined) return known;
+    const cached = this.starts.get(quarter);
+    if (cached !== undefined) return cached;
     // Created on first use, because the first one takes 10 ms.
     this.minutes ??= new Intl.DateTimeFormat('en', { timeZone: this.timeZone(), minute: 'numeric' });
-    const begin = quarter * QUARTER_MS;
-    const start = begin - ((Number(this.minutes.format(begin)) * MINUTE_MS) % HOUR_MS);
+    const quarterStart = quarter * QUARTER_MS;
+    const start = quarterStart - ((Number(this.minutes.format(quarterStart)) * MINUTE_MS) % HOUR_MS);
     if (this.starts.size >= CACHE_MAX) this.starts.clear();
     this.starts.set(quarter, start);
     return start;

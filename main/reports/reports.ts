@@ -42,8 +42,8 @@ export class Reports {
     return exportCsv(query, language, {
       site: this.deps.site,
       locality: this.deps.locality(),
-      search: (what) => this.search(what),
-      report: (what) => this.deps.salesTotals.report(what),
+      search: (subquery) => this.search(subquery),
+      report: (subquery) => this.deps.salesTotals.report(subquery),
       shifts: (before, limit) => this.deps.tickets().shifts.list(before, limit),
     });
   }

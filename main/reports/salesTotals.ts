@@ -7,7 +7,7 @@ import type { SaleFacts, Tickets } from '../tickets';
 import type { Hours } from './hours';
 
 /** How many rows or cells are processed per turn of the event loop. That takes a few milliseconds at most. */
-const SLICE = 500;
+const ROWS_PER_TURN = 500;
 
 /** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
 interface Cell {
@@ -42,21 +42,21 @@ export class SalesTotals {
   private cells = new Map<string, Cell>();
   /** The sums for the last query. New sales are added to them too, so that an open report need not add up all cells again. */
   private sums: Sums | null = null;
-  private counted: Tickets | null = null;
+  private countedState: Tickets | null = null;
   private nextSale = 0;
   private nextReversal = 0;
   private corrections = 0;
-  private running: Promise<void> = Promise.resolve();
+  private queue: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: TotalsDeps) {}
 
   /** Reports on the whole hours that begin within the requested time. */
   report(query: ReportQuery): Promise<SalesReport> {
-    const report = this.running.then(async () => {
+    const report = this.queue.then(async () => {
       await this.catchUp();
       return this.addUp(query);
     });
-    this.running = report.then(
+    this.queue = report.then(
       () => undefined,
       () => undefined,
     );
@@ -64,14 +64,14 @@ export class SalesTotals {
   }
 
   private async catchUp(): Promise<void> {
-    for (let left = SLICE; ; left -= 1) {
+    for (let remaining = ROWS_PER_TURN; ; remaining -= 1) {
       const tickets = this.deps.tickets();
-      if (tickets !== this.counted || tickets.sales.corrections !== this.corrections) this.restart(tickets);
+      if (tickets !== this.countedState || tickets.sales.corrections !== this.corrections) this.restart(tickets);
       if (this.nextSale < tickets.sales.count) this.count(tickets);
       else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
       else return;
-      if (left > 0) continue;
-      left = SLICE;
+      if (remaining > 0) continue;
+      remaining = ROWS_PER_TURN;
       await setImmediate();
     }
   }
@@ -80,7 +80,7 @@ export class SalesTotals {
   private restart(tickets: Tickets): void {
     this.cells = new Map();
     this.sums = null;
-    this.counted = tickets;
+    this.countedState = tickets;
     this.corrections = tickets.sales.corrections;
     this.nextSale = tickets.sales.first;
     this.nextReversal = 0;
@@ -101,7 +101,7 @@ export class SalesTotals {
     if (reversal.status === 'cancelled') this.add(facts, facts, -1);
     else {
       const refunds = tickets.reversals.findBySale(reversal.sale);
-      const soFar = refunds
+      const refundedIndexes = refunds
         .slice(0, refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === reversal.ticketIndexes[0]) + 1)
         .flatMap(({ ticketIndexes }) => ticketIndexes);
       const refunded = selectLines(facts.lines, (index) => reversal.ticketIndexes.includes(index));
@@ -109,7 +109,7 @@ export class SalesTotals {
         { ...facts, lines: refunded },
         reversal,
         'back',
-        selectLines(facts.lines, (index) => !soFar.includes(index)),
+        selectLines(facts.lines, (index) => !refundedIndexes.includes(index)),
       );
     }
   }
@@ -121,18 +121,18 @@ export class SalesTotals {
    */
   private add(
     { payment, lines }: SaleFacts,
-    where: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
+    origin: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
     side: 1 | -1 | 'back',
-    left: readonly Line[] = [],
+    remaining: readonly Line[] = [],
   ): void {
-    const hour = this.deps.hours.hourStart(where.at);
+    const hour = this.deps.hours.hourStart(origin.at);
     for (const line of lines) {
       const { event, category, tickets, cents } = line;
-      const change = emptyCell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
+      const change = emptyCell({ hour, event, category, kiosk: origin.kiosk, clerk: origin.clerk, payment });
       const cell = this.cell(change);
       for (const scope of SCOPES) {
         const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
-        const sales = lines.find(inScope) === line && !left.some(inScope) ? 1 : 0;
+        const sales = lines.find(inScope) === line && !remaining.some(inScope) ? 1 : 0;
         const figures = change.figures[scope];
         if (side === 'back') {
           figures.backSales += sales;
@@ -149,11 +149,11 @@ export class SalesTotals {
     }
   }
 
-  private cell(of: Omit<Cell, 'figures'>): Cell {
-    const key = `${of.hour} ${of.event} ${of.category} ${of.kiosk} ${of.payment} ${of.clerk}`;
-    const known = this.cells.get(key);
-    if (known !== undefined) return known;
-    const cell = emptyCell(of);
+  private cell(dimensions: Omit<Cell, 'figures'>): Cell {
+    const key = `${dimensions.hour} ${dimensions.event} ${dimensions.category} ${dimensions.kiosk} ${dimensions.payment} ${dimensions.clerk}`;
+    const existing = this.cells.get(key);
+    if (existing !== undefined) return existing;
+    const cell = emptyCell(dimensions);
     this.cells.set(key, cell);
     return cell;
   }
@@ -161,12 +161,12 @@ export class SalesTotals {
   private async addUp({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
-    const only = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
-    if (!isDeepStrictEqual(this.sums?.filter, { only, from, to })) {
-      this.sums = new Sums({ only, from, to });
+    const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
+    if (!isDeepStrictEqual(this.sums?.filter, { only: onlyEvent, from, to })) {
+      this.sums = new Sums({ only: onlyEvent, from, to });
       for (const [index, cell] of [...this.cells.values()].entries()) {
         this.sums.add(cell);
-        if (index % SLICE === SLICE - 1) await setImmediate();
+        if (index % ROWS_PER_TURN === ROWS_PER_TURN - 1) await setImmediate();
       }
     }
     const { totals, events, categories, hours, kiosks, clerks, payments } = this.sums!;
@@ -175,7 +175,7 @@ export class SalesTotals {
       applied,
       totals: { ...totals },
       events: states.flatMap(({ id, name, capacity, remaining }, index) => {
-        if (only !== undefined && index !== only) return [];
+        if (onlyEvent !== undefined && index !== onlyEvent) return [];
         const categoryRows = tickets.event(index).categories.map((category, categoryIndex) => ({
           category: category.id,
           name: category.name,
@@ -211,10 +211,10 @@ export class Sums {
   constructor(readonly filter: { readonly only: number | undefined; readonly from: number; readonly to: number }) {}
 
   add({ hour, event, category, kiosk, clerk, payment, figures }: Cell): void {
-    const { only, from, to } = this.filter;
-    if (hour < from || hour >= to || (only !== undefined && event !== only)) return;
+    const { only: onlyEvent, from, to } = this.filter;
+    if (hour < from || hour >= to || (onlyEvent !== undefined && event !== onlyEvent)) return;
     for (const group of [this.totals, this.hours.of(hour), this.kiosks.of(kiosk), this.clerks.of(clerk), this.payments.of(payment)])
-      addFigures(group, only === undefined ? figures.site : figures.event);
+      addFigures(group, onlyEvent === undefined ? figures.site : figures.event);
     addFigures(this.events.of(event), figures.event);
     addFigures(this.categories.of(`${event} ${category}`), figures.category);
   }
@@ -236,8 +236,8 @@ class Groups<K> {
   private readonly byKey = new Map<K, MutableFigures>();
 
   of(key: K): MutableFigures {
-    const known = this.byKey.get(key);
-    if (known !== undefined) return known;
+    const existing = this.byKey.get(key);
+    if (existing !== undefined) return existing;
     const figures = zeroFigures();
     this.byKey.set(key, figures);
     return figures;

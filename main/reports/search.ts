@@ -23,49 +23,49 @@ export interface SearchDeps {
 }
 
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
-export async function searchSales(query: SearchQuery, { tickets: current, readCode, unreported }: SearchDeps): Promise<SearchPage> {
-  const begun = performance.now();
-  const tickets = current();
-  const own = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
+export async function searchSales(query: SearchQuery, { tickets: currentTickets, readCode, unreported }: SearchDeps): Promise<SearchPage> {
+  const startedAt = performance.now();
+  const tickets = currentTickets();
+  const unreportedSales = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
     (sale) => matchesFilters(sale, query) && matchesText(sale, query.text ?? '', readCode),
   );
-  const done = (sales: readonly SaleView[], next: number | null): SearchPage => ({
-    sales: [...own.toReversed(), ...sales],
+  const toPage = (sales: readonly SaleView[], next: number | null): SearchPage => ({
+    sales: [...unreportedSales.toReversed(), ...sales],
     next,
-    tookMs: performance.now() - begun,
+    tookMs: performance.now() - startedAt,
   });
   const { text = '', event, before, until = 0, limit, ...rest } = query;
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
-  if (event !== undefined && eventIndex === undefined) return done([], null);
+  if (event !== undefined && eventIndex === undefined) return toPage([], null);
   if (text !== '' && !NUMBER.test(text)) {
     const sale = findByText(text, tickets, readCode);
-    return done(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
+    return toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
   const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
   // Only a refund or a corrected payment can make an old row match.
   const changes = [rest.status && tickets.reversals.count, rest.payment && tickets.sales.corrections];
   const gaps = lastGaps.get(tickets, [text, event, rest, changes], () => new Map());
-  const found: SaleView[] = [];
+  const matches: SaleView[] = [];
   let next = Math.min(before ?? Number.POSITIVE_INFINITY, tickets.sales.count);
   let gapEnd: number | null = null;
-  for (let blocks = 1; next > until && found.length < limit; blocks += 1) {
+  for (let blocks = 1; next > until && matches.length < limit; blocks += 1) {
     const from = Math.max(until, gaps.get(next) ?? Math.floor((next - 1) / BLOCK_ROWS) * BLOCK_ROWS);
-    const page = gaps.has(next) ? { sales: [], next: from } : tickets.sales.search(matcher, next, limit - found.length, next - from);
-    found.push(...page.sales.map((sale) => tickets.view(sale)));
+    const page = gaps.has(next) ? { sales: [], next: from } : tickets.sales.search(matcher, next, limit - matches.length, next - from);
+    matches.push(...page.sales.map((sale) => tickets.view(sale)));
     if (page.sales.length > 0) gapEnd = null;
     else if (next % BLOCK_ROWS === 0) gapEnd ??= next;
     next = page.next ?? 0;
     if (gapEnd !== null) gaps.set(gapEnd, next);
     if (blocks % (SLICE_ROWS / BLOCK_ROWS) === 0) await setImmediate();
   }
-  return done(found, next || null);
+  return toPage(matches, next || null);
 }
 
 /** The sale with this id, request id or ticket code. */
 function findByText(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
   if (saleIdSchema.safeParse(text).success) return tickets.sale(text);
-  const ofRequest = tickets.findSaleByRequest(text);
-  if (ofRequest !== null) return ofRequest;
+  const requestSale = tickets.findSaleByRequest(text);
+  if (requestSale !== null) return requestSale;
   const code = readCode(text);
   return code.ok && code.secret === tickets.saleSecret(code.sale) ? tickets.sale(code.sale) : null;
 }

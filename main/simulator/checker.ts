@@ -15,27 +15,27 @@ import type { SimulatedKiosk } from './kiosk';
 import { ReserveChecker } from './reserveChecker';
 import { demand, Violation } from './violation';
 
-interface Chosen {
+interface ChosenEntry {
   readonly value: string;
   readonly hash: string;
 }
 
 /** What an incarnation has durably on its disk. */
-interface Durable {
+interface DurableState {
   promised: Ballot;
-  readonly held: Map<number, Ballot>;
-  chosenHeld: number;
+  readonly acceptedBallots: Map<number, Ballot>;
+  commitIndex: number;
 }
 
 /** Sees the whole site and checks the rules of `docs/protocol.md` after every step. It does not know how the replica decides. */
 export class Checker {
-  private readonly chosen: Chosen[] = [];
+  private readonly chosen: ChosenEntry[] = [];
   private configurations: { readonly from: number; readonly members: readonly Member[]; readonly isChange: boolean }[] = [];
   /** The kiosk that is being recovered, and therefore decides without a majority. */
   private recoveringKiosk: SimulatedKiosk | null = null;
   /** Durable accepted entries: slot -> ballot and value -> voters. */
   private readonly accepted = new Map<number, Map<string, Set<string>>>();
-  private readonly durable = new Map<string, Durable>();
+  private readonly durable = new Map<string, DurableState>();
   private readonly signed = new Set<string>();
   private readonly sentPromises = new Map<string, Ballot>();
   /** The engine that campaigned in each ballot. */
@@ -43,14 +43,14 @@ export class Checker {
   /** For each request id, the number of attempts whose clients have not been told that nothing was done. */
   private readonly attempts = new Map<string, number>();
   /** The slot up to which each incarnation has the log on disk as chosen. */
-  private readonly heldAsChosen = new Map<string, number>();
+  private readonly commitIndexes = new Map<string, number>();
   private version = 1;
   private readonly model = new Model();
   readonly reserves = new ReserveChecker(this.model);
   /** For each ballot, the slots in which its leader proposed a membership change. */
   private readonly changes = new Map<string, Set<number>>();
   /** Every membership change that any leader has proposed, with its slot. */
-  private readonly proposedBefore = new Set<string>();
+  private readonly proposedChanges = new Set<string>();
   private readonly lostData = new Set<string>();
   /** The requests whose command is in the log, or whose offline sale is. */
   private readonly executed = new Set<string>();
@@ -71,12 +71,14 @@ export class Checker {
   /** Whether these kiosks are a majority in every configuration that may still decide a slot. The bootstrap needs all initial members. */
   canDecide(kiosks: readonly SimulatedKiosk[]): boolean {
     const voters = new Set(kiosks.map(voterKey));
-    const open = this.configurations.filter((_, index) => (this.configurations[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length);
+    const activeConfigurations = this.configurations.filter(
+      (_, index) => (this.configurations[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length,
+    );
     return (
       this.length > 0 &&
-      open.every(({ members }) => {
-        const there = members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`));
-        return 2 * there.length > members.length;
+      activeConfigurations.every(({ members }) => {
+        const presentMembers = members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`));
+        return 2 * presentMembers.length > members.length;
       })
     );
   }
@@ -88,12 +90,12 @@ export class Checker {
       if (record.t === 'sign') this.signed.add(`${voter} ${canonicalJson(record.founding)}`);
       if (record.t === 'promise' || record.t === 'accept') durable.promised = higher(durable.promised, record.ballot);
       if (record.t === 'chosen') {
-        durable.chosenHeld = Math.max(durable.chosenHeld, record.slot);
-        this.noteHeld(voter, record.slot);
+        durable.commitIndex = Math.max(durable.commitIndex, record.slot);
+        this.raiseCommitIndex(voter, record.slot);
       }
-      if (record.t === 'accept' || record.t === 'learn') durable.held.set(record.slot, record.ballot);
+      if (record.t === 'accept' || record.t === 'learn') durable.acceptedBallots.set(record.slot, record.ballot);
       if (record.t !== 'accept') continue;
-      if (record.value.kind === 'configuration') this.proposedBefore.add(`${record.slot} ${canonicalJson(record.value)}`);
+      if (record.value.kind === 'configuration') this.proposedChanges.add(`${record.slot} ${canonicalJson(record.value)}`);
       const bySlot = this.accepted.get(record.slot) ?? new Map<string, Set<string>>();
       this.accepted.set(record.slot, bySlot);
       const key = `${ballotKey(record.ballot)} ${canonicalJson(record.value)}`;
@@ -104,8 +106,8 @@ export class Checker {
   onApplied(kiosk: SimulatedKiosk, entry: AppliedEntry): void {
     const { slot, results, hash } = entry;
     const value = canonicalJson(entry.value);
-    const known = this.chosen[slot - 1];
-    if (known === undefined) {
+    const chosenEntry = this.chosen[slot - 1];
+    if (chosenEntry === undefined) {
       demand(
         slot === this.chosen.length + 1,
         'order',
@@ -118,8 +120,12 @@ export class Checker {
       if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
       return;
     }
-    demand(known.value === value, 'one value per slot', `slot ${slot} was ${known.value}, and kiosk ${kiosk.id} applies ${value}`);
-    demand(known.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
+    demand(
+      chosenEntry.value === value,
+      'one value per slot',
+      `slot ${slot} was ${chosenEntry.value}, and kiosk ${kiosk.id} applies ${value}`,
+    );
+    demand(chosenEntry.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
@@ -131,13 +137,14 @@ export class Checker {
         return;
       case 'accepted': {
         this.checkVote(kiosk, message.t, message.ballot);
-        const { held } = this.durableState(kiosk);
+        const { acceptedBallots } = this.durableState(kiosk);
         for (const slot of message.slots) {
-          const ballot = held.get(slot);
+          const ballot = acceptedBallots.get(slot);
           const inSnapshot = slot <= (kiosk.disk.snapshot?.slot ?? 0);
-          const kept = inSnapshot || (ballot !== undefined && (compareBallots(ballot, message.ballot) >= 0 || slot <= this.chosen.length));
+          const isDurable =
+            inSnapshot || (ballot !== undefined && (compareBallots(ballot, message.ballot) >= 0 || slot <= this.chosen.length));
           demand(
-            kept,
+            isDurable,
             'durable first',
             `kiosk ${kiosk.id} sends an Accepted for slot ${slot} in ${formatBallot(message.ballot)} before it is on disk`,
           );
@@ -153,7 +160,7 @@ export class Checker {
         return;
       case 'held':
         demand(
-          Math.max(this.durableState(kiosk).chosenHeld, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
+          Math.max(this.durableState(kiosk).commitIndex, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
           'durable first',
           `kiosk ${kiosk.id} sends Held up to slot ${message.slot} before that is on its disk`,
         );
@@ -171,7 +178,7 @@ export class Checker {
 
   /** A snapshot must have the same state as the log at its slot. */
   onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
-    this.noteHeld(voterKey(kiosk), snapshot.slot);
+    this.raiseCommitIndex(voterKey(kiosk), snapshot.slot);
     demand(
       this.chosen[snapshot.slot - 1]?.hash === snapshot.hash,
       'equal state',
@@ -194,9 +201,9 @@ export class Checker {
 
   /** A kiosk may stop by itself only if its disk lost data or its program is too old. */
   onStopped(kiosk: SimulatedKiosk): void {
-    const old = kiosk.supports < this.version;
+    const isTooOld = kiosk.supports < this.version;
     demand(
-      old || this.lostData.has(voterKey(kiosk)),
+      isTooOld || this.lostData.has(voterKey(kiosk)),
       'amnesia',
       `kiosk ${kiosk.id} stopped, but its disk has lost nothing: ${kiosk.stopped}`,
     );
@@ -205,12 +212,12 @@ export class Checker {
   /** A restarted kiosk must remember every promise that it sent. */
   onRestart(kiosk: SimulatedKiosk): void {
     if (this.lostData.has(voterKey(kiosk))) return;
-    const sent = this.sentPromises.get(voterKey(kiosk)) ?? ZERO_BALLOT;
-    const now = kiosk.engine!.view(0).ballot;
+    const sentPromise = this.sentPromises.get(voterKey(kiosk)) ?? ZERO_BALLOT;
+    const currentPromise = kiosk.engine!.view(0).ballot;
     demand(
-      compareBallots(now, sent) >= 0,
+      compareBallots(currentPromise, sentPromise) >= 0,
       'promise never falls',
-      `kiosk ${kiosk.id} promised ${formatBallot(sent)}, but after a restart ${formatBallot(now)}`,
+      `kiosk ${kiosk.id} promised ${formatBallot(sentPromise)}, but after a restart ${formatBallot(currentPromise)}`,
     );
   }
 
@@ -244,7 +251,7 @@ export class Checker {
     const versions = this.model.resultsOf(command);
     demand(versions.length > 0, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
     // The kiosk may lag behind, so any result that the request has had is correct.
-    const version = versions.find((one) => matches(result, one.result));
+    const version = versions.find((candidate) => matches(result, candidate.result));
     demand(version !== undefined, 'one answer', `${command.requestId} was answered ${JSON.stringify(result)}, which was never its result`);
     this.highestAcknowledged = Math.max(this.highestAcknowledged, version.slot);
   }
@@ -266,13 +273,13 @@ export class Checker {
   private checkHeldFirst(kiosk: SimulatedKiosk, slot: number): void {
     const configuration = this.configurations.find(({ from, isChange }) => isChange && from === slot);
     if (configuration === undefined) return;
-    const holding = configuration.members.filter(
-      (member) => (this.heldAsChosen.get(`${member.kiosk}:${member.incarnation}`) ?? 0) >= slot - 1,
+    const upToDateMembers = configuration.members.filter(
+      (member) => (this.commitIndexes.get(`${member.kiosk}:${member.incarnation}`) ?? 0) >= slot - 1,
     );
     demand(
-      2 * holding.length > configuration.members.length,
+      2 * upToDateMembers.length > configuration.members.length,
       'held first',
-      `kiosk ${kiosk.id} proposes slot ${slot}, the first of new members, but only ${holding.length} of them hold all earlier slots`,
+      `kiosk ${kiosk.id} proposes slot ${slot}, the first of new members, but only ${upToDateMembers.length} of them hold all earlier slots`,
     );
   }
 
@@ -281,41 +288,41 @@ export class Checker {
    * propose those that it takes over.
    */
   private checkSingleChange(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
-    const mine = this.changes.get(ballotKey(ballot)) ?? new Set();
-    this.changes.set(ballotKey(ballot), mine);
-    if (mine.has(slot)) return;
-    const takenOver = this.proposedBefore.has(`${slot} ${value}`);
-    this.proposedBefore.add(`${slot} ${value}`);
-    const beside = [...mine].find((other) => Math.abs(other - slot) < ALPHA);
-    mine.add(slot);
-    if (takenOver) return;
+    const proposedSlots = this.changes.get(ballotKey(ballot)) ?? new Set();
+    this.changes.set(ballotKey(ballot), proposedSlots);
+    if (proposedSlots.has(slot)) return;
+    const isReproposal = this.proposedChanges.has(`${slot} ${value}`);
+    this.proposedChanges.add(`${slot} ${value}`);
+    const overlappingSlot = [...proposedSlots].find((other) => Math.abs(other - slot) < ALPHA);
+    proposedSlots.add(slot);
+    if (isReproposal) return;
     demand(
-      beside === undefined,
+      overlappingSlot === undefined,
       'one change at a time',
-      `kiosk ${kiosk.id} proposes a change in slot ${slot} while the one in slot ${beside} is pending`,
+      `kiosk ${kiosk.id} proposes a change in slot ${slot} while the one in slot ${overlappingSlot} is pending`,
     );
     const pending = this.configurations.at(-1);
     const chosen = pending?.isChange === true && slot > pending.from - ALPHA && slot < pending.from;
     demand(!chosen, 'one change at a time', `kiosk ${kiosk.id} proposes a change in slot ${slot}, before slot ${pending?.from}`);
   }
 
-  private durableState(kiosk: SimulatedKiosk): Durable {
+  private durableState(kiosk: SimulatedKiosk): DurableState {
     const voter = voterKey(kiosk);
-    const found = this.durable.get(voter) ?? { promised: ZERO_BALLOT, held: new Map(), chosenHeld: 0 };
-    this.durable.set(voter, found);
-    return found;
+    const state = this.durable.get(voter) ?? { promised: ZERO_BALLOT, acceptedBallots: new Map(), commitIndex: 0 };
+    this.durable.set(voter, state);
+    return state;
   }
 
-  private checkVote(kiosk: SimulatedKiosk, what: string, ballot: Ballot): void {
-    demand(!this.lostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${what} after its disk lost data`);
+  private checkVote(kiosk: SimulatedKiosk, messageType: string, ballot: Ballot): void {
+    demand(!this.lostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${messageType} after its disk lost data`);
     demand(
       compareBallots(this.durableState(kiosk).promised, ballot) >= 0,
       'durable first',
-      `kiosk ${kiosk.id} sends ${what} ${formatBallot(ballot)} before it is on its disk`,
+      `kiosk ${kiosk.id} sends ${messageType} ${formatBallot(ballot)} before it is on its disk`,
     );
     const voter = voterKey(kiosk);
     const before = this.sentPromises.get(voter) ?? ZERO_BALLOT;
-    if (what === 'prepare') {
+    if (messageType === 'prepare') {
       const owner = this.ownBallots.get(`${voter} ${ballotKey(ballot)}`);
       demand(
         owner === undefined || owner === kiosk.engine,
@@ -350,11 +357,11 @@ export class Checker {
   }
 
   onSnapshot(kiosk: SimulatedKiosk, slot: number): void {
-    this.noteHeld(voterKey(kiosk), slot);
+    this.raiseCommitIndex(voterKey(kiosk), slot);
   }
 
-  private noteHeld(voter: string, slot: number): void {
-    this.heldAsChosen.set(voter, Math.max(slot, this.heldAsChosen.get(voter) ?? 0));
+  private raiseCommitIndex(voter: string, slot: number): void {
+    this.commitIndexes.set(voter, Math.max(slot, this.commitIndexes.get(voter) ?? 0));
   }
 
   private learn({ slot, value }: Entry<Shop>): void {

@@ -14,8 +14,8 @@ interface Script {
 export interface Coverage {
   /** The number of branches (V8 blocks) that ran. */
   readonly run: number;
-  readonly of: number;
-  readonly idle: readonly string[];
+  readonly total: number;
+  readonly uncalledFunctions: readonly string[];
 }
 
 /** Counts which branches of a folder run between `start` and `take`, with V8's own counters. */
@@ -31,21 +31,21 @@ export class BranchCoverage {
   /** @param folder a part of the files' path, for example `/main/paxos/` */
   take(folder: string): Coverage {
     let scripts: readonly Script[] = [];
-    this.session.post('Profiler.takePreciseCoverage', (error, taken) => {
-      if (error === null) scripts = (taken as unknown as { result: readonly Script[] }).result;
+    this.session.post('Profiler.takePreciseCoverage', (error, report) => {
+      if (error === null) scripts = (report as unknown as { result: readonly Script[] }).result;
     });
     this.session.disconnect();
     let run = 0;
-    let of = 0;
-    const idle: string[] = [];
+    let total = 0;
+    const uncalledFunctions: string[] = [];
     for (const { url, functions } of scripts.filter((script) => script.url.includes(folder) && !script.url.includes('.test.'))) {
       for (const { functionName, ranges } of functions) {
         if (functionName === '') continue;
-        of += ranges.length;
+        total += ranges.length;
         run += ranges.filter(({ count }) => count > 0).length;
-        if (ranges[0]?.count === 0) idle.push(`${url.split('/').at(-1)} ${functionName}`);
+        if (ranges[0]?.count === 0) uncalledFunctions.push(`${url.split('/').at(-1)} ${functionName}`);
       }
     }
-    return { run, of, idle };
+    return { run, total, uncalledFunctions };
   }
 }

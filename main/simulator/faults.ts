@@ -57,27 +57,27 @@ export const CALM: Faults = {
  * can find.
  */
 export function drawFaults(random: Random): Faults {
-  const some = (most: number) => (random.chance(0.5) ? random.next() * most : 0);
+  const maybeUpTo = (max: number) => (random.chance(0.5) ? random.next() * max : 0);
   const delayMin = random.int(0, 5);
   const syncMin = random.int(0, 5);
   return {
-    loss: some(0.3),
-    duplication: some(0.2),
+    loss: maybeUpTo(0.3),
+    duplication: maybeUpTo(0.2),
     delayMin,
     delayMax: delayMin + random.int(1, random.chance(0.3) ? 200 : 15),
-    lateChance: some(0.02),
+    lateChance: maybeUpTo(0.02),
     lateMax: random.int(500, 8_000),
     bandwidth: random.chance(0.2) ? random.int(60, 250) : 0,
     syncMin,
     syncMax: syncMin + random.int(1, random.chance(0.2) ? 300 : 20),
-    crashPointChance: some(0.3),
-    crashRate: some(0.6),
-    cutRate: some(1),
-    pauseRate: some(0.3),
-    changeRate: some(0.4),
-    jumpRate: some(0.2),
+    crashPointChance: maybeUpTo(0.3),
+    crashRate: maybeUpTo(0.6),
+    cutRate: maybeUpTo(1),
+    pauseRate: maybeUpTo(0.3),
+    changeRate: maybeUpTo(0.4),
+    jumpRate: maybeUpTo(0.2),
     wipeRate: random.chance(0.25) ? random.next() * 0.3 : 0,
-    otherRequestChance: some(0.3),
-    diskRate: some(0.2),
+    otherRequestChance: maybeUpTo(0.3),
+    diskRate: maybeUpTo(0.2),
   };
 }

@@ -7,9 +7,9 @@ import { demand } from './violation';
 const EVENT = 'flapping';
 const KEEP = 10;
 const CUSTOMER_MS = 2_000;
-const PRINT_MS = 1_000;
+const PRINT_DELAY_MS = 1_000;
 /** At least this share of the customers at each kiosk must have a printed ticket after this time. */
-const SERVED = { share: 0.95, withinMs: 3_000 };
+const SERVICE_TARGET = { share: 0.95, withinMs: 3_000 };
 const DOWN_MS = 5_000;
 /** A link is up for two to three seconds. The mesh may need half a second of that to notice. */
 const UP_MS = { min: 1_500, max: 2_500 };
@@ -29,13 +29,13 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
   const ids = members.flatMap(({ kiosk, incarnation }) =>
     site.kiosk(kiosk).engine?.config.self.incarnation === incarnation ? [kiosk] : [],
   );
-  const left = (id: KioskId) =>
+  const reserveLeft = (id: KioskId) =>
     site
       .kiosk(id)
       .engine!.escrow.view()
       ?.left.find(({ event }) => event === EVENT)?.n ?? 0;
   createEvent(site, ids[0]!, EVENT, 10_000, KEEP);
-  const isReady = site.until(() => ids.every((id) => left(id) === KEEP), 90_000);
+  const isReady = site.until(() => ids.every((id) => reserveLeft(id) === KEEP), 90_000);
   demand(isReady, 'liveness', 'the kiosks have not borrowed a reserve');
 
   const end = site.now + ms;
@@ -48,27 +48,27 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
   };
   site.later(random.int(0, CUSTOMER_MS), flap);
 
-  const waiting = new Set<Customer>();
-  const served = new Map(ids.map((id) => [id, 0]));
+  const waitingCustomers = new Set<Customer>();
+  const servedCounts = new Map(ids.map((id) => [id, 0]));
   const customers = Math.floor(ms / CUSTOMER_MS);
   for (const id of ids) {
     const first = random.int(0, CUSTOMER_MS);
-    for (let nth = 0; nth < customers; nth += 1) site.later(first + nth * CUSTOMER_MS, () => waiting.add(new Customer(site, id)));
+    for (let nth = 0; nth < customers; nth += 1) site.later(first + nth * CUSTOMER_MS, () => waitingCustomers.add(new Customer(site, id)));
   }
   site.until(
     () => {
-      for (const id of ids) demand(left(id) > 0, 'never without a reserve', `kiosk ${id} has nothing to sell offline`);
-      for (const customer of waiting) {
+      for (const id of ids) demand(reserveLeft(id) > 0, 'never without a reserve', `kiosk ${id} has nothing to sell offline`);
+      for (const customer of waitingCustomers) {
         if (!customer.hasTicket()) continue;
-        waiting.delete(customer);
-        if (site.now - customer.cameAt <= SERVED.withinMs) served.set(customer.kiosk, served.get(customer.kiosk)! + 1);
+        waitingCustomers.delete(customer);
+        if (site.now - customer.cameAt <= SERVICE_TARGET.withinMs) servedCounts.set(customer.kiosk, servedCounts.get(customer.kiosk)! + 1);
       }
       return false;
     },
-    ms + DOWN_MS + SERVED.withinMs,
+    ms + DOWN_MS + SERVICE_TARGET.withinMs,
   );
-  const share = Math.min(...served.values()) / customers;
-  demand(share >= SERVED.share, 'served in time', `only ${Math.round(100 * share)} % at one kiosk, with the pattern "${pattern}"`);
+  const share = Math.min(...servedCounts.values()) / customers;
+  demand(share >= SERVICE_TARGET.share, 'served in time', `only ${Math.round(100 * share)} % at one kiosk, with the pattern "${pattern}"`);
   return share;
 }
 
@@ -101,7 +101,7 @@ class Customer {
     if (result?.ok && result.op === 'buy' && !this.isPrinting) {
       this.isPrinting = true;
       const tickets = [{ event: EVENT, number: result.items[0]!.tickets[0]! }];
-      this.site.later(PRINT_MS, () => (this.request = this.site.submit(this.kiosk, { op: 'print', sale: result.sale, tickets })));
+      this.site.later(PRINT_DELAY_MS, () => (this.request = this.site.submit(this.kiosk, { op: 'print', sale: result.sale, tickets })));
     }
     return result?.ok === true && result.op === 'print' && result.copies[0] === 0;
   }

@@ -4,7 +4,7 @@ import { randomRun } from './run';
 import { shrink } from './shrink';
 
 const RUNS = 100;
-const TAIL = 60;
+const TRACE_TAIL_LINES = 60;
 
 interface Options {
   readonly seed?: number;
@@ -18,12 +18,12 @@ interface Options {
 
 function simulate(options: Options): number {
   const { kiosks, minutes, reserves = false } = options;
-  const single = options.seed !== undefined && options.runs === undefined && minutes === undefined;
+  const isSingleRun = options.seed !== undefined && options.runs === undefined && minutes === undefined;
   const first = options.seed ?? Math.floor(Math.random() * 2 ** 40);
-  const runs = single ? 1 : (options.runs ?? (minutes === undefined ? RUNS : Number.POSITIVE_INFINITY));
+  const runs = isSingleRun ? 1 : (options.runs ?? (minutes === undefined ? RUNS : Number.POSITIVE_INFINITY));
   const deadline = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
   if (options.shrink) {
-    if (!single) throw new UsageError('--shrink needs one --seed');
+    if (!isSingleRun) throw new UsageError('--shrink needs one --seed');
     return shrink({ seed: first, kiosks: kiosks ?? pickSiteSize(first), reserves });
   }
   const points = new Map<string, number>();
@@ -33,13 +33,13 @@ function simulate(options: Options): number {
   let soldOffline = 0;
   let recalls = 0;
   let servedOffline = 0;
-  let done = 0;
-  for (; done < runs && performance.now() < deadline; done += 1) {
-    const seed = first + done;
+  let completedRuns = 0;
+  for (; completedRuns < runs && performance.now() < deadline; completedRuns += 1) {
+    const seed = first + completedRuns;
     const tail: string[] = [];
     const trace = (line: string) => {
-      if (single || options.trace) process.stdout.write(`${line}\n`);
-      else if (tail.push(line) > TAIL) tail.shift();
+      if (isSingleRun || options.trace) process.stdout.write(`${line}\n`);
+      else if (tail.push(line) > TRACE_TAIL_LINES) tail.shift();
     };
     const size = kiosks ?? pickSiteSize(seed);
     try {
@@ -59,7 +59,7 @@ function simulate(options: Options): number {
       return 1;
     }
   }
-  process.stdout.write(`${done} runs from seed ${first}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
+  process.stdout.write(`${completedRuns} runs from seed ${first}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
   if (reserves)
     process.stdout.write(`${soldOffline} sales from reserves, ${servedOffline} other requests served offline, ${recalls} recalls\n`);
   process.stdout.write(

@@ -16,7 +16,7 @@ import { formatForTrace } from './trace';
 
 /** When a simulation begins, in ms since 1970. */
 export const EPOCH_MS = Date.UTC(2026, 10, 28, 18);
-const WRONG_MS = 13 * 60 * 60 * 1_000;
+const CLOCK_ERROR_MS = 13 * 60 * 60 * 1_000;
 
 /** Deliberate bugs in a simulated kiosk's disk or application. */
 export interface Variant {
@@ -35,7 +35,7 @@ export interface Variant {
   /** Changes what a restart reads from the ledger. @param before the application when the last run ended */
   readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
   /** Returns true for a ledger that the kiosk should trust, whatever is wrong with it. */
-  readonly trustsLedger?: (found: FoundLedger) => boolean;
+  readonly trustsLedger?: (ledgerState: FoundLedger) => boolean;
 }
 
 /** What a kiosk needs from the simulated site around it. `Site` and `Checker` describe the methods. */
@@ -83,7 +83,7 @@ interface Disk {
   original: boolean;
 }
 
-const EMPTY: Omit<Disk, 'records'> = {
+const EMPTY_DISK: Omit<Disk, 'records'> = {
   promised: ZERO_BALLOT,
   snapshot: null,
   firstSlot: 1,
@@ -102,7 +102,7 @@ const FENCE_WRITE_MS = 10;
 export class SimulatedKiosk {
   /** Null while the kiosk is not running. */
   engine: Engine | null = null;
-  disk: Disk = { ...EMPTY, records: [] };
+  disk: Disk = { ...EMPTY_DISK, records: [] };
   /** The high-water mark: the number of journal records, as stored outside the data folder. */
   private highWaterMark = 0;
   /** The number of ledger records, as stored durably outside the data folder, or null if that counter is missing. */
@@ -118,17 +118,17 @@ export class SimulatedKiosk {
   private application = new Tickets();
   /** False after its folder was lost: such a kiosk must not bootstrap a site. */
   private mayBootstrap = true;
-  private appending: readonly JournalRecord[] = [];
-  private recording: readonly LedgerRecord[] = [];
-  private failing = false;
+  private pendingJournalRecords: readonly JournalRecord[] = [];
+  private pendingLedgerRecords: readonly LedgerRecord[] = [];
+  private isDiskFailing = false;
   /** Counts starts and crashes, so that a task that was scheduled before a crash can be dropped. */
   private epoch = 0;
   private pausedUntil = 0;
-  private waiting: Event[] = [];
+  private queuedEvents: Event[] = [];
   private readonly random: Random;
   private readonly drift: number;
   private readonly offset: number;
-  private jumped = 0;
+  private jumpedMs = 0;
   /** The error of the machine's wall clock, in ms. */
   clockOff = 0;
   private lastNow = 0;
@@ -172,28 +172,28 @@ export class SimulatedKiosk {
 
   /** This kiosk's own clock. It never goes back. */
   clock(): number {
-    this.lastNow = Math.max(this.lastNow, Math.floor(this.offset + this.jumped + this.site.now * this.drift));
+    this.lastNow = Math.max(this.lastNow, Math.floor(this.offset + this.jumpedMs + this.site.now * this.drift));
     return this.lastNow;
   }
 
   /** The clock of its machine, in ms since 1970. */
   private wallClock(): number {
-    return Math.floor(EPOCH_MS + this.clockOff + this.jumped + this.site.now * this.drift);
+    return Math.floor(EPOCH_MS + this.clockOff + this.jumpedMs + this.site.now * this.drift);
   }
 
   /** Moves its clock ahead, as after sleep. */
   jump(ms: number): void {
-    this.jumped += ms;
+    this.jumpedMs += ms;
     // The wall clock is also reset, two times out of three to a wrong time.
-    this.clockOff = [0, WRONG_MS, -WRONG_MS][ms % 3]!;
+    this.clockOff = [0, CLOCK_ERROR_MS, -CLOCK_ERROR_MS][ms % 3]!;
   }
 
   failDisk(): void {
-    this.failing = true;
+    this.isDiskFailing = true;
   }
 
   repairDisk(): void {
-    this.failing = false;
+    this.isDiskFailing = false;
   }
 
   start(): void {
@@ -228,28 +228,29 @@ export class SimulatedKiosk {
     this.applied = disk.snapshot?.slot ?? 0;
     this.site.checker.onRestart(this);
     this.input({ type: 'history', firstSlot: disk.firstSlot });
-    if (disk.firstSlot > 1) this.seekHistory();
+    if (disk.firstSlot > 1) this.fetchHistory();
   }
 
   /** Simulates a power cut. Any prefix of the current write may have reached the disk. */
   crash(): void {
-    this.store(this.appending.slice(0, this.random.int(0, this.appending.length)));
-    if (this.recording.length > 0) this.storeInLedger(this.recording.slice(0, this.random.int(0, this.recording.length)));
+    this.store(this.pendingJournalRecords.slice(0, this.random.int(0, this.pendingJournalRecords.length)));
+    if (this.pendingLedgerRecords.length > 0)
+      this.storeInLedger(this.pendingLedgerRecords.slice(0, this.random.int(0, this.pendingLedgerRecords.length)));
     this.application = this.tickets;
     this.engine = null;
     this.epoch += 1;
-    this.appending = [];
-    this.waiting = [];
+    this.pendingJournalRecords = [];
+    this.queuedEvents = [];
     this.pausedUntil = 0;
   }
 
   /** Gives the kiosk an empty folder and a new incarnation. `remembersFolder` says whether it can tell that it had one before. */
-  wipe(incarnation: string, known: boolean): void {
-    this.disk = { ...EMPTY, records: [] };
+  wipe(incarnation: string, remembersFolder: boolean): void {
+    this.disk = { ...EMPTY_DISK, records: [] };
     this.highWaterMark = 0;
     this.counted = null;
     this.member = { ...this.member, incarnation };
-    this.mayBootstrap = !known;
+    this.mayBootstrap = !remembersFolder;
     this.stopped = null;
   }
 
@@ -275,15 +276,15 @@ export class SimulatedKiosk {
   }
 
   /** The counter is deleted, and only the first `keptRecords` records of the ledger remain. The journal is intact. */
-  loseCounter(kept: number): void {
-    this.disk.ledger = this.disk.ledger.slice(0, kept);
+  loseCounter(keptRecords: number): void {
+    this.disk.ledger = this.disk.ledger.slice(0, keptRecords);
     this.counted = null;
   }
 
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
-    const found = { records, counted: this.counted, original, journalIsCurrent: original && this.highWaterMark > 0 };
-    return this.variant.trustsLedger?.(found) === true ? null : ledgerFault(found);
+    const ledgerState = { records, counted: this.counted, original, journalIsCurrent: original && this.highWaterMark > 0 };
+    return this.variant.trustsLedger?.(ledgerState) === true ? null : ledgerFault(ledgerState);
   }
 
   /** The records of the ledger that are durable and counted. */
@@ -303,8 +304,8 @@ export class SimulatedKiosk {
     const { epoch } = this;
     this.site.schedule.after(ms, () => {
       if (epoch !== this.epoch || this.paused) return;
-      const events = this.waiting;
-      this.waiting = [];
+      const events = this.queuedEvents;
+      this.queuedEvents = [];
       for (const event of events) this.input(event);
     });
   }
@@ -312,7 +313,7 @@ export class SimulatedKiosk {
   input(event: Event): void {
     if (this.engine === null) return;
     if (this.paused) {
-      if (event.type !== 'tick') this.waiting.push(event);
+      if (event.type !== 'tick') this.queuedEvents.push(event);
       return;
     }
     for (const effect of this.engine.step(this.clock(), event)) {
@@ -350,7 +351,7 @@ export class SimulatedKiosk {
         this.applied = effect.snapshot.slot;
         this.site.log(this.id, `continues from the snapshot of slot ${effect.snapshot.slot}`);
         this.site.checker.onInstalled(this, effect.snapshot);
-        this.later(0, () => this.seekHistory());
+        this.later(0, () => this.fetchHistory());
         return;
       case 'response':
         this.site.onResponse(this, effect.handle, effect.outcome);
@@ -375,12 +376,12 @@ export class SimulatedKiosk {
   }
 
   private append({ records, checkpoint }: Extract<Effect, { type: 'append' }>): void {
-    this.appending = records;
+    this.pendingJournalRecords = records;
     this.later(this.site.syncMs(this), () => {
       if (this.writeFails()) return;
-      this.appending = [];
+      this.pendingJournalRecords = [];
       const before = this.disk.records.length;
-      if (!this.failing) this.store(records);
+      if (!this.isDiskFailing) this.store(records);
       this.highWaterMark = this.disk.written;
       if (this.site.crashPoint(this, 'on disk')) return;
       if (checkpoint) {
@@ -392,7 +393,7 @@ export class SimulatedKiosk {
   }
 
   private record(records: readonly LedgerRecord[]): void {
-    this.recording = records;
+    this.pendingLedgerRecords = records;
     this.later(this.site.syncMs(this), () => {
       if (this.writeFails()) return;
       this.storeInLedger(records);
@@ -415,7 +416,7 @@ export class SimulatedKiosk {
   }
 
   private storeInLedger(records: readonly LedgerRecord[]): void {
-    this.recording = [];
+    this.pendingLedgerRecords = [];
     this.disk.ledger = [...this.disk.ledger, ...records.map((record) => ledgerRecordSchema.parse(JSON.parse(JSON.stringify(record))))];
     this.ledgers.set(this.member.incarnation, this.disk.ledger);
   }
@@ -438,9 +439,9 @@ export class SimulatedKiosk {
   private drop(before: number): void {
     const { disk } = this;
     const slot = disk.snapshot?.slot ?? 0;
-    const needed = disk.records.findIndex((record) => (record.t === 'accept' || record.t === 'learn') && record.slot > slot);
-    const most = this.variant.dropsTooMuch ? disk.records.length : needed === -1 ? before : Math.min(before, needed);
-    for (const record of disk.records.splice(0, this.random.int(0, most))) {
+    const firstNeeded = disk.records.findIndex((record) => (record.t === 'accept' || record.t === 'learn') && record.slot > slot);
+    const maxDropped = this.variant.dropsTooMuch ? disk.records.length : firstNeeded === -1 ? before : Math.min(before, firstNeeded);
+    for (const record of disk.records.splice(0, this.random.int(0, maxDropped))) {
       if (record.t !== 'promise' && record.t !== 'accept') continue;
       if (compareBallots(record.ballot, disk.promised) > 0) disk.promised = record.ballot;
     }
@@ -448,20 +449,20 @@ export class SimulatedKiosk {
 
   /** Crashes the kiosk if its disk is failing, and returns whether it did. Any part of the write may have reached the disk. */
   private writeFails(): boolean {
-    if (!this.failing || this.variant.ignoresDiskErrors) return false;
+    if (!this.isDiskFailing || this.variant.ignoresDiskErrors) return false;
     this.site.crash(this.id, 'exits because its disk failed');
     return true;
   }
 
   /** After installing a snapshot, fetches the history below it in the background. */
-  private seekHistory(): void {
+  private fetchHistory(): void {
     this.input({ type: 'history', firstSlot: this.disk.firstSlot });
     this.later(this.random.int(HISTORY_MS.min, HISTORY_MS.max), () => {
       if (this.disk.firstSlot === 1) return;
       if (this.site.canFetchHistory(this)) {
         this.disk.firstSlot = 1;
         this.input({ type: 'history', firstSlot: 1 });
-      } else this.seekHistory();
+      } else this.fetchHistory();
     });
   }
 
@@ -478,10 +479,10 @@ export class SimulatedKiosk {
   private store(records: readonly JournalRecord[]): void {
     if (records.length === 0) return;
     // Read the records through the real journal's schema.
-    const read = records.map((record) => journalRecordSchema.parse(JSON.parse(JSON.stringify(record))));
-    this.disk.records.push(...read);
-    this.disk.written += read.length;
-    this.site.checker.onDurable(this, read);
+    const parsedRecords = records.map((record) => journalRecordSchema.parse(JSON.parse(JSON.stringify(record))));
+    this.disk.records.push(...parsedRecords);
+    this.disk.written += parsedRecords.length;
+    this.site.checker.onDurable(this, parsedRecords);
   }
 }
 

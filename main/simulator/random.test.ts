@@ -4,29 +4,29 @@ import { BranchCoverage } from './coverage';
 import { Random } from './random';
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 100);
-const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);
+const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /** All messages except the three for the archive and the printers, which are not part of the consensus. */
 const MESSAGE_TYPES = messageSchema.options.length - 3;
 const SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 describe('random runs', () => {
-  it(`keep every rule in ${SEEDS} seeds from ${FIRST}`, { timeout: 1_200_000 }, async () => {
+  it(`keep every rule in ${SEEDS} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
     let steps = 0;
     let slots = 0;
-    const seen = new Set<string>();
+    const seenTypes = new Set<string>();
     const points = new Map<string, number>();
     // V8 only counts whole functions of code that is loaded after the start.
     const coverage = new BranchCoverage();
     coverage.start();
     const { randomRun } = await import('./run');
     const { CRASH_POINTS } = await import('./kiosk');
-    for (let seed = FIRST; seed < FIRST + SEEDS; seed += 1) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
       const kiosks = SIZES[seed % SIZES.length]!;
       try {
         const result = randomRun({ seed, kiosks });
         steps += result.steps;
         slots += result.slots;
-        for (const type of result.messages.keys()) seen.add(type);
+        for (const type of result.messages.keys()) seenTypes.add(type);
         for (const [point, { crashed }] of result.crashPoints) points.set(point, (points.get(point) ?? 0) + crashed);
       } catch (error) {
         throw new Error(
@@ -35,25 +35,25 @@ describe('random runs', () => {
       }
     }
     console.log(
-      `simulated ${SEEDS} seeds from ${FIRST}: ${steps} steps, ${slots} slots chosen; messages seen: ${[...seen].sort().join(' ')}`,
+      `simulated ${SEEDS} seeds from ${FIRST_SEED}: ${steps} steps, ${slots} slots chosen; messages seen: ${[...seenTypes].sort().join(' ')}`,
     );
     const branches = coverage.take('/main/paxos/');
     console.log(
       `crash points used: ${[...points].map(([point, times]) => `${point} ${times}`).join(', ')}\n` +
-        `branches of main/paxos run: ${branches.run} of ${branches.of}; functions never run: ${branches.idle.join(', ') || 'none'}`,
+        `branches of main/paxos run: ${branches.run} of ${branches.total}; functions never run: ${branches.uncalledFunctions.join(', ') || 'none'}`,
     );
     for (const point of CRASH_POINTS) expect(points.get(point), `no crash at "${point}"`).toBeGreaterThan(0);
-    expect(branches.of).toBeGreaterThan(250);
-    expect(branches.run / branches.of).toBeGreaterThan(0.75);
+    expect(branches.total).toBeGreaterThan(250);
+    expect(branches.run / branches.total).toBeGreaterThan(0.75);
     expect(slots).toBeGreaterThan(SEEDS * 10);
-    expect(seen.size).toBe(MESSAGE_TYPES);
+    expect(seenTypes.size).toBe(MESSAGE_TYPES);
   });
 
-  it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST}`, { timeout: 1_200_000 }, async () => {
+  it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
     const { randomRun } = await import('./run');
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
     const results = Array.from({ length: SEEDS / 4 }, (_, index) => {
-      const seed = FIRST + index;
+      const seed = FIRST_SEED + index;
       const kiosks = SIZES[seed % SIZES.length]!;
       try {
         return randomRun({ seed, kiosks, reserves: true });

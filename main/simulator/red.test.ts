@@ -13,21 +13,21 @@ import { loseCounter } from './scenarios/lostCounter';
 const SEEDS = 400;
 const SIZES = [3, 5, 5, 4];
 
-interface Red extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'> {
+interface RedVariant extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'> {
   readonly name: string;
   readonly caughtBy: RegExp;
   /** The seed that caught it last time, as the test prints it. The search begins there, which only saves time. */
   readonly firstSeed?: number;
 }
 
-const DISAGREE =
+const DISAGREEMENT =
   /one value per slot|would change its value|two values in ballot|another value than the chosen one|equal state|quorum:|no ticket twice|should be a duplicate|one answer|nothing is held there/;
 
 const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
 /** The product and the model disagree about which tickets are on hold, and so about how many are left. */
 const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_enough|unknown_hold))/;
 
-const REDS: readonly Red[] = [
+const RED_VARIANTS: readonly RedVariant[] = [
   { name: 'votes before the disk has synced', rules: { mayLeave: () => true }, caughtBy: /durable first/ },
   {
     name: 'sends a vote once the record before it is durable',
@@ -38,12 +38,12 @@ const REDS: readonly Red[] = [
     name: 'continues from an older copy of its disk',
     firstSeed: 100,
     variant: { trustsCopies: true },
-    caughtBy: new RegExp(`${DISAGREE.source}|promise never falls|ballot reuse|amnesia|durable first|would fall|is called chosen`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|promise never falls|ballot reuse|amnesia|durable first|would fall|is called chosen`),
   },
   {
     name: 'treats the first page of a promise as the whole',
     rules: { promiseCounts: (promise, chosenHere) => promise.commitIndex <= chosenHere },
-    caughtBy: DISAGREE,
+    caughtBy: DISAGREEMENT,
   },
   {
     name: 'forgets its promises on restart',
@@ -57,9 +57,9 @@ const REDS: readonly Red[] = [
         records.map((record): JournalRecord => (record.t === 'accept' ? { t: 'promise', ballot: record.ballot } : record)),
     },
     // The peers' memory often detects this before any harm is done.
-    caughtBy: new RegExp(`${DISAGREE.source}|amnesia`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|amnesia`),
   },
-  { name: 'does not re-propose what it finds (S2)', rules: { valueToRepropose: (_adopted, noOp) => noOp }, caughtBy: DISAGREE },
+  { name: 'does not re-propose what it finds (S2)', rules: { valueToRepropose: (_adopted, noOp) => noOp }, caughtBy: DISAGREEMENT },
   {
     name: 'lets the old members decide after an addition (S3)',
     firstSeed: 7,
@@ -72,14 +72,14 @@ const REDS: readonly Red[] = [
       quorum: (members, voters) =>
         members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length >= Math.min(2, members.length),
     },
-    caughtBy: DISAGREE,
+    caughtBy: DISAGREEMENT,
   },
   {
     name: 'counts promises that leave out chosen slots (S1)',
     rules: { promiseCounts: (promise) => promise.complete },
-    caughtBy: DISAGREE,
+    caughtBy: DISAGREEMENT,
   },
-  { name: 'applies a stale value below the commit index (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREE },
+  { name: 'applies a stale value below the commit index (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREEMENT },
   {
     name: 'proposes beyond the window (S4)',
     firstSeed: 5,
@@ -95,7 +95,7 @@ const REDS: readonly Red[] = [
     name: 'votes below its promise',
     firstSeed: 13,
     rules: { mayVote: () => true },
-    caughtBy: new RegExp(`${DISAGREE.source}|durable first|promise never falls|would fall`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|promise never falls|would fall`),
   },
   {
     name: "counts a leader's own vote before it is durable",
@@ -128,13 +128,13 @@ const REDS: readonly Red[] = [
         return 2 * members.filter(({ kiosk }) => kiosks.has(String(kiosk))).length > members.length;
       },
     },
-    caughtBy: new RegExp(`${DISAGREE.source}|is proposed`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|is proposed`),
   },
   {
     name: 'counts the votes of learners (S7)',
     firstSeed: 10,
     rules: { quorum: (members, voters) => 2 * voters.size > members.length },
-    caughtBy: new RegExp(`${DISAGREE.source}|is proposed`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|is proposed`),
   },
   {
     name: 'proposes in the new configuration before its members hold all earlier slots',
@@ -146,7 +146,7 @@ const REDS: readonly Red[] = [
     name: 'drops journal records above the snapshot',
     firstSeed: 6,
     variant: { dropsTooMuch: true },
-    caughtBy: new RegExp(`${DISAGREE.source}|promise never falls|amnesia`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|promise never falls|amnesia`),
   },
   {
     name: 'forgets the promise in a dropped part of the journal',
@@ -157,7 +157,7 @@ const REDS: readonly Red[] = [
     name: 'continues from a snapshot that is not durable (S16)',
     firstSeed: 73,
     rules: { mayInstall: () => true },
-    caughtBy: new RegExp(`${DISAGREE.source}|durable first|is not held|promise never falls|called chosen`),
+    caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|is not held|promise never falls|called chosen`),
   },
   { name: 'says "nothing was sold" for a request in flight', rules: { mayRefuse: () => true }, caughtBy: /nothing was done/ },
   {
@@ -258,7 +258,7 @@ const REDS: readonly Red[] = [
   },
 ];
 
-const RESERVE_REDS: readonly Red[] = [
+const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   { name: 'settles before the closing record is durable', rules: { maySettle: () => true }, caughtBy: /closed first/ },
   { name: 'answers before the sale is durable', rules: { mayAnswer: () => true }, caughtBy: /ledger first/ },
   {
@@ -299,9 +299,9 @@ const RESERVE_REDS: readonly Red[] = [
     variant: {
       corrupt: ({ reserves, inventory }) => {
         const { end } = reserves;
-        reserves.end = (...given) => {
+        reserves.end = (...args) => {
           for (const pool of inventory.pools) pool.release = () => {};
-          return end.apply(reserves, given);
+          return end.apply(reserves, args);
         };
       },
     },
@@ -322,9 +322,9 @@ const RESERVE_REDS: readonly Red[] = [
     variant: {
       corrupt: ({ reserves, inventory }) => {
         const { end } = reserves;
-        reserves.end = (...given) => {
+        reserves.end = (...args) => {
           for (const pool of inventory.pools) Object.assign(pool, { recalled: null });
-          return end.apply(reserves, given);
+          return end.apply(reserves, args);
         };
       },
     },
@@ -336,7 +336,7 @@ const RESERVE_REDS: readonly Red[] = [
       corrupt: ({ reserves, inventory }) => {
         const { fairShares } = reserves;
         const isOdd = (event: string) => inventory.get(event)!.available % 2 === 1;
-        reserves.fairShares = (...given) => new Map([...fairShares.apply(reserves, given)].filter(([event]) => isOdd(event)));
+        reserves.fairShares = (...args) => new Map([...fairShares.apply(reserves, args)].filter(([event]) => isOdd(event)));
       },
     },
     caughtBy: /idle:/,
@@ -389,9 +389,12 @@ function tablesOf(tickets: Tickets): Tables {
   return tickets as unknown as Tables;
 }
 
-function caught({ firstSeed = 1, ...red }: Omit<Red, 'name' | 'caughtBy'>, caughtBy: RegExp): { seed: number; message: string } | null {
-  for (let tried = 0; tried < SEEDS; tried += 1) {
-    const seed = 1 + ((firstSeed - 1 + tried) % SEEDS);
+function findViolation(
+  { firstSeed = 1, ...red }: Omit<RedVariant, 'name' | 'caughtBy'>,
+  caughtBy: RegExp,
+): { seed: number; message: string } | null {
+  for (let attempt = 0; attempt < SEEDS; attempt += 1) {
+    const seed = 1 + ((firstSeed - 1 + attempt) % SEEDS);
     try {
       randomRun({ seed, kiosks: SIZES[seed % SIZES.length]!, ...red });
     } catch (error) {
@@ -404,14 +407,14 @@ function caught({ firstSeed = 1, ...red }: Omit<Red, 'name' | 'caughtBy'>, caugh
 }
 
 describe('red variants', () => {
-  it.each([...REDS, ...RESERVE_REDS.map((red) => ({ ...red, reserves: true }))])(
+  it.each([...RED_VARIANTS, ...RESERVE_RED_VARIANTS.map((red) => ({ ...red, reserves: true }))])(
     '$name: caught',
     { timeout: 600_000 },
     ({ name: _, caughtBy, ...red }) => {
-      const found = caught(red, caughtBy);
-      expect(found, `not caught in ${SEEDS} seeds`).not.toBeNull();
-      expect(found!.message).toMatch(caughtBy);
-      console.log(`caught with seed ${found!.seed}: ${found!.message.slice(0, 140)}`);
+      const violation = findViolation(red, caughtBy);
+      expect(violation, `not caught in ${SEEDS} seeds`).not.toBeNull();
+      expect(violation!.message).toMatch(caughtBy);
+      console.log(`caught with seed ${violation!.seed}: ${violation!.message.slice(0, 140)}`);
     },
   );
 
@@ -449,10 +452,10 @@ describe('red variants', () => {
         [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }],
         rules,
       );
-      const mine = node.campaign(ballot(5, 3));
+      const ownBallot = node.campaign(ballot(5, 3));
       node.receive(3, {
         t: 'promise',
-        ballot: mine,
+        ballot: ownBallot,
         from: 2,
         chosen: 1,
         entries: [{ slot: 2, ballot: ballot(5, 3), value: batch('newer') }],
@@ -466,9 +469,9 @@ describe('red variants', () => {
   it('confirms a read by old answers (S29): caught by the scenario', () => {
     const confirmedBy = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(1, [BOOTSTRAPPED], rules);
-      const mine = node.lead();
+      const ownBallot = node.lead();
       node.tick(100);
-      node.answerPings(mine);
+      node.answerPings(ownBallot);
       // From here on nobody answers: the others may already have another leader.
       node.step({ type: 'read', id: 'stale' });
       return node.reads;
@@ -480,18 +483,18 @@ describe('red variants', () => {
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {
     const chosenBy = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(1, [BOOTSTRAPPED], rules);
-      const mine = node.campaign();
+      const ownBallot = node.campaign();
       node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
       for (const part of [0, 1]) node.receive(3, snapshotPage('one', part));
       expect(node.installs).toHaveLength(1);
       node.receive(2, {
         t: 'promise',
-        ballot: mine,
+        ballot: ownBallot,
         from: 2,
         chosen: 1,
         entries: [{ slot: 2, ballot: ballot(0, 2), value: batch('found') }],
       });
-      node.receive(2, { t: 'accepted', ballot: mine, slots: [2] });
+      node.receive(2, { t: 'accepted', ballot: ownBallot, slots: [2] });
       return node.applied.slice(1).map(({ slot }) => slot);
     };
     expect(chosenBy({})).toEqual([]);

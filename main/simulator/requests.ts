@@ -4,7 +4,7 @@ import type { Random } from './random';
 import type { ClientRequest, CommandContents, Site } from './site';
 
 /** How many of the last requests are searched for a sale, and for a shift or a hold. */
-const RECENT = 20;
+const RECENT_REQUESTS = 20;
 const RECENT_OTHERS = 100;
 /** The end of sales and the expiry of holds are drawn from this period. */
 const SALES_MS = 10_000;
@@ -13,10 +13,10 @@ const CAPACITY = { min: 1, max: 2_000 };
 const SHORT_LIVED = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
 
 /** Sends a random buy, sometimes in a shift that was opened earlier and may be closed. */
-export function randomBuy(site: Site, random: Random, ids: readonly number[], asked: readonly ClientRequest[]): ClientRequest {
-  const [kiosk, n, shift] = [random.pick(ids), random.int(1, 4), pickShift(random, asked)];
+export function randomBuy(site: Site, random: Random, ids: readonly number[], requests: readonly ClientRequest[]): ClientRequest {
+  const [kiosk, n, shift] = [random.pick(ids), random.int(1, 4), pickShift(random, requests)];
   if (random.chance(0.1)) return site.submit(kiosk, { op: 'buy', items: [{ event: SHORT_LIVED.id, category: 'adult', n }] });
-  const hold = random.chance(0.2) ? pickRecent(random, asked, findHoldId) : undefined;
+  const hold = random.chance(0.2) ? pickRecent(random, requests, findHoldId) : undefined;
   if (hold !== undefined) return site.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }], hold });
   if (shift === undefined || random.chance(0.5)) return site.buy(kiosk, n);
   const payment = random.pick([{ kind: 'cash' }, { kind: 'card' }, { kind: 'split', cash: 500 }] as const);
@@ -24,26 +24,26 @@ export function randomBuy(site: Site, random: Random, ids: readonly number[], as
 }
 
 /** Sends a random request other than a buy. It usually refers to an earlier sale, and sometimes to a shift, an event or a clerk. */
-export function randomRequest(site: Site, random: Random, ids: readonly number[], asked: readonly ClientRequest[]): ClientRequest {
+export function randomRequest(site: Site, random: Random, ids: readonly number[], requests: readonly ClientRequest[]): ClientRequest {
   const kiosk = random.pick(ids);
-  const shift = pickShift(random, asked);
+  const shift = pickShift(random, requests);
   if (random.chance(0.2))
     return site.submit(kiosk, random.chance(0.6) ? randomShiftAction(random, shift) : randomManagerAction(random, site.now));
-  if (random.chance(0.1)) return site.submit(kiosk, randomHoldAction(random, site.now, asked));
-  const earlier = random.pick(asked.slice(-RECENT));
-  const { command, result } = earlier;
+  if (random.chance(0.1)) return site.submit(kiosk, randomHoldAction(random, site.now, requests));
+  const earlierRequest = random.pick(requests.slice(-RECENT_REQUESTS));
+  const { command, result } = earlierRequest;
   if (result?.ok && result.op === 'buy' && random.chance(0.8)) {
     const { sale } = result;
     const { event } = result.items[0]!;
     const numbers = result.items.flatMap(({ tickets }) => tickets);
-    const some = numbers.slice(0, random.int(1, 2));
+    const someNumbers = numbers.slice(0, random.int(1, 2));
     switch (random.int(0, 6)) {
       case 6:
         return site.submit(kiosk, { op: 'payment', sale, payment: { kind: random.pick(['cash', 'card'] as const) } });
       case 0:
         return site.void(kiosk, sale, {
           ...(shift === undefined ? {} : { shift }),
-          ...(random.chance(0.5) ? { tickets: some.map((number) => ({ event, number })) } : {}),
+          ...(random.chance(0.5) ? { tickets: someNumbers.map((number) => ({ event, number })) } : {}),
           ...(random.chance(0.5) ? { manager: true } : {}),
         });
       case 1:
@@ -60,21 +60,21 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
         return site.submit(kiosk, {
           op: 'confirm',
           sale,
-          tickets: some.map((number) => ({ event, number })),
-          ...(random.chance(0.3) ? { missing: some.map(() => random.int(0, 1)) } : {}),
+          tickets: someNumbers.map((number) => ({ event, number })),
+          ...(random.chance(0.3) ? { missing: someNumbers.map(() => random.int(0, 1)) } : {}),
         });
       default:
-        return site.submit(kiosk, { op: 'print', sale, tickets: some.map((number) => ({ event, number })) });
+        return site.submit(kiosk, { op: 'print', sale, tickets: someNumbers.map((number) => ({ event, number })) });
     }
   }
   if (random.chance(0.1)) return site.cancel(kiosk, 'itself', 'itself');
   // The clerk's request timed out; then the clerk cancels it.
-  site.withdraw(command.kiosk, earlier);
+  site.withdraw(command.kiosk, earlierRequest);
   return site.cancel(kiosk, command.requestId);
 }
 
-function randomHoldAction(random: Random, now: number, asked: readonly ClientRequest[]): CommandContents {
-  const hold = random.chance(0.3) ? pickRecent(random, asked, findHoldId) : undefined;
+function randomHoldAction(random: Random, now: number, requests: readonly ClientRequest[]): CommandContents {
+  const hold = random.chance(0.3) ? pickRecent(random, requests, findHoldId) : undefined;
   if (hold !== undefined) return { op: 'hold', action: { kind: 'release', hold } };
   return { op: 'hold', action: { kind: 'make', event: 'demo', n: random.int(1, 50), for: 'Smith', until: randomTimeSoon(random, now) } };
 }
@@ -124,8 +124,8 @@ function randomManagerAction(random: Random, now: number): CommandContents {
 }
 
 /** Picks a recent shift, which may have been closed since. */
-function pickShift(random: Random, asked: readonly ClientRequest[]): number | undefined {
-  return pickRecent(random, asked, ({ result }) =>
+function pickShift(random: Random, requests: readonly ClientRequest[]): number | undefined {
+  return pickRecent(random, requests, ({ result }) =>
     result?.ok && result.op === 'shift' && result.closed === undefined && !result.offline ? result.shift : undefined,
   );
 }
@@ -134,7 +134,7 @@ function findHoldId({ result }: ClientRequest): string | undefined {
   return result?.ok && result.op === 'hold' ? result.hold : undefined;
 }
 
-function pickRecent<T>(random: Random, asked: readonly ClientRequest[], find: (one: ClientRequest) => T | undefined): T | undefined {
-  const found = asked.slice(-RECENT_OTHERS).flatMap((one) => find(one) ?? []);
-  return found.length === 0 ? undefined : random.pick(found as T[]);
+function pickRecent<T>(random: Random, requests: readonly ClientRequest[], find: (request: ClientRequest) => T | undefined): T | undefined {
+  const matches = requests.slice(-RECENT_OTHERS).flatMap((request) => find(request) ?? []);
+  return matches.length === 0 ? undefined : random.pick(matches as T[]);
 }

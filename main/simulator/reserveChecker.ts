@@ -31,7 +31,7 @@ export class ReserveChecker {
   private readonly holders = new Map<string | undefined, string>();
   /** Tickets in customers' hands whose sale is not reported, with that sale. */
   private readonly unreported = new Map<string, string>();
-  private readonly newest = new Map<number, string>();
+  private readonly newestReserves = new Map<number, string>();
   /** The request that got each original, by "sale event number", and the sales of which a client got a page. */
   private readonly originals = new Map<string, string>();
   private readonly printed = new Set<string>();
@@ -98,22 +98,26 @@ export class ReserveChecker {
 
   /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. Each conflict between gates has its alarm. */
   checkPools({ inventory, reserves }: Tickets): void {
-    const listed = reserves.alarms.filter(({ note }) => 'scan' in note).length;
+    const alarmCount = reserves.alarms.filter(({ note }) => 'scan' in note).length;
     demand(
-      listed === this.model.conflicts.length,
+      alarmCount === this.model.conflicts.length,
       'conflicts listed',
-      `${listed} of ${this.model.conflicts.length} conflicts at gates are listed`,
+      `${alarmCount} of ${this.model.conflicts.length} conflicts at gates are listed`,
     );
-    if (this.newest.size === 0) return;
+    if (this.newestReserves.size === 0) return;
     for (const pool of inventory.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
-      const { lent: away, sold } = this.model.events.get(spec.id)!;
-      const taken = [...away.keys(), ...sold.keys()];
-      const areApart = !taken.some((n) => free.some(([first, count]) => n >= first && n < first + count));
-      demand(areApart, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
-      const sum = free.reduce((before, [, count]) => before + count, taken.length);
+      const { lent: lentNumbers, sold } = this.model.events.get(spec.id)!;
+      const takenNumbers = [...lentNumbers.keys(), ...sold.keys()];
+      const areDisjoint = !takenNumbers.some((n) => free.some(([first, count]) => n >= first && n < first + count));
+      demand(areDisjoint, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
+      const sum = free.reduce((before, [, count]) => before + count, takenNumbers.length);
       demand(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);
-      demand(lent + heldBack === away.size, 'pool', `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${away.size} in all`);
+      demand(
+        lent + heldBack === lentNumbers.size,
+        'pool',
+        `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${lentNumbers.size} in all`,
+      );
     }
   }
 
@@ -152,19 +156,23 @@ export class ReserveChecker {
 
   private lend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
     if (reserve === null) return;
-    demand(after === (this.newest.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
-    this.newest.set(kiosk, reserve);
+    demand(after === (this.newestReserves.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
+    this.newestReserves.set(kiosk, reserve);
     this.holders.set(reserve, incarnation);
   }
 
-  private report(given: readonly ReserveSale[], { sales }: Report): void {
+  private report(reportedSales: readonly ReserveSale[], { sales }: Report): void {
     for (const { sale, items, total } of sales) {
-      const made = given.find((one) => one.sale === sale)!;
-      const told = this.answered.get(sale)?.result ?? { items, total };
+      const reserveSale = reportedSales.find((candidate) => candidate.sale === sale)!;
+      const clientResult = this.answered.get(sale)?.result ?? { items, total };
       const tickets = ticketNames(items);
-      demand(told.total === total && ticketNames(told.items).join() === tickets.join(), 'reported once', `sale ${sale} has changed`);
-      this.reported.set(sale, made);
-      this.requests.add(made.requestId);
+      demand(
+        clientResult.total === total && ticketNames(clientResult.items).join() === tickets.join(),
+        'reported once',
+        `sale ${sale} has changed`,
+      );
+      this.reported.set(sale, reserveSale);
+      this.requests.add(reserveSale.requestId);
       for (const ticket of tickets) this.unreported.delete(ticket);
     }
   }

@@ -19,7 +19,7 @@ const RECALL_MS = 1_000;
 
 const MAX_EVENTS = 40;
 
-export const KEEPS = [1, 3, 10, 10, 60];
+export const RESERVE_SIZES = [1, 3, 10, 10, 60];
 
 /** @param mayLoseData whether the site can do without one more member's data now */
 export function disturbReserves(site: Site, random: Random, ids: readonly number[], mayLoseData: () => boolean): void {
@@ -28,7 +28,7 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
     const ms = random.int(OFFLINE_MS.min, OFFLINE_MS.max);
     for (const offline of random.chance(0.3) ? ids : [id]) site.isolate(offline, random.chance(0.5));
     site.later(ms, () => site.heal());
-    if (site.faults.wipeRate > 0) site.later(ms / 3, () => putBackLater(site, random, id, ms / 3, mayLoseData));
+    if (site.faults.wipeRate > 0) site.later(ms / 3, () => restoreCopyLater(site, random, id, ms / 3, mayLoseData));
   }
   if (random.chance(CHANCE.flapping)) {
     for (let flaps = 5, at = 0; flaps > 0; flaps -= 1) {
@@ -41,9 +41,12 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
   const { commands } = site.checker.reserves;
   if (commands.length > 0 && random.chance(CHANCE.lateCopy))
     site.kiosk(id).input({ type: 'propose', command: { ...random.pick(commands), at: Math.round(site.now) } });
-  if (random.chance(CHANCE.largeBuy)) site.buy(id, Math.max(1, Math.min(MAX_TICKETS_PER_BUY, left(site, id) - random.int(0, 20))));
+  if (random.chance(CHANCE.largeBuy)) site.buy(id, Math.max(1, Math.min(MAX_TICKETS_PER_BUY, ticketsLeft(site, id) - random.int(0, 20))));
   if (commands.length > 0 && random.chance(CHANCE.newKeep))
-    site.submit(id, { op: 'event', action: { kind: 'change', event: random.pick(['demo', 'short']), keep: random.pick([0, ...KEEPS]) } });
+    site.submit(id, {
+      op: 'event',
+      action: { kind: 'change', event: random.pick(['demo', 'short']), keep: random.pick([0, ...RESERVE_SIZES]) },
+    });
   if (random.chance(CHANCE.writeOff)) writeOffLost(site, random, id);
 }
 
@@ -62,37 +65,37 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
 }
 
 /** A kiosk that is offline gets more customers. Some have just bought there, and their tickets are printed, scanned or cancelled. */
-export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], asked: ClientRequest[]): void {
+export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], requests: ClientRequest[]): void {
   const id = random.pick(ids);
   if (site.kiosk(id).engine?.selling !== false || random.chance(0.5)) return;
   if (random.chance(0.03)) site.submit(id, { op: 'shift', action: { kind: 'open', float: 1_000 } });
-  const earlier = asked.slice(-60).filter(({ command, result }) => command.op === 'buy' && result?.ok && !('unreported' in result));
-  const bought = earlier.length > 0 && random.chance(0.4) ? random.pick(earlier) : site.buy(id, 1);
-  asked.push(bought);
+  const earlierSales = requests.slice(-60).filter(({ command, result }) => command.op === 'buy' && result?.ok && !('unreported' in result));
+  const purchase = earlierSales.length > 0 && random.chance(0.4) ? random.pick(earlierSales) : site.buy(id, 1);
+  requests.push(purchase);
   site.later(random.int(1, OFFLINE_MS.min), () => {
-    const { command, result } = bought;
+    const { command, result } = purchase;
     if (!result?.ok || result.op !== 'buy') return;
     const { sale, items } = result;
     const [event, number] = [items[0]!.event, items[0]!.tickets[0]!];
-    const somewhere = () => (random.chance(0.6) ? id : random.pick(ids));
-    const sometimes = (chance: number, act: () => unknown) => {
+    const pickKiosk = () => (random.chance(0.6) ? id : random.pick(ids));
+    const maybeSchedule = (chance: number, act: () => unknown) => {
       for (const ms of [0, random.int(0, OFFLINE_MS.max)]) if (random.chance(chance)) site.later(ms, act);
     };
-    sometimes(0.5, () => site.submit(somewhere(), { op: 'print', sale, tickets: [{ event, number }] }));
-    sometimes(0.3, () => site.submit(somewhere(), { op: 'admit', action: 'in', sale, event, number, gate: event }));
-    sometimes(0.1, () => site.cancel(somewhere(), command.requestId));
+    maybeSchedule(0.5, () => site.submit(pickKiosk(), { op: 'print', sale, tickets: [{ event, number }] }));
+    maybeSchedule(0.3, () => site.submit(pickKiosk(), { op: 'admit', action: 'in', sale, event, number, gate: event }));
+    maybeSchedule(0.1, () => site.cancel(pickKiosk(), command.requestId));
   });
 }
 
 /** Copies a folder while its kiosk sells offline. The copy is put back, or started on another machine. */
-function putBackLater(site: Site, random: Random, id: number, ms: number, mayLoseData: () => boolean): void {
+function restoreCopyLater(site: Site, random: Random, id: number, ms: number, mayLoseData: () => boolean): void {
   const kiosk = site.kiosk(id);
   if (kiosk.disk.ledger.length === 0) return;
-  const putBack = site.copy(id);
+  const restoreCopy = site.copy(id);
   site.later(ms, () => {
     if (!mayLoseData()) return;
     site.crash(id);
-    putBack();
+    restoreCopy();
     if (random.chance(0.5)) kiosk.moveFolder();
     site.start(id);
   });
@@ -123,40 +126,42 @@ export function checkReserves(site: Site, random: Random, running: readonly numb
   // A removal may still be waiting for a recall.
   checkIdle(site);
   const ids = running.filter((id) => site.view(id).role !== 'removed');
-  const living = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
+  const liveIncarnations = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
   const { answered, reported, commands } = site.checker.reserves;
   const isReported = () => ids.every((id) => site.kiosk(id).engine!.escrow.ledger.unreportedCommands().length === 0);
   demand(site.until(isReported, LIVENESS_MS), 'reported once', 'a print claim, scan or shift never reaches the log');
-  const missing = () => [...answered].find(([sale, { incarnation }]) => living.has(incarnation) && !reported.has(sale))?.[0];
+  const findUnreportedSale = () =>
+    [...answered].find(([sale, { incarnation }]) => liveIncarnations.has(incarnation) && !reported.has(sale))?.[0];
   demand(
-    site.until(() => missing() === undefined, LIVENESS_MS),
+    site.until(() => findUnreportedSale() === undefined, LIVENESS_MS),
     'reported once',
-    `sale ${missing()} never reaches the log`,
+    `sale ${findUnreportedSale()} never reaches the log`,
   );
 
   const at = ids[0]!;
   site.faults = { ...site.faults, bandwidth: 0 };
   const quotas = [{ category: 'adult', quota: null }];
-  const keep = commands.length === 0 ? {} : { keep: random.pick(KEEPS) };
-  answers(
+  const keep = commands.length === 0 ? {} : { keep: random.pick(RESERVE_SIZES) };
+  awaitResults(
     site,
     [site.submit(at, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: null, quotas, ...keep } })],
     LIVENESS_MS,
   );
-  answers(site, [site.submit(at, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
+  awaitResults(site, [site.submit(at, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
   checkIdle(site);
 
-  const away = () =>
-    site.kiosk(at).tickets.reserves.open.flatMap((reserve) => (living.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo'))).length;
-  for (let wanted = left(site, at) - away(); wanted > 0; wanted = left(site, at) - away()) {
-    const buyers = wanted >= ids.length && random.chance(0.5) ? ids : [random.pick(ids)];
-    const asked = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(wanted / buyers.length))));
-    answers(site, asked, RECALL_MS);
-    for (const { result } of asked)
-      demand(result!.ok, 'recall', `connected kiosks have ${wanted} tickets, but a buy got ${JSON.stringify(result)}`);
+  const unreachable = () =>
+    site.kiosk(at).tickets.reserves.open.flatMap((reserve) => (liveIncarnations.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo')))
+      .length;
+  for (let remaining = ticketsLeft(site, at) - unreachable(); remaining > 0; remaining = ticketsLeft(site, at) - unreachable()) {
+    const buyers = remaining >= ids.length && random.chance(0.5) ? ids : [random.pick(ids)];
+    const requests = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(remaining / buyers.length))));
+    awaitResults(site, requests, RECALL_MS);
+    for (const { result } of requests)
+      demand(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);
   }
   // A hold may end meanwhile, so this one may be sold or refused. Either way it must not wait for lost kiosks.
-  answers(site, [site.buy(at, 1)], 2 * RECALL_MS);
+  awaitResults(site, [site.buy(at, 1)], 2 * RECALL_MS);
 }
 
 /** Adds up to 40 events. Then cuts off some kiosks, and sells or closes some events. The site has to come to rest both times. */
@@ -165,14 +170,14 @@ export function checkManyEvents(site: Site, random: Random): void {
   const at = random.pick(running);
   const events = Array.from({ length: random.int(1, MAX_EVENTS) }, (_, index) => `event${index}`);
   const largest = random.pick([20, 120, 1_000]);
-  const keep = random.pick([...KEEPS, 100, MAX_KEEP]);
+  const keep = random.pick([...RESERVE_SIZES, 100, MAX_KEEP]);
   for (const event of events) createEvent(site, at, event, random.int(largest / 4, largest), keep);
   checkIdle(site);
 
-  const away = running.filter((id) => id !== at && random.chance(0.3));
+  const unreachable = running.filter((id) => id !== at && random.chance(0.3));
   site.split(
-    away,
-    running.filter((id) => !away.includes(id)),
+    unreachable,
+    running.filter((id) => !unreachable.includes(id)),
   );
   for (const event of events) {
     const n = random.int(1, Math.min(largest, MAX_TICKETS_PER_BUY));
@@ -187,9 +192,9 @@ export function createEvent(site: Site, at: number, id: string, capacity: number
   site.submit(at, { op: 'event', action: { kind: 'create', event } });
 }
 
-function answers(site: Site, asked: readonly ClientRequest[], withinMs: number): void {
-  const isDone = site.until(() => asked.every(({ result }) => result !== null), withinMs);
-  demand(isDone, 'recall', `${asked.find(({ result }) => result === null)?.command.requestId} has no answer within ${withinMs} ms`);
+function awaitResults(site: Site, requests: readonly ClientRequest[], withinMs: number): void {
+  const isDone = site.until(() => requests.every(({ result }) => result !== null), withinMs);
+  demand(isDone, 'recall', `${requests.find(({ result }) => result === null)?.command.requestId} has no answer within ${withinMs} ms`);
   demand(
     site.until(() => site.converged(), LIVENESS_MS),
     'liveness',
@@ -197,6 +202,6 @@ function answers(site: Site, asked: readonly ClientRequest[], withinMs: number):
   );
 }
 
-function left(site: Site, id: number): number {
+function ticketsLeft(site: Site, id: number): number {
   return site.kiosk(id).tickets.inventory.get('demo')?.left ?? 0;
 }

@@ -7,7 +7,7 @@ import { checkIdle } from './idle';
 import type { Variant } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
-import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtOfflineKiosk } from './reserveRun';
+import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, queueAtOfflineKiosk, RESERVE_SIZES } from './reserveRun';
 import { type ClientRequest, Site } from './site';
 
 /** Simulated time of the phase with faults, and of the one without. */
@@ -76,9 +76,9 @@ export function randomRun(options: RunOptions): RunResult {
     // All kiosks support a newer version than the log has, so a version entry comes first.
     supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
-    ...(options.reserves ? { keep: random.pick(KEEPS), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
+    ...(options.reserves ? { keep: random.pick(RESERVE_SIZES), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
   });
-  const asked: ClientRequest[] = [];
+  const requests: ClientRequest[] = [];
   const copies = new Map<number, () => void>();
   if (options.reserves) site.until(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
   const end = site.now + SAFETY_MS;
@@ -86,21 +86,21 @@ export function randomRun(options: RunOptions): RunResult {
   site.drawTimeout = () => (site.now < end && random.chance(IMPATIENT_CHANCE) ? random.int(TIMEOUT_MS.min, TIMEOUT_MS.max) : null);
   while (site.now < end) {
     site.run(STEP_MS);
-    disturb(site, random, faults, ids, copies);
+    injectFaults(site, random, faults, ids, copies);
     if (options.reserves) disturbReserves(site, random, ids, () => mayLoseData(site, ids));
-    if (options.reserves) queueAtOfflineKiosk(site, random, ids, asked);
-    if (random.chance(BUY_CHANCE)) asked.push(randomBuy(site, random, ids, asked));
-    if (asked.length > 0 && random.chance(RETRY_CHANCE)) asked.push(site.retry(random.pick(ids), random.pick(asked.slice(-20))));
-    if (asked.length > 0 && random.chance(faults.otherRequestChance)) asked.push(randomRequest(site, random, ids, asked));
+    if (options.reserves) queueAtOfflineKiosk(site, random, ids, requests);
+    if (random.chance(BUY_CHANCE)) requests.push(randomBuy(site, random, ids, requests));
+    if (requests.length > 0 && random.chance(RETRY_CHANCE)) requests.push(site.retry(random.pick(ids), random.pick(requests.slice(-20))));
+    if (requests.length > 0 && random.chance(faults.otherRequestChance)) requests.push(randomRequest(site, random, ids, requests));
     if (random.chance(READ_CHANCE)) {
       const kiosk = random.pick(ids);
       if (site.kiosk(kiosk).alive) site.read(kiosk);
     }
   }
-  const left = converge(site, random, ids);
-  if (options.reserves) checkReserves(site, random, left);
-  if (options.reserves && left.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(PATTERNS), FLAPPING_MS);
-  if (random.chance(0.15)) recover(site, random, ids, left);
+  const survivors = converge(site, random, ids);
+  if (options.reserves) checkReserves(site, random, survivors);
+  if (options.reserves && survivors.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(PATTERNS), FLAPPING_MS);
+  if (random.chance(0.15)) recover(site, random, ids, survivors);
   checkIdle(site);
   if (options.reserves) checkManyEvents(site, random);
   return {
@@ -116,7 +116,7 @@ export function randomRun(options: RunOptions): RunResult {
   };
 }
 
-function disturb(site: Site, random: Random, faults: Faults, ids: readonly number[], copies: Map<number, () => void>): void {
+function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly number[], copies: Map<number, () => void>): void {
   const happens = (rate: number) => random.chance((rate * STEP_MS) / 1_000);
   const kiosk = random.pick(ids);
   if (happens(faults.crashRate)) {
@@ -142,10 +142,10 @@ function disturb(site: Site, random: Random, faults: Faults, ids: readonly numbe
   }
   if (happens(faults.changeRate)) {
     const members = site.checker.members.map((member) => member.kiosk);
-    const outside = ids.filter((id) => !members.includes(id));
+    const nonMembers = ids.filter((id) => !members.includes(id));
     if (members.length > 0 && random.chance(0.3)) site.change(random.pick(ids), 'leader', random.pick(members));
     else if (members.length > 0 && random.chance(0.1)) site.move(random.pick(ids), random.pick(members), random.int(7_500, 7_600));
-    else if (outside.length > 0 && random.chance(0.6)) site.change(random.pick(ids), 'add', random.pick(outside));
+    else if (nonMembers.length > 0 && random.chance(0.6)) site.change(random.pick(ids), 'add', random.pick(nonMembers));
     // If members can lose their data, removing others might leave no majority.
     else if (members.length > 1 && faults.wipeRate === 0)
       site.change(random.pick(ids), 'remove', random.chance(0.7) ? random.pick(members) : random.pick(ids));
@@ -155,18 +155,18 @@ function disturb(site: Site, random: Random, faults: Faults, ids: readonly numbe
 /** A member loses its data and returns as a new incarnation. The next one does so only after it has been readmitted. */
 function wipe(site: Site, random: Random, ids: readonly number[], copies: Map<number, () => void>): void {
   const { members } = site.checker;
-  const lost = lostMember(site);
-  if (lost !== undefined) site.change(random.pick(ids), 'readmit', lost.kiosk);
+  const victim = lostMember(site);
+  if (victim !== undefined) site.change(random.pick(ids), 'readmit', victim.kiosk);
   else if (mayLoseData(site, ids)) {
-    const lost = random.pick(members).kiosk;
+    const victim = random.pick(members).kiosk;
     // The folder is deleted, damaged, or replaced by an older copy.
-    const putBack = copies.get(lost);
-    site.crash(lost);
-    if (putBack !== undefined && random.chance(0.5)) putBack();
-    else site.wipe(lost, random.chance(0.5));
+    const restoreCopy = copies.get(victim);
+    site.crash(victim);
+    if (restoreCopy !== undefined && random.chance(0.5)) restoreCopy();
+    else site.wipe(victim, random.chance(0.5));
     copies.clear();
-    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(lost));
-    site.later(random.int(DOWN_MS.min, 2 * DOWN_MS.max), () => site.change(random.pick(ids), 'readmit', lost));
+    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(victim));
+    site.later(random.int(DOWN_MS.min, 2 * DOWN_MS.max), () => site.change(random.pick(ids), 'readmit', victim));
   }
 }
 
@@ -201,30 +201,30 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
   site.heal();
   // Let pending membership changes end first, so that it is clear which kiosk the others can do without.
   if (site.faults.changeRate + site.faults.wipeRate > 0) site.run(SAFETY_MS / 3);
-  const left = injectLastingFault(site, random, ids);
+  const survivors = injectLastingFault(site, random, ids);
   site.run(SAFETY_MS / 3);
-  checkSellsEverywhere(site, left);
-  return left;
+  checkSellsEverywhere(site, survivors);
+  return survivors;
 }
 
 /** Kills a kiosk that the others don't need, or cuts its link to one of them. Returns the remaining kiosks. */
 function injectLastingFault(site: Site, random: Random, ids: readonly number[]): readonly number[] {
   const spare = random.pick(ids);
-  const left = ids.filter((id) => id !== spare);
-  if (random.chance(0.5) || !site.checker.canDecide(left.map((id) => site.kiosk(id)))) return ids;
+  const survivors = ids.filter((id) => id !== spare);
+  if (random.chance(0.5) || !site.checker.canDecide(survivors.map((id) => site.kiosk(id)))) return ids;
   if (random.chance(0.5)) {
     site.crash(spare);
-    return left;
+    return survivors;
   }
   // The two must still be able to reach each other through a third member.
-  const other = random.pick(left);
+  const other = random.pick(survivors);
   if (site.checker.members.some(({ kiosk }) => kiosk !== spare && kiosk !== other)) site.cut(spare, other);
   return ids;
 }
 
 /** All kiosks but one are lost for good. That one is recovered, and the others join it with empty disks. */
-function recover(site: Site, random: Random, ids: readonly number[], left: readonly number[]): void {
-  const last = random.pick(left);
+function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): void {
+  const last = random.pick(survivors);
   if (site.view(last).role === 'removed') return;
   site.heal();
   for (const id of ids) if (id !== last) site.crash(id);

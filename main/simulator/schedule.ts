@@ -34,7 +34,7 @@ export class Schedule {
     let index = heap.length - 1;
     while (index > 0) {
       const parent = (index - 1) >> 1;
-      if (!before(heap[index]!, heap[parent]!)) return;
+      if (!runsBefore(heap[index]!, heap[parent]!)) return;
       [heap[index], heap[parent]] = [heap[parent]!, heap[index]!];
       index = parent;
     }
@@ -47,15 +47,16 @@ export class Schedule {
     heap[0] = last;
     let index = 0;
     for (;;) {
-      let least = index;
-      for (const child of [2 * index + 1, 2 * index + 2]) if (child < heap.length && before(heap[child]!, heap[least]!)) least = child;
-      if (least === index) return;
-      [heap[index], heap[least]] = [heap[least]!, heap[index]!];
-      index = least;
+      let smallest = index;
+      for (const child of [2 * index + 1, 2 * index + 2])
+        if (child < heap.length && runsBefore(heap[child]!, heap[smallest]!)) smallest = child;
+      if (smallest === index) return;
+      [heap[index], heap[smallest]] = [heap[smallest]!, heap[index]!];
+      index = smallest;
     }
   }
 }
 
-function before(a: Task, b: Task): boolean {
+function runsBefore(a: Task, b: Task): boolean {
   return a.at !== b.at ? a.at < b.at : a.order < b.order;
 }

@@ -1,7 +1,7 @@
 import { CALM, type Faults } from './faults';
 import { type RunOptions, randomRun } from './run';
 
-const TAIL = 80;
+const TRACE_TAIL_LINES = 80;
 /** The kinds of faults that can be turned off. The bounds of delays are not among them. */
 const KINDS = (Object.keys(CALM) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));
 
@@ -12,9 +12,9 @@ interface Failure {
   readonly trace: readonly string[];
 }
 
-function findFailure(run: RunOptions, without: readonly (keyof Faults)[]): Failure | null {
+function findFailure(run: RunOptions, disabledFaults: readonly (keyof Faults)[]): Failure | null {
   const trace: string[] = [];
-  const faults = Object.fromEntries(without.map((kind) => [kind, CALM[kind]]));
+  const faults = Object.fromEntries(disabledFaults.map((kind) => [kind, CALM[kind]]));
   try {
     randomRun({ ...run, faults, trace: (line) => trace.push(line) });
     return null;
@@ -34,16 +34,18 @@ export function shrink(run: RunOptions): number {
     process.stdout.write(`seed ${run.seed} with ${run.kiosks} kiosks breaks no rule\n`);
     return 0;
   }
-  let without: (keyof Faults)[] = [];
+  let disabledFaults: (keyof Faults)[] = [];
   for (const kind of KINDS) {
-    const tried = findFailure(run, [...without, kind]);
-    if (tried === null || tried.rule !== smallest.rule) continue;
-    without = [...without, kind];
-    smallest = tried;
+    const failure = findFailure(run, [...disabledFaults, kind]);
+    if (failure === null || failure.rule !== smallest.rule) continue;
+    disabledFaults = [...disabledFaults, kind];
+    smallest = failure;
   }
-  const left = KINDS.filter((kind) => !without.includes(kind));
+  const neededFaults = KINDS.filter((kind) => !disabledFaults.includes(kind));
   const lines =
-    smallest.trace.length > TAIL ? [`... ${smallest.trace.length - TAIL} earlier lines`, ...smallest.trace.slice(-TAIL)] : smallest.trace;
-  process.stdout.write(`${lines.join('\n')}\n${smallest.message}\nfaults needed: ${left.join(', ') || 'none'}\n`);
+    smallest.trace.length > TRACE_TAIL_LINES
+      ? [`... ${smallest.trace.length - TRACE_TAIL_LINES} earlier lines`, ...smallest.trace.slice(-TRACE_TAIL_LINES)]
+      : smallest.trace;
+  process.stdout.write(`${lines.join('\n')}\n${smallest.message}\nfaults needed: ${neededFaults.join(', ') || 'none'}\n`);
   return 1;
 }

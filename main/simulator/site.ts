@@ -108,7 +108,7 @@ export class Site implements World {
   /** The requests that wait for a response, by handle. */
   private readonly requests = new Map<number, ClientRequest>();
   private readonly reads = new Map<string, ClientRead>();
-  private readonly slow = new Map<KioskId, number>();
+  private readonly diskDelays = new Map<KioskId, number>();
   /** When each link will have carried everything sent over it. */
   private readonly freeAt = new Map<string, number>();
   private recorded: (() => void)[] | null = null;
@@ -120,7 +120,7 @@ export class Site implements World {
     this.random = new Random(options.seed);
     this.faults = options.faults ?? CALM;
     const count = options.kiosks ?? options.initialMembers;
-    for (let id = 1; id <= count; id += 1) this.kiosks.set(id, this.make(id));
+    for (let id = 1; id <= count; id += 1) this.kiosks.set(id, this.createKiosk(id));
     for (let id = 1; id <= count; id += 1) this.start(id);
   }
 
@@ -197,18 +197,18 @@ export class Site implements World {
   }
 
   /** Deletes a kiosk's data folder, so that it returns as a new incarnation. */
-  wipe(id: KioskId, known = false): void {
+  wipe(id: KioskId, remembersFolder = false): void {
     this.incarnations += 1;
     this.log(id, 'lost its data');
-    this.kiosk(id).wipe(`incarnation${id}x${this.incarnations}`, known);
+    this.kiosk(id).wipe(`incarnation${id}x${this.incarnations}`, remembersFolder);
   }
 
   /** Copies a kiosk's disk. Returns a function that restores the copy, as from a backup, provided that the kiosk is not running then. */
   copy(id: KioskId): () => void {
-    const putBack = this.kiosk(id).copy();
+    const restoreCopy = this.kiosk(id).copy();
     return () => {
       this.log(id, 'gets an older copy of its disk');
-      putBack();
+      restoreCopy();
     };
   }
 
@@ -227,7 +227,7 @@ export class Site implements World {
   /** From now on each sync of its disk takes this much longer. */
   slowDisk(id: KioskId, ms: number): void {
     this.log(id, `disk becomes ${ms} ms slower`);
-    this.slow.set(id, ms);
+    this.diskDelays.set(id, ms);
   }
 
   /** Cuts the link in one direction. If `loud`, both ends notice at once that it is closed, and not only by a missing heartbeat. */
@@ -315,17 +315,17 @@ export class Site implements World {
 
   submit(kiosk: KioskId, contents: CommandContents, requestId = this.newId('o')): ClientRequest {
     const issued = this.kiosk(kiosk).tickets.applied;
-    return this.ask(kiosk, { ...contents, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
+    return this.sendRequest(kiosk, { ...contents, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
   }
 
   /** Stops forwarding a buy, as when a clerk's request times out. */
-  withdraw(kiosk: KioskId, asked: ClientRequest): void {
-    asked.retries = false;
-    this.kiosk(kiosk).input({ type: 'withdraw', requestId: asked.command.requestId });
+  withdraw(kiosk: KioskId, request: ClientRequest): void {
+    request.retries = false;
+    this.kiosk(kiosk).input({ type: 'withdraw', requestId: request.command.requestId });
   }
 
   retry(kiosk: KioskId, { command }: ClientRequest): ClientRequest {
-    return this.ask(kiosk, { ...command, kiosk });
+    return this.sendRequest(kiosk, { ...command, kiosk });
   }
 
   read(kiosk: KioskId): ClientRead {
@@ -362,34 +362,37 @@ export class Site implements World {
     this.options.trace?.(`${String(Math.round(this.now)).padStart(7)} ${kiosk || ' '}  ${typeof text === 'string' ? text : text()}`);
   }
 
-  private ask(kiosk: KioskId, given: Command): ClientRequest {
-    const command = this.options.keep !== undefined && (given.op === 'buy' || given.op === 'admit') ? { secret: 1, ...given } : given;
+  private sendRequest(kiosk: KioskId, baseCommand: Command): ClientRequest {
+    const command =
+      this.options.keep !== undefined && (baseCommand.op === 'buy' || baseCommand.op === 'admit')
+        ? { secret: 1, ...baseCommand }
+        : baseCommand;
     const timeoutMs = this.drawTimeout();
-    const asked: ClientRequest = { command, result: null, retries: timeoutMs === null };
+    const request: ClientRequest = { command, result: null, retries: timeoutMs === null };
     this.log(kiosk, `request ${command.requestId}: ${command.op === 'change' ? formatForTrace(command.change) : command.op}`);
-    this.attempt(this.kiosk(kiosk), asked, timeoutMs ?? Number.POSITIVE_INFINITY);
-    return asked;
+    this.attempt(this.kiosk(kiosk), request, timeoutMs ?? Number.POSITIVE_INFINITY);
+    return request;
   }
 
-  private attempt(kiosk: SimulatedKiosk, asked: ClientRequest, timeoutMs: number): void {
+  private attempt(kiosk: SimulatedKiosk, request: ClientRequest, timeoutMs: number): void {
     if (!kiosk.alive) return;
-    const { command } = asked;
+    const { command } = request;
     this.counter += 1;
-    this.requests.set(this.counter, asked);
+    this.requests.set(this.counter, request);
     this.checker.onRequest(command);
     kiosk.input({ type: 'request', handle: this.counter, command, timeoutMs });
   }
 
   onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void {
-    const asked = this.requests.get(handle);
-    demand(asked !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one request`);
+    const request = this.requests.get(handle);
+    demand(request !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one request`);
     this.requests.delete(handle);
-    this.log(kiosk.id, `response to ${asked.command.requestId}: ${outcome.kind}`);
-    this.checker.onResponse(kiosk, asked.command, outcome);
-    if (outcome.kind === 'applied') asked.result = outcome.result;
+    this.log(kiosk.id, `response to ${request.command.requestId}: ${outcome.kind}`);
+    this.checker.onResponse(kiosk, request.command, outcome);
+    if (outcome.kind === 'applied') request.result = outcome.result;
     else {
-      asked.failure = outcome.kind;
-      this.afterStep(kiosk, () => asked.retries && this.attempt(kiosk, asked, Number.POSITIVE_INFINITY));
+      request.failure = outcome.kind;
+      this.afterStep(kiosk, () => request.retries && this.attempt(kiosk, request, Number.POSITIVE_INFINITY));
     }
   }
 
@@ -415,12 +418,12 @@ export class Site implements World {
     this.schedule.after(0, () => kiosk.engine === engine && run());
   }
 
-  private newId(what: string): string {
+  private newId(prefix: string): string {
     this.counter += 1;
-    return `${what}${this.counter}`;
+    return `${prefix}${this.counter}`;
   }
 
-  private make(id: KioskId): SimulatedKiosk {
+  private createKiosk(id: KioskId): SimulatedKiosk {
     const { options } = this;
     const { keep } = options;
     const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
@@ -446,7 +449,7 @@ export class Site implements World {
   }
 
   syncMs({ id }: SimulatedKiosk): number {
-    return this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.slow.get(id) ?? 0);
+    return this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.diskDelays.get(id) ?? 0);
   }
 
   /** Reports whether a kiosk has a link to one that has the whole history. */
@@ -485,7 +488,7 @@ export class Site implements World {
   replayMessages(): number {
     const recorded = this.recorded ?? [];
     this.recorded = null;
-    for (const again of recorded) again();
+    for (const redeliver of recorded) redeliver();
     return recorded.length;
   }
 
@@ -499,27 +502,27 @@ export class Site implements World {
     const { identity } = from;
     for (let copy = 0; copy < copies; copy += 1) {
       if (random.chance(faults.loss) || this.cuts.has(pair(from.id, to))) continue;
-      const late = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
-      const { arrived, bytes } = serialize(message);
-      const delay = random.int(faults.delayMin, faults.delayMax) + late + this.transferMs(pair(from.id, to), bytes);
-      this.schedule.after(delay, () => this.deliver(from.id, to, identity, arrived()));
+      const extraDelayMs = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
+      const { deserialize, bytes } = serialize(message);
+      const delay = random.int(faults.delayMin, faults.delayMax) + extraDelayMs + this.transferMs(pair(from.id, to), bytes);
+      this.schedule.after(delay, () => this.deliver(from.id, to, identity, deserialize()));
     }
   }
 
   /** How long a message takes on a narrow link, including those sent before it. */
   private transferMs(link: string, bytes: number): number {
     const { bandwidth } = this.faults;
-    const free = Math.max(this.now, this.freeAt.get(link) ?? 0) + (bandwidth === 0 ? 0 : bytes / bandwidth);
-    this.freeAt.set(link, free);
-    return free - this.now;
+    const doneAt = Math.max(this.now, this.freeAt.get(link) ?? 0) + (bandwidth === 0 ? 0 : bytes / bandwidth);
+    this.freeAt.set(link, doneAt);
+    return doneAt - this.now;
   }
 
   private deliver(from: KioskId, to: KioskId, identity: { kiosk: KioskId; incarnation: string }, json: Message): void {
     if (this.cuts.has(pair(from, to)) || !this.kiosk(to).alive) return;
     this.counter += 1;
     if (this.recorded !== null && this.recorded.length < MAX_RECORDED) this.recorded.push(() => this.deliver(from, to, identity, json));
-    const checked = this.counter % SCHEMA_SAMPLE === 0 ? messageSchema.parse(json) : json;
-    const message = this.diverged === from || this.diverged === to ? withOtherHash(checked) : checked;
+    const parsed = this.counter % SCHEMA_SAMPLE === 0 ? messageSchema.parse(json) : json;
+    const message = this.diverged === from || this.diverged === to ? withOtherHash(parsed) : parsed;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
     this.kiosk(to).input({ type: 'message', from: identity, message });
   }
@@ -531,10 +534,10 @@ export class Site implements World {
       [b, a],
     ] as const) {
       this.schedule.after(this.random.int(LINK_MS.min, LINK_MS.max), () => {
-        const whole = !this.cuts.has(pair(a, b)) && !this.cuts.has(pair(b, a));
-        if (!whole || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(pair(self, other))) return;
-        const [own, status] = [this.logStatus(self), this.logStatus(other)];
-        const linked = !isOtherLog(own, status);
+        const isIntact = !this.cuts.has(pair(a, b)) && !this.cuts.has(pair(b, a));
+        if (!isIntact || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(pair(self, other))) return;
+        const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
+        const linked = !isOtherLog(ownStatus, status);
         this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
         if (!linked && self === a) this.schedule.after(REDIAL_MS, () => this.relink(a, b));
         if (!linked || !this.kiosk(self).alive) return;
@@ -559,11 +562,13 @@ export class Site implements World {
 
   private unlink(self: KioskId, other: KioskId, delayMs: number): void {
     if (!this.links.has(pair(self, other))) return;
-    const gone = this.kiosk(other).engine;
+    const oldEngine = this.kiosk(other).engine;
     this.schedule.after(delayMs, () => {
-      const back =
-        gone === null ? false : this.kiosk(other).engine === gone && !this.cuts.has(pair(self, other)) && !this.cuts.has(pair(other, self));
-      if (back || !this.links.delete(pair(self, other))) return;
+      const isRestored =
+        oldEngine === null
+          ? false
+          : this.kiosk(other).engine === oldEngine && !this.cuts.has(pair(self, other)) && !this.cuts.has(pair(other, self));
+      if (isRestored || !this.links.delete(pair(self, other))) return;
       this.kiosk(self).input({ type: 'disconnected', kiosk: other });
       // The mesh dials again by itself.
       this.relink(self, other);
@@ -572,14 +577,14 @@ export class Site implements World {
 }
 
 /** Copies a message by way of JSON, so that sender and receiver share nothing. */
-function serialize(message: Message): { readonly arrived: () => Message; readonly bytes: number } {
+function serialize(message: Message): { readonly deserialize: () => Message; readonly bytes: number } {
   if (message.t === 'snapshot-page') {
     const { bytes, ...rest } = message;
     const copy = bytes.slice();
-    return { arrived: () => ({ ...rest, bytes: copy }), bytes: copy.length };
+    return { deserialize: () => ({ ...rest, bytes: copy }), bytes: copy.length };
   }
   const text = JSON.stringify(message);
-  return { arrived: () => JSON.parse(text) as Message, bytes: text.length };
+  return { deserialize: () => JSON.parse(text) as Message, bytes: text.length };
 }
 
 function withOtherHash(message: Message): Message {

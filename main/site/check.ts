@@ -20,7 +20,7 @@ import { ownCommand } from './remedies';
 import { loadTicketKey, loadTicketPublicKeys, TICKET_KEY_FILE, ticketPublicFile } from './ticketKeys';
 
 /** The permission bits for group and others, which a key file must not have. */
-const OTHERS = 0o077;
+const GROUP_OTHER_BITS = 0o077;
 
 export interface SiteCheck {
   /** One message each; empty if everything is fine. */
@@ -78,14 +78,14 @@ async function bundleProblems(
   const publicKeys = await loadTicketPublicKeys(folder);
   // The kiosk itself does not need this file. It is for checking tickets elsewhere.
   if (!publicKeys.ok && authority !== null) return [publicKeys.message];
-  const [own] = ticketKey.value.publicKeys;
+  const [ownKey] = ticketKey.value.publicKeys;
   const [newest] = publicKeys.ok ? publicKeys.value : [];
-  if (publicKeys.ok && !publicKeys.value.some((key) => own?.equals(key)))
+  if (publicKeys.ok && !publicKeys.value.some((key) => ownKey?.equals(key)))
     return [`the signing key in ${target} is not that of ${ticketPublicFile(folder)}: copy both from where the site was made`];
   // A kiosk may get the new list before its new bundle.
-  if (authority !== null && newest !== undefined && own?.equals(newest) === false)
+  if (authority !== null && newest !== undefined && ownKey?.equals(newest) === false)
     return [`the signing key in ${target} is an old one: run \`${ownCommand('site')} rotate ${folder}\`, which was cut short, again`];
-  return [...(await isOpen(path.join(target, BUNDLE_FILES.key))), ...(await isOpen(path.join(target, TICKET_KEY_FILE)))];
+  return [...(await checkKeyMode(path.join(target, BUNDLE_FILES.key))), ...(await checkKeyMode(path.join(target, TICKET_KEY_FILE)))];
 }
 
 /** The authority's certificate; null without an authority, as on an installed kiosk. */
@@ -106,7 +106,7 @@ async function checkAuthority(folder: string, problems: string[]): Promise<strin
   } catch {
     problems.push(`the authority in ${target} can't be read: it is no PEM key and certificate`);
   }
-  problems.push(...(await isOpen(path.join(target, AUTHORITY_FILES.key))));
+  problems.push(...(await checkKeyMode(path.join(target, AUTHORITY_FILES.key))));
   return cert;
 }
 
@@ -118,8 +118,8 @@ async function readBundle(folder: string): Promise<Partial<Bundle> | null> {
   return { ...(key == null ? {} : { key }), ...(cert == null ? {} : { cert }), ...(ca == null ? {} : { ca }) };
 }
 
-async function isOpen(key: string): Promise<string[]> {
+async function checkKeyMode(key: string): Promise<string[]> {
   // On Windows the mode does not show the permissions.
-  if (process.platform === 'win32' || ((await stat(key)).mode & OTHERS) === 0) return [];
+  if (process.platform === 'win32' || ((await stat(key)).mode & GROUP_OTHER_BITS) === 0) return [];
   return [`the key ${key} can be read by others: chmod 600 it`];
 }

@@ -45,8 +45,8 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
   // Left by an interrupted creation, which can start over.
   const unfinished = path.join(folder, '.unfinished');
-  const remains = [authorityFolder(folder), path.join(folder, 'certificates'), ticketPublicFile(folder)];
-  if (!(await exists(unfinished)) && (await Promise.all(remains.map(exists))).includes(true)) {
+  const leftovers = [authorityFolder(folder), path.join(folder, 'certificates'), ticketPublicFile(folder)];
+  if (!(await exists(unfinished)) && (await Promise.all(leftovers.map(exists))).includes(true)) {
     return refused(`${folder} holds certificates of a site whose site.json is gone; bring that file back, or choose another folder`);
   }
   await makeSiteFolder(folder);
@@ -98,16 +98,16 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const site = loaded.value;
   const authority = await readAuthority(folder, loaded.value);
   if (!authority.ok) return authority;
-  const known = site.kiosks.find(({ id }) => id === kiosk);
-  if (known !== undefined) {
+  const existing = site.kiosks.find(({ id }) => id === kiosk);
+  if (existing !== undefined) {
     // The CA certificate is written last, so the bundle is complete if it exists.
     if (await exists(path.join(bundleFolder(folder, kiosk), BUNDLE_FILES.ca)))
       return refused(`kiosk ${kiosk} is in the site file ${file} already`);
-    if ((options.host ?? known.host) !== known.host || (options.port ?? known.port) !== known.port) {
-      return refused(`kiosk ${kiosk} is in the site file ${file} at ${known.host}:${known.port}; change its address there first`);
+    if ((options.host ?? existing.host) !== existing.host || (options.port ?? existing.port) !== existing.port) {
+      return refused(`kiosk ${kiosk} is in the site file ${file} at ${existing.host}:${existing.port}; change its address there first`);
     }
-    await writeBundle(folder, authority.value, kiosk, known.host);
-    return { ok: true, value: known };
+    await writeBundle(folder, authority.value, kiosk, existing.host);
+    return { ok: true, value: existing };
   }
   const address = freeAddress(site, options);
   if (!address.ok) return address;
@@ -124,8 +124,14 @@ function draftSite(options: CreateOptions): SiteFile {
   const { from, currency, timeZone } = options;
   const kiosks = Array.from({ length: options.kiosks }, (_, index): KioskSpec => {
     const id = index + 1;
-    const like = from?.kiosks.find((kiosk) => kiosk.id === id);
-    return { id, name: like?.name ?? `Kiosk ${id}`, host: options.host, port: options.basePort + index, priority: like?.priority ?? 0 };
+    const template = from?.kiosks.find((kiosk) => kiosk.id === id);
+    return {
+      id,
+      name: template?.name ?? `Kiosk ${id}`,
+      host: options.host,
+      port: options.basePort + index,
+      priority: template?.priority ?? 0,
+    };
   });
   return {
     site: options.site,
@@ -141,8 +147,8 @@ function draftSite(options: CreateOptions): SiteFile {
 
 function freeAddress(site: SiteFile, options: AddOptions): Result<{ host: string; port: number }> {
   const hosts = new Set(site.kiosks.map((kiosk) => kiosk.host));
-  const [only] = hosts;
-  const host = options.host ?? (hosts.size === 1 ? only : undefined);
+  const [onlyHost] = hosts;
+  const host = options.host ?? (hosts.size === 1 ? onlyHost : undefined);
   if (host === undefined) return refused(`the kiosks of this site have several hosts: say --host for kiosk ${options.kiosk}`);
   const ports = site.kiosks.filter((kiosk) => kiosk.host === host).map(({ port }) => port);
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };

@@ -12,7 +12,7 @@ const HOUR_MS = 60 * 60 * 1000;
 
 let folder: string;
 let now: number;
-let said: string[];
+let logLines: string[];
 let bundle: Bundle;
 let credentials: Credentials;
 beforeEach(async () => {
@@ -22,32 +22,35 @@ beforeEach(async () => {
   if (!loaded.ok) throw new Error(loaded.message);
   bundle = loaded.value;
   now = Date.now();
-  said = [];
+  logLines = [];
   const uid = /OU=(\w+)/.exec(new X509Certificate(bundle.ca).subject)![1]!;
-  credentials = new Credentials({ sitePath: siteFileIn(folder), kiosk: 1, uid, now: () => now, log: (line) => said.push(line) }, bundle);
+  credentials = new Credentials(
+    { sitePath: siteFileIn(folder), kiosk: 1, uid, now: () => now, log: (line) => logLines.push(line) },
+    bundle,
+  );
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
 describe("a kiosk's certificate", () => {
   it('is warned about once a day from 45 days before it expires, and after that', async () => {
-    const ends = readExpiry(bundle);
-    now = ends - EXPIRY_WARNING_MS - HOUR_MS;
+    const expiry = readExpiry(bundle);
+    now = expiry - EXPIRY_WARNING_MS - HOUR_MS;
     await credentials.renewed();
-    expect([credentials.view, said]).toEqual([{ expiresAt: ends, state: 'good' }, []]);
-    now = ends - EXPIRY_WARNING_MS + HOUR_MS;
+    expect([credentials.view, logLines]).toEqual([{ expiresAt: expiry, state: 'good' }, []]);
+    now = expiry - EXPIRY_WARNING_MS + HOUR_MS;
     for (let hour = 0; hour < 48; hour += 1) {
       await credentials.renewed();
       now += HOUR_MS;
     }
     expect(credentials.view.state).toBe('soon');
-    expect(said).toHaveLength(2);
-    expect(said[0]).toMatch(
+    expect(logLines).toHaveLength(2);
+    expect(logLines[0]).toMatch(
       /^the certificate of kiosk 1 expires on 20\d\d-\d\d-\d\d, .*renew it where the site was made: npm run site -- renew <folder> --kiosk 1;/,
     );
-    now = ends;
+    now = expiry;
     await credentials.renewed();
     expect(credentials.view.state).toBe('expired');
-    expect(said.at(-1)).toMatch(/^the certificate of kiosk 1 expired on /);
+    expect(logLines.at(-1)).toMatch(/^the certificate of kiosk 1 expired on /);
   });
 
   it('is replaced by a new valid bundle; an incomplete or wrong one is ignored', async () => {
@@ -64,7 +67,7 @@ describe("a kiosk's certificate", () => {
     expect(credentials.bundle).toEqual(bundle);
     await writeFile(certificate, renewed.value.cert);
     expect(await credentials.renewed()).toEqual(renewed.value);
-    expect(said.at(-1)).toMatch(/^the certificate of kiosk 1 was renewed: it is good until 20/);
+    expect(logLines.at(-1)).toMatch(/^the certificate of kiosk 1 was renewed: it is good until 20/);
     expect(await credentials.renewed()).toBeNull();
   });
 });

@@ -8,7 +8,7 @@ import { renewal } from './remedies';
 import { Watched } from './watched';
 
 /** How often the log warns about a certificate that expires soon. */
-const TOLD_AGAIN_MS = 24 * 60 * 60 * 1000;
+const WARNING_INTERVAL_MS = 24 * 60 * 60 * 1000;
 
 export interface CredentialsOptions {
   readonly sitePath: string;
@@ -21,7 +21,7 @@ export interface CredentialsOptions {
 
 /** The kiosk's key and certificate: watches their dates, and loads renewed ones. */
 export class Credentials {
-  private toldAt = Number.NEGATIVE_INFINITY;
+  private warnedAt = Number.NEGATIVE_INFINITY;
 
   private readonly files: Watched;
   private beginsAt: number;
@@ -55,8 +55,8 @@ export class Credentials {
 
   get view(): CertificateView {
     const { expiresAt } = this;
-    const left = expiresAt - this.options.now();
-    return { expiresAt, state: left <= 0 ? 'expired' : left < EXPIRY_WARNING_MS ? 'soon' : 'good' };
+    const remainingMs = expiresAt - this.options.now();
+    return { expiresAt, state: remainingMs <= 0 ? 'expired' : remainingMs < EXPIRY_WARNING_MS ? 'soon' : 'good' };
   }
 
   /** Returns a renewed bundle, or null. Invalid and half-copied files are ignored. */
@@ -69,7 +69,7 @@ export class Credentials {
       this.current = loaded.value;
       this.beginsAt = readValidFrom(loaded.value);
       this.expiresAt = readExpiry(loaded.value);
-      this.toldAt = Number.NEGATIVE_INFINITY;
+      this.warnedAt = Number.NEGATIVE_INFINITY;
       log(`the certificate of kiosk ${kiosk} was renewed: it is good until ${new Date(this.view.expiresAt).toISOString()}`);
       return loaded.value;
     }
@@ -79,8 +79,8 @@ export class Credentials {
   private warn(): void {
     const { kiosk, now, log } = this.options;
     const { state, expiresAt } = this.view;
-    if (state === 'good' || now() - this.toldAt < TOLD_AGAIN_MS) return;
-    this.toldAt = now();
+    if (state === 'good' || now() - this.warnedAt < WARNING_INTERVAL_MS) return;
+    this.warnedAt = now();
     log(
       `the certificate of kiosk ${kiosk} ${state === 'soon' ? 'expires' : 'expired'} on ${new Date(expiresAt).toISOString().slice(0, 10)}, and no kiosk links with it after that: renew it ${renewal(kiosk)}`,
     );

@@ -30,15 +30,15 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 describe('an unattended setup', () => {
   it('makes the machine the kiosk of the file, also at the next start', async () => {
     const home = path.join(folder, 'home');
-    const order = path.join(folder, 'unattended.json');
+    const setupFile = path.join(folder, 'unattended.json');
     await writeFile(
-      order,
+      setupFile,
       JSON.stringify({ provisioning: path.basename(provisioning), codeFile: 'code', language: 'de', startAtLogin: false }),
     );
     expect(await readInstallation(home)).toEqual({ ok: true, value: null });
-    const found = await findUnattended(['--lang=en'], order);
-    if (!found.ok || found.value === null) throw new Error('no order found');
-    const installed = await installUnattended(found.value, home);
+    const setup = await findUnattended(['--lang=en'], setupFile);
+    if (!setup.ok || setup.value === null) throw new Error('no order found');
+    const installed = await installUnattended(setup.value, home);
     const choices = { kioskMode: true, startAtLogin: false, language: 'de', printsAtOnce: true } as const;
     const expected = { version: 1, site: 'gate', kiosk: 2, ...choices, metrics: null } as const;
     expect(installed).toEqual({ ok: true, value: expected });
@@ -50,8 +50,8 @@ describe('an unattended setup', () => {
   });
 
   it('prefers the command line, and needs both files', async () => {
-    const found = await findUnattended([`--provision=${provisioning}`, '--code-file', code, '--kiosk-mode'], path.join(folder, 'none'));
-    expect(found).toMatchObject({ ok: true, value: { provisioning, codeFile: code, choices: { kioskMode: true, startAtLogin: false } } });
+    const setup = await findUnattended([`--provision=${provisioning}`, '--code-file', code, '--kiosk-mode'], path.join(folder, 'none'));
+    expect(setup).toMatchObject({ ok: true, value: { provisioning, codeFile: code, choices: { kioskMode: true, startAtLogin: false } } });
     expect(await findUnattended(['--provision', provisioning])).toMatchObject({
       ok: false,
       message: expect.stringContaining('belong together'),
@@ -62,16 +62,16 @@ describe('an unattended setup', () => {
   it('reports wrong files, and changes nothing', async () => {
     const home = path.join(folder, 'untouched');
     const choices = { kioskMode: false, startAtLogin: false, language: null, printsAtOnce: false };
-    const wrong = path.join(folder, 'wrong');
-    await writeFile(wrong, 'AAAAA-AAAAA-AAAAA-AAAAA');
-    const tried = async (source: { provisioning: string; codeFile: string }) => {
+    const wrongCodeFile = path.join(folder, 'wrong');
+    await writeFile(wrongCodeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
+    const tryInstall = async (source: { provisioning: string; codeFile: string }) => {
       const result = await installUnattended({ ...source, choices }, home);
       return result.ok ? 'installed' : result.message;
     };
-    expect(await tried({ provisioning, codeFile: wrong })).toContain('does not open');
-    expect(await tried({ provisioning: path.join(folder, 'none'), codeFile: code })).toContain('there is no provisioning file');
-    expect(await tried({ provisioning, codeFile: path.join(folder, 'none') })).toContain('with the code');
-    expect(await tried({ provisioning: code, codeFile: code })).toContain('not a provisioning file');
+    expect(await tryInstall({ provisioning, codeFile: wrongCodeFile })).toContain('does not open');
+    expect(await tryInstall({ provisioning: path.join(folder, 'none'), codeFile: code })).toContain('there is no provisioning file');
+    expect(await tryInstall({ provisioning, codeFile: path.join(folder, 'none') })).toContain('with the code');
+    expect(await tryInstall({ provisioning: code, codeFile: code })).toContain('not a provisioning file');
     // A program that was packaged for another site.
     const resources = path.join(folder, 'resources');
     await createSite({ ...SITE_OPTIONS, folder: path.join(resources, 'site'), site: 'other', kiosks: 1 });
@@ -81,10 +81,10 @@ describe('an unattended setup', () => {
       message: expect.stringMatching(/for site gate, but this program was made for other/),
     });
     expect(await readInstallation(home)).toEqual({ ok: true, value: null });
-    const order = path.join(folder, 'bad.json');
+    const setupFile = path.join(folder, 'bad.json');
     for (const text of ['', '{}', '{"provisioning":"x"}', '{"provisioning":"x","codeFile":"y","root":true}']) {
-      await writeFile(order, text);
-      expect((await findUnattended([], order)).ok).toBe(false);
+      await writeFile(setupFile, text);
+      expect((await findUnattended([], setupFile)).ok).toBe(false);
     }
   });
 });

@@ -65,8 +65,8 @@ export async function install(
   home: string = homeFolder(),
 ): Promise<Result<Installation>> {
   const { site, kiosk } = provisioning;
-  const placed = await installProvisioning(provisioning, path.join(home, site.site));
-  if (!placed.ok) return placed;
+  const installResult = await installProvisioning(provisioning, path.join(home, site.site));
+  if (!installResult.ok) return installResult;
   const before = await readInstallation(home);
   const metrics = before.ok && isSameKiosk(before.value, provisioning) ? before.value.metrics : null;
   const installation: Installation = { version: 1, site: site.site, kiosk, ...choices, metrics };
@@ -156,11 +156,11 @@ export async function installUnattended(
   const opened = await openOwn(text.value, code.value.split('\n')[0] ?? '', await packedSite(resources));
   if (!opened.ok) return opened;
   const before = await readInstallation(home);
-  return install(opened.value, before.ok ? renewed(before.value, opened.value, choices) : choices, home);
+  return install(opened.value, before.ok ? mergeChoices(before.value, opened.value, choices) : choices, home);
 }
 
 /** A new provisioning file for the same kiosk keeps the earlier choices, except those given again. */
-function renewed(before: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
+function mergeChoices(before: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
   if (!isSameKiosk(before, provisioning)) return choices;
   return {
     kioskMode: choices.kioskMode || before.kioskMode,

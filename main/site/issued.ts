@@ -21,8 +21,8 @@ export async function recordIssued(siteFolder: string, kiosk: KioskId, serial: s
 /** Serial numbers of all certificates of a kiosk, oldest first. */
 export async function issuedTo(siteFolder: string, kiosk: KioskId): Promise<readonly string[]> {
   const lines = ((await readIfThere(issuedFile(siteFolder))) ?? '').split('\n');
-  const own = `${certificateName(kiosk)} `;
-  return lines.filter((line) => line.startsWith(own)).map((line) => line.slice(own.length));
+  const prefix = `${certificateName(kiosk)} `;
+  return lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length));
 }
 
 /** Whether a kiosk's newest certificate is revoked: it was stolen and has not been replaced yet. */

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
-import { filesAnew, isInstalled, ownCommand, renewal } from './remedies';
+import { isInstalled, ownCommand, renewal, replacementRemedy } from './remedies';
 
 /** A value, or a message that says why there is none. */
 export type Result<T> =
@@ -41,8 +41,8 @@ export function bundleFolder(siteFolder: string, kiosk: KioskId): string {
 /** Reads and checks a site file. An error names the file and the place in it. */
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
   const demo = isInstalled() ? '' : ', or run `npm start` for the demo site';
-  const make = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demo}`;
-  const text = readText(file, 'site file', filesAnew(file, make));
+  const createHint = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demo}`;
+  const text = readText(file, 'site file', replacementRemedy(file, createHint));
   return text.ok ? parseSiteText(file, text.value) : text;
 }
 
@@ -51,15 +51,15 @@ export function parseSiteText(file: string, text: string): Result<SiteFile> {
   // Some editors write a byte order mark at the start.
   const parsed = parseSite(text.replace(/^\uFEFF/, ''));
   if (parsed.ok) return { ok: true, value: parsed.site };
-  const remedy = filesAnew(file, '');
+  const remedy = replacementRemedy(file, '');
   return refused(`the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
 }
 
 export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<KioskSpec> {
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };
-  const known = site.kiosks.map(({ id }) => id).join(', ');
-  return refused(`kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${known}`);
+  const knownIds = site.kiosks.map(({ id }) => id).join(', ');
+  return refused(`kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
 }
 
 /**
@@ -68,8 +68,8 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
  */
 export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: string, now: Date | null = new Date()): Promise<Result<Bundle>> {
   const folder = bundleFolder(siteFolder, kiosk);
-  const make = `make it with \`${ownCommand('site')} add ${siteFolder} --kiosk ${kiosk}\`, or copy it from where the site was made`;
-  const remedy = filesAnew(folder, make);
+  const createHint = `make it with \`${ownCommand('site')} add ${siteFolder} --kiosk ${kiosk}\`, or copy it from where the site was made`;
+  const remedy = replacementRemedy(folder, createHint);
   const read = (part: keyof Bundle, what: string) => readText(path.join(folder, BUNDLE_FILES[part]), what, remedy);
   const [key, cert, ca] = [read('key', 'key'), read('cert', 'certificate'), read('ca', "authority's certificate")];
   if (!key.ok) return key;
@@ -82,7 +82,7 @@ export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: strin
 
 /** Returns a description of what is wrong with a bundle, or null if it is valid. */
 export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now: Date | null, uid?: string): string | null {
-  const copy = filesAnew(folder, 'copy the whole bundle from where the site was made');
+  const copy = replacementRemedy(folder, 'copy the whole bundle from where the site was made');
   const certificate = readCertificate(bundle.cert);
   if (certificate === null) return `the certificate ${path.join(folder, BUNDLE_FILES.cert)} can't be read: it is no PEM certificate`;
   const authority = readCertificate(bundle.ca);
@@ -94,9 +94,9 @@ export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now:
   if (!certificate.checkIssued(authority) || !certificate.verify(authority.publicKey)) {
     return `the certificate in ${folder} was not made by the authority in its ${BUNDLE_FILES.ca}: ${copy}`;
   }
-  const of = subjectPart(authority, 'OU');
-  if (uid !== undefined && of !== uid) {
-    return `the bundle in ${folder} is of another site (uid ${of ?? 'unknown'}), not of this one (uid ${uid}): ${copy}`;
+  const authorityUid = subjectPart(authority, 'OU');
+  if (uid !== undefined && authorityUid !== uid) {
+    return `the bundle in ${folder} is of another site (uid ${authorityUid ?? 'unknown'}), not of this one (uid ${uid}): ${copy}`;
   }
   for (const { validFrom, validTo } of [certificate, authority]) {
     if (now !== null && (now < new Date(validFrom) || now > new Date(validTo))) {

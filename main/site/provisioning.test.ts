@@ -23,8 +23,8 @@ let code: string;
 let sealed: string;
 
 /** All files in a folder and below, as text. */
-async function texts(below: string): Promise<string[]> {
-  const files = (await readdir(below, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
+async function texts(root: string): Promise<string[]> {
+  const files = (await readdir(root, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   return Promise.all(files.map((entry) => readFile(path.join(entry.parentPath, entry.name), 'utf8')));
 }
 
@@ -81,22 +81,22 @@ describe('a provisioning file', () => {
   it('is refused if its contents do not belong together', async () => {
     const third = await gatherProvisioning(site, 3);
     if (!third.ok) throw new Error(third.message);
-    const tried = async (changed: Partial<Provisioning>) => {
+    const tryOpen = async (changed: Partial<Provisioning>) => {
       const opened = await openProvisioning(await sealProvisioning({ ...contents, ...changed }, code), code);
       return opened.ok ? 'opened' : opened.message;
     };
-    expect(await tried({})).toBe('opened');
-    expect(await tried({ bundle: third.value.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
+    expect(await tryOpen({})).toBe('opened');
+    expect(await tryOpen({ bundle: third.value.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
     const kiosks = contents.site.kiosks.filter(({ id }) => id !== 2);
-    expect(await tried({ site: { ...contents.site, kiosks, members: [1, 3] } })).toContain('is inconsistent');
-    expect(await tried({ site: { ...contents.site, uid: 'another0' } })).toContain('of another site');
+    expect(await tryOpen({ site: { ...contents.site, kiosks, members: [1, 3] } })).toContain('is inconsistent');
+    expect(await tryOpen({ site: { ...contents.site, uid: 'another0' } })).toContain('of another site');
   });
 
   it("holds this kiosk's own bundle, never the authority's key or another kiosk's", async () => {
     const all = JSON.stringify(contents);
-    const secrets = async (of: string) => (await texts(of)).filter((text) => text.includes('PRIVATE'));
-    const mine = await secrets(path.join(site, 'certificates/kiosk-2'));
-    for (const key of mine) expect(all).toContain(JSON.stringify(key).slice(1, -1));
+    const secrets = async (keyFolder: string) => (await texts(keyFolder)).filter((text) => text.includes('PRIVATE'));
+    const ownKeys = await secrets(path.join(site, 'certificates/kiosk-2'));
+    for (const key of ownKeys) expect(all).toContain(JSON.stringify(key).slice(1, -1));
     const others = [
       await readFile(path.join(site, 'authority/ca.key'), 'utf8'),
       await readFile(path.join(site, 'certificates/kiosk-1/kiosk.key'), 'utf8'),

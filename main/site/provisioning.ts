@@ -61,7 +61,10 @@ const contentsSchema = z.strictObject({
 export type Provisioning = z.infer<typeof contentsSchema>;
 
 /** Authenticated together with the contents, so that the header can't be changed. */
-function label({ format, version, site, uid, kiosk, name }: ProvisioningHeader, { cost, salt }: Pick<Envelope, 'cost' | 'salt'>): Buffer {
+function associatedData(
+  { format, version, site, uid, kiosk, name }: ProvisioningHeader,
+  { cost, salt }: Pick<Envelope, 'cost' | 'salt'>,
+): Buffer {
   return Buffer.from(JSON.stringify([format, version, site, uid, kiosk, name, cost, salt]));
 }
 
@@ -104,7 +107,7 @@ export async function sealProvisioning(contents: Provisioning, code: string): Pr
   };
   const salt = randomBytes(SALT_BYTES).toString('hex');
   const iv = randomBytes(IV_BYTES);
-  const cipher = createCipheriv(CIPHER, await deriveKey(code, salt, COST), iv).setAAD(label(header, { cost: COST, salt }));
+  const cipher = createCipheriv(CIPHER, await deriveKey(code, salt, COST), iv).setAAD(associatedData(header, { cost: COST, salt }));
   const sealed = Buffer.concat([cipher.update(JSON.stringify(contents), 'utf8'), cipher.final()]);
   const envelope: Envelope = {
     ...header,
@@ -154,13 +157,13 @@ export async function writeProvisioning(
 }
 
 function readEnvelope(text: string): Result<Envelope> {
-  const no = localized('no_provisioning_file');
-  if (text.length > PROVISIONING_MAX_LENGTH) return refused(no);
+  const invalidFile = localized('no_provisioning_file');
+  if (text.length > PROVISIONING_MAX_LENGTH) return refused(invalidFile);
   try {
     const parsed = envelopeSchema.safeParse(JSON.parse(text.replace(/^\uFEFF/, '')));
-    return parsed.success ? { ok: true, value: parsed.data } : refused(no);
+    return parsed.success ? { ok: true, value: parsed.data } : refused(invalidFile);
   } catch {
-    return refused(no);
+    return refused(invalidFile);
   }
 }
 
@@ -181,7 +184,7 @@ export async function openProvisioning(text: string, code: string): Promise<Resu
   try {
     const key = await deriveKey(code, envelope.salt, envelope.cost);
     const decipher = createDecipheriv(CIPHER, key, Buffer.from(envelope.iv, 'hex'), { authTagLength: TAG_BYTES })
-      .setAAD(label(envelope, envelope))
+      .setAAD(associatedData(envelope, envelope))
       .setAuthTag(Buffer.from(envelope.tag, 'hex'));
     json = decipher.update(envelope.sealed, 'base64', 'utf8') + decipher.final('utf8');
   } catch {
@@ -207,8 +210,8 @@ export async function installProvisioning(
   const file = siteFileIn(folder);
   if ((await readIfThere(file)) !== null) {
     // If the old file can't be read, the new one replaces it.
-    const there = await loadSite(file);
-    if (there.ok && there.value.uid !== site.uid) return refused(localized('site_in_the_way', site.site, folder, there.value.uid));
+    const existing = await loadSite(file);
+    if (existing.ok && existing.value.uid !== site.uid) return refused(localized('site_in_the_way', site.site, folder, existing.value.uid));
   }
   const target = bundleFolder(folder, kiosk);
   await makeSiteFolder(folder, PRIVATE_FOLDER_MODE);

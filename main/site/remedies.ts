@@ -22,7 +22,7 @@ const PROVISION = 'quorum-kiosk-tool provision FILE --code-file FILE';
  * @param file one of them
  * @param copy what to do if they are copied by hand
  */
-export function filesAnew(file: string, copy: string): string {
+export function replacementRemedy(file: string, copy: string): string {
   const provisioned = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
   return provisioned ? `bring this kiosk a new provisioning file: ${PROVISION}` : copy;
 }

@@ -27,17 +27,17 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
-  const read = await readAuthority(folder, site.value);
-  if (!read.ok) return read;
-  const known = kiosk === null ? null : findKiosk(site.value, file, kiosk);
-  if (known?.ok === false) return known;
+  const loadedAuthority = await readAuthority(folder, site.value);
+  if (!loadedAuthority.ok) return loadedAuthority;
+  const spec = kiosk === null ? null : findKiosk(site.value, file, kiosk);
+  if (spec?.ok === false) return spec;
   const lifetime = days ?? KIOSK_DAYS;
-  let authority = read.value;
+  let authority = loadedAuthority.value;
   if (readExpiry({ key: '', cert: authority.cert, ca: authority.cert }) < Date.now() + Math.min(lifetime, AUTHORITY_DAYS) * DAY_MS) {
     authority = await renewAuthority(authority, site.value.site, site.value.uid);
     await writeAuthority(folder, authority);
   }
-  const specs = known === null ? site.value.kiosks : [known.value];
+  const specs = spec === null ? site.value.kiosks : [spec.value];
   for (const { id, host } of specs) await writeBundle(folder, authority, id, host, lifetime);
   return { ok: true, value: { kiosks: specs.map(({ id }) => id), until: new Date(Date.now() + lifetime * DAY_MS) } };
 }
@@ -59,9 +59,9 @@ export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Resul
   if (issued.length === 0)
     return refused(`no certificate was ever made for kiosk ${kiosk} in ${folder}: look at the number, and at the folder`);
   const { revoked = [] } = site.value;
-  const now = { ...site.value, revoked: [...new Set([...revoked, ...issued])] };
-  await writeSite(file, now);
-  return { ok: true, value: { certificates: issued.length, others: await kiosksInUse(folder, now) } };
+  const updatedSite = { ...site.value, revoked: [...new Set([...revoked, ...issued])] };
+  await writeSite(file, updatedSite);
+  return { ok: true, value: { certificates: issued.length, others: await kiosksInUse(folder, updatedSite) } };
 }
 
 /** Revokes a stolen kiosk, and makes a new signing key that it does not have. */

@@ -33,22 +33,22 @@ async function copyOfModel(): Promise<string> {
   return folder;
 }
 
-async function readSite(of: string): Promise<SiteFile> {
-  const loaded = await loadSite(siteFileIn(of));
+async function readSite(siteFolder: string): Promise<SiteFile> {
+  const loaded = await loadSite(siteFileIn(siteFolder));
   if (!loaded.ok) throw new Error(loaded.message);
   return loaded.value;
 }
 
-async function writeSite(of: string, change: (site: SiteFile) => unknown): Promise<void> {
-  const site = await readSite(of);
-  await writeFile(siteFileIn(of), JSON.stringify(change(site)));
+async function writeSite(siteFolder: string, change: (site: SiteFile) => unknown): Promise<void> {
+  const site = await readSite(siteFolder);
+  await writeFile(siteFileIn(siteFolder), JSON.stringify(change(site)));
 }
 
 describe('create', () => {
   it('makes site.json, the authority and a bundle per kiosk, with private keys', async () => {
-    const done = await run('create', folder, '--site', 'arena');
-    expect(done).toMatchObject({ status: 0, error: '' });
-    expect(done.out).toContain(`made site arena in ${folder}: 5 kiosks, members 1 2 3, events demo`);
+    const result = await run('create', folder, '--site', 'arena');
+    expect(result).toMatchObject({ status: 0, error: '' });
+    expect(result.out).toContain(`made site arena in ${folder}: 5 kiosks, members 1 2 3, events demo`);
     const site = await readSite(folder);
     expect(site).toMatchObject({ site: 'arena', currency: 'USD', members: [1, 2, 3] });
     expect(site.uid).toMatch(/^[a-f0-9]{24}$/);
@@ -89,7 +89,7 @@ describe('create', () => {
 
   it('accepts every option', async () => {
     const kioskOptions = ['--kiosks', '2', '--members', '1', '--host', 'till.example', '--base-port', '9000'];
-const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin', '--event', 'a=5', '--event=b=7:250'];
+    const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin', '--event', 'a=5', '--event=b=7:250'];
     expect(await run('create', '--site', 'arena', ...options, folder)).toMatchObject({ status: 0 });
     const site = await readSite(folder);
     expect(site.kiosks.map(({ host, port }) => `${host}:${port}`)).toEqual(['till.example:9000', 'till.example:9001']);
@@ -126,9 +126,9 @@ const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin',
     expect(await run('create', folder, '--from', example, '--site', 'mine', '--kiosks', '6', '--event', 'one=1')).toMatchObject({
       status: 0,
     });
-    const mine = await readSite(folder);
-    expect(mine).toMatchObject({ site: 'mine', place: season.site.place, events: [{ id: 'one' }] });
-    expect(mine.kiosks.map(({ name }) => name)).toEqual([...season.site.kiosks.map(({ name }) => name), 'Kiosk 6']);
+    const customSite = await readSite(folder);
+    expect(customSite).toMatchObject({ site: 'mine', place: season.site.place, events: [{ id: 'one' }] });
+    expect(customSite.kiosks.map(({ name }) => name)).toEqual([...season.site.kiosks.map(({ name }) => name), 'Kiosk 6']);
   });
 
   it('never overwrites a site', async () => {
@@ -159,8 +159,8 @@ const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin',
 
   it("explains why it can't write", async () => {
     await writeFile(folder, 'a file, not a folder');
-    const done = await run('create', path.join(folder, 'site'), '--site', 'arena');
-    expect(done).toMatchObject({
+    const result = await run('create', path.join(folder, 'site'), '--site', 'arena');
+    expect(result).toMatchObject({
       status: 1,
       error: expect.stringMatching(/can't be used \((ENOTDIR|EEXIST)\): choose a folder that you can write to/),
     });
@@ -198,8 +198,8 @@ const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin',
     [['add', 'x', '--kiosk', '6', '--port', '0'], '--port is a whole number from 1 to 65535, not "0"'],
     [['check', 'x', '--kiosk', '6'], '--kiosk'],
     [['list'], "missing required argument 'folder'"],
-  ])('refuses %j as a usage error', async (args, words) => {
-    expect(await run(...args)).toMatchObject({ status: 2, out: '', error: expect.stringContaining(words) });
+  ])('refuses %j as a usage error', async (args, expectedError) => {
+    expect(await run(...args)).toMatchObject({ status: 2, out: '', error: expect.stringContaining(expectedError) });
   });
 
   it.each([[[]], [['--help']], [['help']]])('%j prints the help', async (args) => {
@@ -229,7 +229,7 @@ describe('an impossible folder', () => {
 
 describe('signing keys', () => {
   const keyOf = (place: string) => readFile(path.join(folder, place, 'tickets.key'), 'utf8');
-  const good = async () => (await readFile(path.join(folder, 'tickets.pub'), 'utf8')).match(/BEGIN/g)?.length;
+  const countValidKeys = async () => (await readFile(path.join(folder, 'tickets.pub'), 'utf8')).match(/BEGIN/g)?.length;
 
   it('are replaced on every kiosk, and old tickets stay valid until the old keys are dropped', async () => {
     await copyOfModel();
@@ -246,9 +246,9 @@ describe('signing keys', () => {
     expect(await keyOf('certificates/kiosk-4')).toBe(after);
 
     expect(await run('rotate', folder)).toMatchObject({ status: 0 });
-    expect(await good()).toBe(3);
+    expect(await countValidKeys()).toBe(3);
     expect(await run('drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await good()).toBe(1);
+    expect(await countValidKeys()).toBe(1);
     expect(await run('check', folder)).toMatchObject({ status: 0 });
     // Old backups are signed with them.
     const dropped = await readFile(path.join(folder, 'tickets.old.pub'), 'utf8');
@@ -343,54 +343,54 @@ describe('check and list', () => {
     expect(await run('list', folder)).toMatchObject({ status: 1, error: expect.stringContaining('there is no site file') });
   });
 
-  it.each<[string, (of: string) => Promise<unknown>, RegExp]>([
+  it.each<[string, (siteFolder: string) => Promise<unknown>, RegExp]>([
     [
       'a missing bundle',
-      (of) => rm(bundleFolder(of, 2), { recursive: true }),
+      (siteFolder) => rm(bundleFolder(siteFolder, 2), { recursive: true }),
       /kiosk 2 has no bundle: make it with `npm run site -- add .* --kiosk 2`/,
     ],
-    ['half a bundle', (of) => rm(path.join(bundleFolder(of, 2), 'kiosk.crt')), /lacks kiosk\.crt/],
+    ['half a bundle', (siteFolder) => rm(path.join(bundleFolder(siteFolder, 2), 'kiosk.crt')), /lacks kiosk\.crt/],
     [
       "another kiosk's bundle",
-      async (of) => cp(bundleFolder(of, 1), bundleFolder(of, 2), { recursive: true }),
+      async (siteFolder) => cp(bundleFolder(siteFolder, 1), bundleFolder(siteFolder, 2), { recursive: true }),
       /is that of kiosk-1, not of kiosk-2: each kiosk has its own bundle/,
     ],
     [
       "another kiosk's key",
-      (of) => cp(path.join(bundleFolder(of, 1), 'kiosk.key'), path.join(bundleFolder(of, 2), 'kiosk.key')),
+      (siteFolder) => cp(path.join(bundleFolder(siteFolder, 1), 'kiosk.key'), path.join(bundleFolder(siteFolder, 2), 'kiosk.key')),
       /the key in .* does not belong to its certificate/,
     ],
     [
       'a key that is none',
-      (of) => writeFile(path.join(bundleFolder(of, 2), 'kiosk.key'), 'x'),
+      (siteFolder) => writeFile(path.join(bundleFolder(siteFolder, 2), 'kiosk.key'), 'x'),
       /kiosk\.key can't be read: it is no PEM key/,
     ],
     [
       'a certificate that is none',
-      (of) => writeFile(path.join(bundleFolder(of, 2), 'kiosk.crt'), 'x'),
+      (siteFolder) => writeFile(path.join(bundleFolder(siteFolder, 2), 'kiosk.crt'), 'x'),
       /kiosk\.crt can't be read: it is no PEM certificate/,
     ],
-    ['an authority without its key', (of) => rm(path.join(of, 'authority', 'ca.key')), /the authority in .* lacks ca\.key/],
+    ['an authority without its key', (siteFolder) => rm(path.join(siteFolder, 'authority', 'ca.key')), /the authority in .* lacks ca\.key/],
     [
       'an authority of another key',
-      (of) => cp(path.join(bundleFolder(of, 1), 'kiosk.key'), path.join(of, 'authority', 'ca.key')),
+      (siteFolder) => cp(path.join(bundleFolder(siteFolder, 1), 'kiosk.key'), path.join(siteFolder, 'authority', 'ca.key')),
       /the authority's key in .* does not belong/,
     ],
     [
       'another uid',
-      (of) => writeSite(of, (site) => ({ ...site, uid: 'another0' })),
+      (siteFolder) => writeSite(siteFolder, (site) => ({ ...site, uid: 'another0' })),
       /of another site \(uid [a-f0-9]+\), not of this one \(uid another0\)/,
     ],
-    ['a broken site file', (of) => writeFile(siteFileIn(of), '{"site": '), /site\.json is invalid: not valid JSON/],
+    ['a broken site file', (siteFolder) => writeFile(siteFileIn(siteFolder), '{"site": '), /site\.json is invalid: not valid JSON/],
     [
       'a wrong value',
-      (of) => writeSite(of, (site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
+      (siteFolder) => writeSite(siteFolder, (site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
       /site\.json is invalid: events\[0\]\.capacity: /,
     ],
-  ])('finds %s', async (_what, spoil, words) => {
+  ])('finds %s', async (_what, corrupt, expectedError) => {
     await copyOfModel();
-    await spoil(folder);
-    expect(await run('check', folder)).toMatchObject({ status: 1, out: '', error: expect.stringMatching(words) });
+    await corrupt(folder);
+    expect(await run('check', folder)).toMatchObject({ status: 1, out: '', error: expect.stringMatching(expectedError) });
   });
 
   it('finds an open key', async (context) => {
@@ -568,8 +568,8 @@ describe('renew and revoke', () => {
     const site = await copyOfModel();
     const keyOf = (place: string) => readFile(path.join(site, place, 'tickets.key'), 'utf8');
     const old = await keyOf('authority');
-    const done = await run('stolen', site, '2');
-    expect(done.out).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
+    const result = await run('stolen', site, '2');
+    expect(result.out).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
     const key = await keyOf('authority');
     expect(key).not.toBe(old);
     expect(await Promise.all([1, 2, 3].map((id) => keyOf(`certificates/kiosk-${id}`)))).toEqual([key, old, key]);
@@ -588,7 +588,7 @@ describe('renew and revoke', () => {
     [['revoke', 'f'], "required option '--kiosk <id>' not specified"],
     [['stolen', 'f'], 'say which kiosk'],
     [['stolen', 'f', '2', '3'], 'too many arguments'],
-  ])('%j is a usage error', async (args, words) => {
-    expect(await run(...args)).toMatchObject({ status: 2, error: expect.stringContaining(words) });
+  ])('%j is a usage error', async (args, expectedError) => {
+    expect(await run(...args)).toMatchObject({ status: 2, error: expect.stringContaining(expectedError) });
   });
 });

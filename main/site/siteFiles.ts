@@ -49,7 +49,7 @@ export class SiteFiles {
   readonly credentials: Credentials;
   private readonly siteChanges: Watched;
   private readonly keyChanges: Watched;
-  private isReviewing = false;
+  private isChecking = false;
   private latestRead = 0;
   private appliedRead = 0;
   private refreshing: Promise<void> | null = null;
@@ -80,10 +80,10 @@ export class SiteFiles {
   /** Reads changed files. Called regularly. */
   async tick(): Promise<void> {
     // On a disk that hangs, each further call would take more of the threads that the journal needs.
-    if (this.isReviewing) return;
-    this.isReviewing = true;
+    if (this.isChecking) return;
+    this.isChecking = true;
     await this.readChanges().finally(() => {
-      this.isReviewing = false;
+      this.isChecking = false;
     });
   }
 

@@ -7,7 +7,7 @@ import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
 import { readIfThere, writeKey } from './files';
 import { bundleFolder, type Result, refused } from './load';
-import { filesAnew, ownCommand } from './remedies';
+import { ownCommand, replacementRemedy } from './remedies';
 
 /**
  * The site's key for signing tickets. The private key is with the authority and in each kiosk's bundle, because a kiosk must be able to
@@ -39,7 +39,7 @@ export function ticketKeyFiles(siteFolder: string, kiosk: KioskId): readonly str
  */
 export async function makeTicketKey(siteFolder: string, authority: string, bundles: readonly string[]): Promise<void> {
   const key = (await readIfThere(path.join(authority, TICKET_KEY_FILE))) ?? newKey();
-  await spread(key, authority, bundles);
+  await distributeKey(key, authority, bundles);
   // Write this file last: if it exists, everything is there.
   await writeDurably(ticketPublicFile(siteFolder), publicText(createPublicKey(createPrivateKey(key))), FILE_MODE);
 }
@@ -53,11 +53,11 @@ export async function rotateTicketKey(siteFolder: string, authority: string, bun
       `${before.value.length} keys for tickets are good already: take the old ones off with ${ownCommand('site')} drop-old-keys first`,
     );
   const key = newKey();
-  const good = [createPublicKey(createPrivateKey(key)), ...before.value];
+  const validKeys = [createPublicKey(createPrivateKey(key)), ...before.value];
   // Publish the key before anything is signed with it.
-  await writeDurably(ticketPublicFile(siteFolder), good.map(publicText).join(''), FILE_MODE);
-  await spread(key, authority, bundles);
-  return { ok: true, value: good.length };
+  await writeDurably(ticketPublicFile(siteFolder), validKeys.map(publicText).join(''), FILE_MODE);
+  await distributeKey(key, authority, bundles);
+  return { ok: true, value: validKeys.length };
 }
 
 /** From now on only tickets signed with the newest key are valid. @returns the number of valid keys: one */
@@ -66,8 +66,8 @@ export async function dropOldTicketKeys(siteFolder: string, authority: string, b
   if (key === null) return refused(`there is no signing key in ${authority}; make one with ${ownCommand('site')} create of the same site`);
   const before = await loadTicketPublicKeys(siteFolder);
   if (!before.ok) return before;
-  const own = createPublicKey(createPrivateKey(key));
-  const dropped = before.value.filter((other) => !other.equals(own)).map(publicText);
+  const ownKey = createPublicKey(createPrivateKey(key));
+  const dropped = before.value.filter((other) => !other.equals(ownKey)).map(publicText);
   if (dropped.length === before.value.length)
     return refused(
       `the signing key in ${authority} is not listed in ${ticketPublicFile(siteFolder)}, so every ticket would become invalid`,
@@ -86,7 +86,7 @@ function publicText(key: KeyObject): string {
   return key.export({ type: 'spki', format: 'pem' }).toString();
 }
 
-async function spread(key: string, authority: string, bundles: readonly string[]): Promise<void> {
+async function distributeKey(key: string, authority: string, bundles: readonly string[]): Promise<void> {
   for (const folder of [authority, ...bundles]) await writeKey(path.join(folder, TICKET_KEY_FILE), key);
 }
 
@@ -104,10 +104,10 @@ export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: str
   try {
     const privateKey = createPrivateKey(key.value);
     if (privateKey.asymmetricKeyType === KIND) {
-      const own = createPublicKey(privateKey);
-      const known = await loadTicketPublicKeys(siteFolder);
-      const others = known.ok ? known.value.filter((other) => !other.equals(own)) : [];
-      return { ok: true, value: { uid, privateKey, publicKeys: [own, ...others] } };
+      const ownKey = createPublicKey(privateKey);
+      const publishedKeys = await loadTicketPublicKeys(siteFolder);
+      const others = publishedKeys.ok ? publishedKeys.value.filter((other) => !other.equals(ownKey)) : [];
+      return { ok: true, value: { uid, privateKey, publicKeys: [ownKey, ...others] } };
     }
   } catch {
     // Reported below.
@@ -120,12 +120,12 @@ export async function loadTicketPublicKeys(siteFolder: string): Promise<Result<r
   const file = ticketPublicFile(siteFolder);
   const text = read(
     file,
-    `the public key ${file} is missing; ${filesAnew(file, 'copy it from where the site was made, next to site.json')}`,
+    `the public key ${file} is missing; ${replacementRemedy(file, 'copy it from where the site was made, next to site.json')}`,
   );
   if (!text.ok) return text;
   const keys = publicKeysIn(text.value);
   if (keys !== null && keys.length > 0 && keys.length <= PUBLIC_KEYS_MAX) return { ok: true, value: keys };
-  return refused(`the public key ${file} is invalid: ${filesAnew(file, 'copy it from where the site was made')}`);
+  return refused(`the public key ${file} is invalid: ${replacementRemedy(file, 'copy it from where the site was made')}`);
 }
 
 /** Reads the dropped public keys, for checking old backups. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ChosenPrinters } from './chosenPrinters';
 
 /** Kiosk 1, linked with 2 and 3. */
-function first() {
+function createPrinters() {
   const sent: string[] = [];
   let changes = 0;
   const printers = new ChosenPrinters({
@@ -16,29 +16,29 @@ function first() {
   return { printers, sent, changes: () => changes };
 }
 
-const JAMMED = { label: 'Office', state: 'out_of_paper' } as const;
+const OUT_OF_PAPER = { label: 'Office', state: 'out_of_paper' } as const;
 
 describe('printers of other kiosks', () => {
   it('are sent to all kiosks after a change, and to each new link', () => {
-    const { printers, sent, changes } = first();
+    const { printers, sent, changes } = createPrinters();
     printers.connected(2);
     expect(sent).toEqual([]);
-    printers.tell(JAMMED);
-    printers.tell({ ...JAMMED });
-    const told = '{"t":"printer","label":"Office","state":"out_of_paper"}';
-    expect(sent).toEqual([`2 ${told}`, `3 ${told}`]);
+    printers.tell(OUT_OF_PAPER);
+    printers.tell({ ...OUT_OF_PAPER });
+    const json = '{"t":"printer","label":"Office","state":"out_of_paper"}';
+    expect(sent).toEqual([`2 ${json}`, `3 ${json}`]);
     expect(changes()).toBe(1);
     printers.connected(4);
-    expect(sent.at(-1)).toBe(`4 ${told}`);
-    expect(printers.of(1)).toEqual(JAMMED);
+    expect(sent.at(-1)).toBe(`4 ${json}`);
+    expect(printers.of(1)).toEqual(OUT_OF_PAPER);
   });
 
   it('are known while their kiosk is linked', () => {
-    const { printers, changes } = first();
+    const { printers, changes } = createPrinters();
     expect(printers.onMessage(2, { t: 'log-request', from: 1, bytes: 1_000 })).toBe(false);
-    expect(printers.onMessage(2, { t: 'printer', ...JAMMED })).toBe(true);
-    expect(printers.onMessage(2, { t: 'printer', ...JAMMED })).toBe(true);
-    expect(printers.of(2)).toEqual(JAMMED);
+    expect(printers.onMessage(2, { t: 'printer', ...OUT_OF_PAPER })).toBe(true);
+    expect(printers.onMessage(2, { t: 'printer', ...OUT_OF_PAPER })).toBe(true);
+    expect(printers.of(2)).toEqual(OUT_OF_PAPER);
     expect(changes()).toBe(1);
     printers.onMessage(2, { t: 'printer', label: 'Office', state: 'ready' });
     expect(printers.of(2)?.state).toBe('ready');

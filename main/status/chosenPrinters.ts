@@ -12,40 +12,40 @@ export interface ChosenPrintersDeps {
 
 /** The printer of each kiosk and its state. Each kiosk sends its own when a link opens and when it changes. */
 export class ChosenPrinters {
-  private readonly known = new Map<KioskId, ChosenPrinter>();
+  private readonly printers = new Map<KioskId, ChosenPrinter>();
 
   constructor(private readonly deps: ChosenPrintersDeps) {}
 
   /** The printer of a linked kiosk; null if unknown. */
   of(kiosk: KioskId): ChosenPrinter | null {
-    return this.known.get(kiosk) ?? null;
+    return this.printers.get(kiosk) ?? null;
   }
 
   tell(printer: ChosenPrinter): void {
-    if (!this.take(this.deps.self, printer)) return;
+    if (!this.update(this.deps.self, printer)) return;
     for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'printer', ...printer });
   }
 
   connected(kiosk: KioskId): void {
-    const own = this.of(this.deps.self);
-    if (own !== null) this.deps.send(kiosk, { t: 'printer', ...own });
+    const ownPrinter = this.of(this.deps.self);
+    if (ownPrinter !== null) this.deps.send(kiosk, { t: 'printer', ...ownPrinter });
   }
 
   disconnected(kiosk: KioskId): void {
-    this.known.delete(kiosk);
+    this.printers.delete(kiosk);
   }
 
   /** Handles a `printer` message. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t !== 'printer') return false;
-    this.take(from, { label: message.label, state: message.state });
+    this.update(from, { label: message.label, state: message.state });
     return true;
   }
 
-  private take(kiosk: KioskId, printer: ChosenPrinter): boolean {
+  private update(kiosk: KioskId, printer: ChosenPrinter): boolean {
     const before = this.of(kiosk);
     if (before?.label === printer.label && before.state === printer.state) return false;
-    this.known.set(kiosk, printer);
+    this.printers.set(kiosk, printer);
     this.deps.onChange();
     return true;
   }

@@ -5,32 +5,32 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { LOG_BYTES, LOG_FOLDER, LOGS_KEPT, LogFile } from './logFile';
 
-let data: string;
+let dataFolder: string;
 beforeEach(() => {
-  data = mkdtempSync(path.join(os.tmpdir(), 'qk-log-'));
+  dataFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-log-'));
 });
-afterEach(() => rmSync(data, { recursive: true, force: true }));
+afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-const folder = () => path.join(data, LOG_FOLDER);
+const folder = () => path.join(dataFolder, LOG_FOLDER);
 const read = (name: string) => readFileSync(path.join(folder(), name), 'utf8');
 /** Waits until the file ends with this text. */
-const ends = (text: string) => expect.poll(() => read('kiosk.log').endsWith(text), { timeout: 30_000 }).toBe(true);
+const waitForSuffix = (text: string) => expect.poll(() => read('kiosk.log').endsWith(text), { timeout: 30_000 }).toBe(true);
 
 describe('the log file', () => {
   it('continues the file of an earlier process, and only its owner can read it', async () => {
-    new LogFile(data).write('one');
-    await ends('one\n');
-    new LogFile(data).write('two 100 % %s');
-    await ends('two 100 % %s\n');
+    new LogFile(dataFolder).write('one');
+    await waitForSuffix('one\n');
+    new LogFile(dataFolder).write('two 100 % %s');
+    await waitForSuffix('two 100 % %s\n');
     expect(read('kiosk.log')).toBe('one\ntwo 100 % %s\n');
     expectMode(statSync(path.join(folder(), 'kiosk.log')), 0o600);
     expectMode(statSync(folder()), 0o700);
   });
 
   it('has the last lines of a process that ended at once', async () => {
-    const file = new LogFile(data);
+    const file = new LogFile(dataFolder);
     file.write('one');
-    await ends('one\n');
+    await waitForSuffix('one\n');
     file.write('two');
     file.write('three');
     file.finish();
@@ -38,26 +38,26 @@ describe('the log file', () => {
   });
 
   it('has the lines of a process that went on after all', async () => {
-    const file = new LogFile(data);
+    const file = new LogFile(dataFolder);
     file.write('one');
-    await ends('one\n');
+    await waitForSuffix('one\n');
     file.write('two');
     // The file is being written.
     await new Promise(setImmediate);
     file.finish();
     file.write('three');
-    await ends('three\n');
+    await waitForSuffix('three\n');
     expect(read('kiosk.log')).toMatch(/^one\n(two\n)+three\n$/);
   });
 
   it('has a limited size, and drops the oldest lines', async () => {
-    const file = new LogFile(data);
+    const file = new LogFile(dataFolder);
     const line = 'x'.repeat(64 * 1024);
     const perFile = Math.ceil(LOG_BYTES / line.length);
     const count = (LOGS_KEPT + 3) * (perFile + 1);
     for (let number = 0; number < count; number += 1) file.write(`${number} ${line}`);
     file.write('end');
-    await ends('end\n');
+    await waitForSuffix('end\n');
     const names = readdirSync(folder()).sort();
     expect(names).toEqual(['kiosk.1.log', 'kiosk.2.log', 'kiosk.3.log', 'kiosk.4.log', 'kiosk.5.log', 'kiosk.log']);
     const numbers = ['kiosk.5.log', 'kiosk.4.log', 'kiosk.3.log', 'kiosk.2.log', 'kiosk.1.log', 'kiosk.log'].flatMap((name) =>
@@ -73,13 +73,13 @@ describe('the log file', () => {
   });
 
   it("keeps growing while the older files can't be moved", async () => {
-    const file = new LogFile(data);
+    const file = new LogFile(dataFolder);
     file.write('x'.repeat(LOG_BYTES + 1));
-    await ends('x\n');
+    await waitForSuffix('x\n');
     // The oldest one can't be deleted either: it is a folder.
     mkdirSync(path.join(folder(), `kiosk.${LOGS_KEPT}.log`));
     file.write('next');
-    await ends('next\n');
+    await waitForSuffix('next\n');
     expect(statSync(path.join(folder(), 'kiosk.log')).size).toBeGreaterThan(LOG_BYTES);
   });
 

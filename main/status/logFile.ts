@@ -5,7 +5,7 @@ import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from '../storage/files';
 
 /** The log folder inside the data folder. It is not moved when the data are quarantined. */
 export const LOG_FOLDER = 'logs';
-const CURRENT = 'kiosk.log';
+const LOG_NAME = 'kiosk.log';
 /** A log file is rotated at this size; this many older ones are kept. */
 export const LOG_BYTES = 1024 * 1024;
 export const LOGS_KEPT = 5;
@@ -15,8 +15,8 @@ export const LOGS_KEPT = 5;
  */
 export class LogFile {
   private readonly folder: string;
-  private readonly waiting: string[] = [];
-  private current: string | null = null;
+  private readonly queue: string[] = [];
+  private lineInFlight: string | null = null;
   private isWriting = false;
 
   /** @param data the kiosk's data folder */
@@ -25,13 +25,13 @@ export class LogFile {
   }
 
   write(line: string): void {
-    this.waiting.push(line);
-    if (!this.isWriting) void this.writeWaiting();
+    this.queue.push(line);
+    if (!this.isWriting) void this.drainQueue();
   }
 
   /** Drains the queue, and returns all lines that may not be in the file yet, oldest first. */
   take(): readonly string[] {
-    return [...(this.current === null ? [] : [this.current]), ...this.waiting.splice(0)];
+    return [...(this.lineInFlight === null ? [] : [this.lineInFlight]), ...this.queue.splice(0)];
   }
 
   /** Writes the waiting lines at once, before the process ends. The first of them may then be in the file twice. */
@@ -40,25 +40,25 @@ export class LogFile {
     if (lines.length === 0) return;
     try {
       mkdirSync(this.folder, { recursive: true, mode: FOLDER_MODE });
-      appendFileSync(this.filePath(CURRENT), `${lines.join('\n')}\n`, { mode: FILE_MODE });
+      appendFileSync(this.filePath(LOG_NAME), `${lines.join('\n')}\n`, { mode: FILE_MODE });
     } catch {
       // The process is exiting, so there is nowhere to report the error.
     }
   }
 
-  private async writeWaiting(): Promise<void> {
+  private async drainQueue(): Promise<void> {
     this.isWriting = true;
     await makeFolder(this.folder, FOLDER_MODE).catch(() => undefined);
-    while (this.waiting.length > 0) {
-      this.current = this.waiting.shift()!;
-      await this.append(`${this.current}\n`).catch(() => undefined);
-      this.current = null;
+    while (this.queue.length > 0) {
+      this.lineInFlight = this.queue.shift()!;
+      await this.append(`${this.lineInFlight}\n`).catch(() => undefined);
+      this.lineInFlight = null;
     }
     this.isWriting = false;
   }
 
   private async append(line: string): Promise<void> {
-    const file = this.filePath(CURRENT);
+    const file = this.filePath(LOG_NAME);
     const size = await fileSize(file);
     if (size !== null && process.platform !== 'win32') await chmod(file, FILE_MODE);
     // If that fails, the file keeps growing, and the next line tries again.
@@ -68,10 +68,10 @@ export class LogFile {
 
   /** Renames kiosk.log to kiosk.1.log and so on, and deletes the oldest. */
   private async rotate(): Promise<void> {
-    await rm(this.filePath(oldName(LOGS_KEPT)), { force: true });
+    await rm(this.filePath(rotatedName(LOGS_KEPT)), { force: true });
     for (let number = LOGS_KEPT - 1; number >= 1; number -= 1)
-      await rename(this.filePath(oldName(number)), this.filePath(oldName(number + 1))).catch(() => undefined);
-    await rename(this.filePath(CURRENT), this.filePath(oldName(1)));
+      await rename(this.filePath(rotatedName(number)), this.filePath(rotatedName(number + 1))).catch(() => undefined);
+    await rename(this.filePath(LOG_NAME), this.filePath(rotatedName(1)));
   }
 
   private filePath(name: string): string {
@@ -79,6 +79,6 @@ export class LogFile {
   }
 }
 
-function oldName(number: number): string {
+function rotatedName(number: number): string {
   return `kiosk.${number}.log`;
 }

@@ -3,9 +3,9 @@ import type { KioskView } from '../../shared/api/service';
 
 /** Upper bounds of the histogram buckets for a sale's time, in seconds. */
 const BUCKETS_S = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] as const;
-const MS = 1_000;
+const MS_PER_SECOND = 1_000;
 
-interface Timing {
+interface Histogram {
   readonly buckets: number[];
   sum: number;
   count: number;
@@ -15,7 +15,7 @@ interface Timing {
 export class Meter {
   /** By operation, and then by outcome. */
   private readonly responses = new Map<string, Map<string, number>>();
-  private readonly sale: Timing = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
+  private readonly sale: Histogram = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
 
   constructor(private readonly startedAt: number) {}
 
@@ -26,7 +26,7 @@ export class Meter {
     const outcome = response.ok ? 'ok' : response.reason;
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     if (response.op !== 'buy' || !response.ok) return;
-    const seconds = ms / MS;
+    const seconds = ms / MS_PER_SECOND;
     for (let index = BUCKETS_S.length - 1; index >= 0 && seconds <= BUCKETS_S[index]!; index -= 1) this.sale.buckets[index]! += 1;
     this.sale.sum += seconds;
     this.sale.count += 1;
@@ -37,7 +37,10 @@ export class Meter {
     const others = kiosks.filter(({ self }) => !self);
     const families: readonly Family[] = [
       gauge('info', 'Which kiosk this is.', [
-        [`kiosk="${kiosk.id}",site="${escaped(site.id)}",version="${escaped(view.appVersion)}",runtime="${escaped(view.runtime)}"`, 1],
+        [
+          `kiosk="${kiosk.id}",site="${escapeLabel(site.id)}",version="${escapeLabel(view.appVersion)}",runtime="${escapeLabel(view.runtime)}"`,
+          1,
+        ],
       ]),
       gauge('role', 'Role of this kiosk.', [[`role="${view.role}"`, 1]]),
       gauge('selling', '1 while it can sell.', [['', view.connection === 'selling' ? 1 : 0]]),
@@ -50,12 +53,12 @@ export class Meter {
       gauge(
         'tickets_sold',
         'Tickets sold of an event.',
-        events.map(({ id, sold }) => [`event="${escaped(id)}"`, sold]),
+        events.map(({ id, sold }) => [`event="${escapeLabel(id)}"`, sold]),
       ),
       gauge(
         'tickets_remaining',
         'Tickets left of an event.',
-        events.map(({ id, remaining }) => [`event="${escaped(id)}"`, remaining]),
+        events.map(({ id, remaining }) => [`event="${escapeLabel(id)}"`, remaining]),
       ),
       gauge(
         'peer_linked',
@@ -67,12 +70,12 @@ export class Meter {
         'Slots that another kiosk is behind.',
         others.flatMap(({ id, lag }) => (lag === null ? [] : [[`peer="${id}"`, lag] as const])),
       ),
-      gauge('certificate_expiry_timestamp_seconds', 'When its certificate expires.', [['', certificate.expiresAt / MS]]),
+      gauge('certificate_expiry_timestamp_seconds', 'When its certificate expires.', [['', certificate.expiresAt / MS_PER_SECOND]]),
       counter(
         'requests_total',
         'Answered requests of clerks and clients.',
         [...this.responses].flatMap(([op, outcomes]) =>
-          [...outcomes].map(([outcome, count]) => [`op="${escaped(op)}",outcome="${outcome}"`, count] as const),
+          [...outcomes].map(([outcome, count]) => [`op="${escapeLabel(op)}",outcome="${outcome}"`, count] as const),
         ),
       ),
       {
@@ -87,9 +90,9 @@ export class Meter {
         ],
       },
       gauge('resident_memory_bytes', 'Memory that the process holds.', [['', memoryBytes]]),
-      gauge('start_time_seconds', 'Start time of the process since 1970.', [['', this.startedAt / MS]]),
+      gauge('start_time_seconds', 'Start time of the process since 1970.', [['', this.startedAt / MS_PER_SECOND]]),
     ];
-    return families.map(familyText).join('');
+    return families.map(formatFamily).join('');
   }
 }
 
@@ -108,12 +111,12 @@ function counter(name: string, help: string, samples: readonly (readonly [string
   return { ...gauge(name, help, samples), type: 'counter' };
 }
 
-function familyText({ name, help, type, samples }: Family): string {
-  const full = `quorum_kiosk_${name}`;
-  const lines = samples.map(([suffix, labels, value]) => `${full}${suffix}${labels === '' ? '' : `{${labels}}`} ${value}\n`);
-  return `# HELP ${full} ${help}\n# TYPE ${full} ${type}\n${lines.join('')}`;
+function formatFamily({ name, help, type, samples }: Family): string {
+  const fullName = `quorum_kiosk_${name}`;
+  const lines = samples.map(([suffix, labels, value]) => `${fullName}${suffix}${labels === '' ? '' : `{${labels}}`} ${value}\n`);
+  return `# HELP ${fullName} ${help}\n# TYPE ${fullName} ${type}\n${lines.join('')}`;
 }
 
-function escaped(text: string): string {
+function escapeLabel(text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
 }

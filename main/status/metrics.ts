@@ -22,19 +22,19 @@ export async function startMetrics({ host, port }: MetricsAddress, text: () => s
   const server = http.createServer(
     { maxHeaderSize: HEAD_BYTES, headersTimeout: TIMEOUT_MS, requestTimeout: TIMEOUT_MS },
     (request, response) => {
-      const right = request.method === 'GET' && request.url?.split('?')[0] === '/metrics';
-      if (!right) response.writeHead(404, { connection: 'close' }).end();
+      const isMetricsRequest = request.method === 'GET' && request.url?.split('?')[0] === '/metrics';
+      if (!isMetricsRequest) response.writeHead(404, { connection: 'close' }).end();
       else response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text());
     },
   );
   server.maxConnections = CONNECTIONS_MAX;
   server.on('clientError', (_error, socket) => socket.destroy());
-  let retry: NodeJS.Timeout | undefined;
+  let retryTimer: NodeJS.Timeout | undefined;
   server.on('error', (error: NodeJS.ErrnoException) => {
-    const where = net.isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
-    if (retry === undefined)
-      log(`metrics can't be served at ${where} (${error.code ?? String(error)}): name a free port of this machine with --metrics`);
-    retry = setTimeout(() => server.listen(port, host), RETRY_MS);
+    const address = net.isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
+    if (retryTimer === undefined)
+      log(`metrics can't be served at ${address} (${error.code ?? String(error)}): name a free port of this machine with --metrics`);
+    retryTimer = setTimeout(() => server.listen(port, host), RETRY_MS);
   });
   server.listen(port, host);
   // The error was logged above.
@@ -42,7 +42,7 @@ export async function startMetrics({ host, port }: MetricsAddress, text: () => s
   return {
     close: () =>
       new Promise((resolve) => {
-        clearTimeout(retry);
+        clearTimeout(retryTimer);
         server.close(() => resolve());
         server.closeAllConnections();
       }),

@@ -42,13 +42,13 @@ export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | 
 
 /** Tells the manager of events that should have a reserve and get less or none, because of their quotas or for lack of room. */
 export function missingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
-  const kept = inventory.pools.filter(({ open, spec }) => open && spec.keep);
-  if (kept.length === 0) return [];
+  const reservePools = inventory.pools.filter(({ open, spec }) => open && spec.keep);
+  if (reservePools.length === 0) return [];
   const { members } = memberships.at(-1)!;
   const shares = reserves.fairShares(null, members.length, now);
-  const names = (pools: typeof kept) => pools.map(({ spec }) => spec.name).join(', ');
-  const withQuotas = kept.filter(({ sellsOffline }) => !sellsOffline);
-  const withoutRoom = kept.filter((pool) => pool.sellsOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length));
+  const names = (pools: typeof reservePools) => pools.map(({ spec }) => spec.name).join(', ');
+  const withQuotas = reservePools.filter(({ sellsOffline }) => !sellsOffline);
+  const withoutRoom = reservePools.filter((pool) => pool.sellsOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length));
   return [
     ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', names(withQuotas))]),
     ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE, names(withoutRoom))]),

@@ -34,7 +34,7 @@ export interface StatusDeps {
 /** Collects the state of a kiosk's parts into the view for screens, and writes new warnings to the log file. */
 export class Status {
   /** The warnings that are already in the log file. */
-  private logged: readonly string[] = [];
+  private loggedWarnings: readonly string[] = [];
   /** The members that another kiosk reaches and this one does not, and since when. */
   private unlinkedSince = new Map<KioskId, number>();
   /** How this kiosk could sell after the last step. */
@@ -65,8 +65,8 @@ export class Status {
   /** Logs new warnings, and updates the ages on the screen. Call it regularly. */
   tick(): void {
     const warnings = this.warnings().map(toEnglish);
-    for (const warning of warnings) if (!this.logged.includes(warning)) this.deps.log(`warning: ${warning}`);
-    this.logged = warnings;
+    for (const warning of warnings) if (!this.loggedWarnings.includes(warning)) this.deps.log(`warning: ${warning}`);
+    this.loggedWarnings = warnings;
     this.deps.feed.changed();
   }
 
@@ -141,9 +141,9 @@ function clockWarning(offMs: number): LocalizedMessage | null {
 /** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */
 export function localityWarning(file: Locality, log: Locality | null): LocalizedMessage | null {
   const values = (locality: Locality) => Object.values(pickLocality(locality));
-  const [own, agreed] = [values(file), values(log ?? file)];
-  const differ = own.map((value, index) => value !== agreed[index]);
-  if (!differ.includes(true)) return null;
-  const listed = (all: readonly string[]) => all.filter((_, index) => differ[index]).join(', ');
-  return localized('site_file_differs', listed(own), listed(agreed));
+  const [fileValues, logValues] = [values(file), values(log ?? file)];
+  const differs = fileValues.map((value, index) => value !== logValues[index]);
+  if (!differs.includes(true)) return null;
+  const listDiffering = (all: readonly string[]) => all.filter((_, index) => differs[index]).join(', ');
+  return localized('site_file_differs', listDiffering(fileValues), listDiffering(logValues));
 }

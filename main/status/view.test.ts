@@ -7,7 +7,7 @@ import { Addresses } from '../mesh/addresses';
 import { buildView, classifyConnection } from './view';
 
 /** One of three kiosks that has heard nobody yet. */
-const ALONE = {
+const ISOLATED_KIOSK = {
   replica: { canPropose: false, role: 'follower', bootstrap: null, members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }], connected: [] },
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
   problem: null,
@@ -15,8 +15,8 @@ const ALONE = {
   reportedRemovedFrom: null,
 } as unknown as Parameters<typeof classifyConnection>[0];
 
-function connection(rest: Partial<Omit<typeof ALONE, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
-  return classifyConnection({ ...ALONE, ...rest, replica: { ...ALONE.replica, ...replica } }, reached);
+function connection(rest: Partial<Omit<typeof ISOLATED_KIOSK, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
+  return classifyConnection({ ...ISOLATED_KIOSK, ...rest, replica: { ...ISOLATED_KIOSK.replica, ...replica } }, reached);
 }
 
 describe('the connection on the screen', () => {

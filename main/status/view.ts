@@ -44,7 +44,7 @@ export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
   const { replica, site, locality, self, events, problem } = sources;
   const reached = reachedMembers(replica, self.id);
   const connection = classifyConnection(sources, reached);
-  const why = connection === 'selling' ? null : whyNot(sources, reached);
+  const why = connection === 'selling' ? null : explainNotSelling(sources, reached);
   return {
     kiosk: { id: self.id, name: self.name },
     site: { id: site.site, ...locality },
@@ -85,27 +85,30 @@ function displayedRole({ replica, reportedRemovedFrom }: ViewSources): KioskView
 }
 
 function reachedMembers(replica: EngineView, self: number): readonly number[] {
-  const heard = ({ kiosk, incarnation }: Member) =>
+  const isReached = ({ kiosk, incarnation }: Member) =>
     replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.reached);
-  return replica.members.filter((member) => member.kiosk === self || heard(member)).map(({ kiosk }) => kiosk);
+  return replica.members.filter((member) => member.kiosk === self || isReached(member)).map(({ kiosk }) => kiosk);
 }
 
 /** @param reached the members reached, this kiosk included if it is one */
 export function classifyConnection(
   sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom' | 'early'>,
-reached: readonly number[],
+  reached: readonly number[],
 ): Connection {
-const { replica, self, problem, starting, reportedRemovedFrom, early } = sources;
-if (problem !== null) return 'cut_off';
+  const { replica, self, problem, starting, reportedRemovedFrom, early } = sources;
+  if (problem !== null) return 'cut_off';
   if (replica.canPropose && replica.role !== 'removed' && !early) return 'selling';
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
-  const sure = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
-  if (starting && !sure) return 'starting';
+  const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
+  if (starting && !isCertain) return 'starting';
   const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
   return others.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
 
-function whyNot({ replica, problem, reportedRemovedFrom, linkError, early }: ViewSources, reached: readonly number[]): NotSelling {
+function explainNotSelling(
+  { replica, problem, reportedRemovedFrom, linkError, early }: ViewSources,
+  reached: readonly number[],
+): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
   const isCutOff = early || (!replica.majority && replica.bootstrap?.kind !== 'disagreement');
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
@@ -118,10 +121,10 @@ function whyNot({ replica, problem, reportedRemovedFrom, linkError, early }: Vie
 }
 
 function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskSummary[] {
-  const furthest = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
+  const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
-    const answering = peer?.reached ? peer : undefined;
+    const reachedPeer = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
     const chosen = isSelf ? replica.commitIndex : peer?.commitIndex;
     return {
@@ -132,16 +135,16 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
       leader: replica.leader === kiosk,
       self: isSelf,
       linked: isSelf || peer !== undefined,
-      chosen: isSelf ? replica.commitIndex : (answering?.commitIndex ?? null),
-      lag: chosen === undefined ? null : furthest - chosen,
-      heardMs: isSelf ? 0 : inSteps(peer === undefined ? awayMs(kiosk) : peer.heardMs),
-      reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (answering?.reaches ?? null),
+      chosen: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
+      lag: chosen === undefined ? null : highestCommitIndex - chosen,
+      heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
+      reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
       printer: printers.of(kiosk),
     };
   });
 }
 
-function inSteps(ms: number | null): number | null {
+function roundElapsed(ms: number | null): number | null {
   if (ms === null || !Number.isFinite(ms)) return null;
   const step = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;
   return Math.floor(ms / step) * step;

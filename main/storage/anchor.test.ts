@@ -5,8 +5,8 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Store } from './store';
 
-type Reported = (real: BigIntStats) => Partial<BigIntStats>;
-const fileSystem = vi.hoisted(() => ({ reports: (() => ({})) as Reported }));
+type StatOverride = (real: BigIntStats) => Partial<BigIntStats>;
+const fileSystem = vi.hoisted(() => ({ reports: (() => ({})) as StatOverride }));
 
 vi.mock('node:fs/promises', async (original) => {
   const real = await original<typeof import('node:fs/promises')>();
@@ -23,23 +23,23 @@ vi.mock('node:fs/promises', async (original) => {
 });
 
 let root: string;
-const at = (...names: string[]) => path.join(root, ...names);
+const pathTo = (...names: string[]) => path.join(root, ...names);
 
-async function run(machine: string): Promise<string> {
-  const store = await Store.open({ folder: at(machine, 'data'), marksFolder: at(machine, 'state'), kiosk: 1, uid: 'uid00000' });
+async function startAndStop(machine: string): Promise<string> {
+  const store = await Store.open({ folder: pathTo(machine, 'data'), marksFolder: pathTo(machine, 'state'), kiosk: 1, uid: 'uid00000' });
   await store.append([{ t: 'chosen', slot: 1 }]);
   await store.close();
   return store.incarnation;
 }
 
-const copy = (part: string) => cp(at('a', part), at('b', part), { recursive: true, preserveTimestamps: true });
+const copy = (part: string) => cp(pathTo('a', part), pathTo('b', part), { recursive: true, preserveTimestamps: true });
 
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-anchor-'));
 });
 afterEach(() => rm(root, { recursive: true }));
 
-describe.each<[string, Reported]>([
+describe.each<[string, StatOverride]>([
   ['copies keep the birth time, as on macOS and Windows', () => ({ birthtimeNs: 1n })],
   ['the birth time is that of the last write, as under Wine', ({ mtimeNs }) => ({ birthtimeNs: mtimeNs })],
   ['the birth time is that of the last change', ({ ctimeNs }) => ({ birthtimeNs: ctimeNs })],
@@ -51,33 +51,33 @@ describe.each<[string, Reported]>([
   });
 
   it('a restart and a renamed folder keep the incarnation, even without the witness', async () => {
-    const incarnation = await run('a');
-    expect(await run('a')).toBe(incarnation);
-    await rename(at('a'), at('b'));
-    await rm(at('b', 'state'), { recursive: true });
-    expect(await run('b')).toBe(incarnation);
+    const incarnation = await startAndStop('a');
+    expect(await startAndStop('a')).toBe(incarnation);
+    await rename(pathTo('a'), pathTo('b'));
+    await rm(pathTo('b', 'state'), { recursive: true });
+    expect(await startAndStop('b')).toBe(incarnation);
   });
 
   it.each([
     ['data folder', 'data'],
     ['home folder', '.'],
   ])('a copy of the %s is noticed on another machine', async (_, part) => {
-    const incarnation = await run('a');
-    await run('a');
+    const incarnation = await startAndStop('a');
+    await startAndStop('a');
     await copy(part);
-    expect(await run('b')).not.toBe(incarnation);
+    expect(await startAndStop('b')).not.toBe(incarnation);
   });
 });
 
 it('accepts an old folder without an anchor or a birth time only on the machine that has its witness', async () => {
   fileSystem.reports = () => ({ birthtimeNs: 0n });
-  const incarnation = await run('a');
-  const marker = at('a', 'data', 'journal.exists');
+  const incarnation = await startAndStop('a');
+  const marker = pathTo('a', 'data', 'journal.exists');
   const { anchor: _, ...old } = JSON.parse(await readFile(marker, 'utf8'));
   await writeFile(marker, JSON.stringify(old));
-  await writeFile(at('a', 'state', incarnation), `2\n${old.made}\n`);
+  await writeFile(pathTo('a', 'state', incarnation), `2\n${old.made}\n`);
   await copy('data');
-  expect(await run('b')).not.toBe(incarnation);
-  expect(await run('a')).toBe(incarnation);
+  expect(await startAndStop('b')).not.toBe(incarnation);
+  expect(await startAndStop('a')).toBe(incarnation);
   expect(JSON.parse(await readFile(marker, 'utf8'))).toHaveProperty('anchor');
 });

@@ -15,12 +15,12 @@ const OPEN_NAME = /^(\d{12})-open\.db$/;
 const FILE_BYTES = 1024 * 1024;
 const FILE_ENTRIES = 4_096;
 /** The initial size of the buffer that mirrors the open file. It doubles whenever it is full. */
-const FIRST_BYTES = 64 * 1024;
+const INITIAL_BUFFER_BYTES = 64 * 1024;
 /** Error codes that mean a file's data are lost. */
-const LOST: ReadonlySet<string> = new Set(['ENOENT', 'EIO']);
+const DATA_LOSS_CODES: ReadonlySet<string> = new Set(['ENOENT', 'EIO']);
 const CACHED_FILES = 2;
 
-interface Sealed {
+interface SlotRange {
   readonly first: Slot;
   readonly last: Slot;
 }
@@ -32,7 +32,7 @@ interface Sealed {
 class OpenFile {
   private length = 0;
   /** Offset of each slot's line. */
-  private readonly starts: number[] = [];
+  private readonly lineOffsets: number[] = [];
 
   /** @param bytes buffer for the copy, reused from the previous file: a new one each time would trigger full garbage collections */
   constructor(
@@ -43,33 +43,33 @@ class OpenFile {
 
   /** The last slot in the file, or `first - 1` if the file is empty. */
   get last(): Slot {
-    return this.first + this.starts.length - 1;
+    return this.first + this.lineOffsets.length - 1;
   }
 
   get isFull(): boolean {
-    return this.length >= FILE_BYTES || this.starts.length >= FILE_ENTRIES;
+    return this.length >= FILE_BYTES || this.lineOffsets.length >= FILE_ENTRIES;
   }
 
   /** Writes consecutive entries until the file is full. Returns how many it wrote. */
   async append(entries: readonly AppliedEntry[]): Promise<number> {
     const from = this.length;
-    let taken = 0;
-    for (; taken < entries.length && entries[taken]!.slot === this.last + 1 && !this.isFull; taken += 1) this.add(entries[taken]!);
+    let count = 0;
+    for (; count < entries.length && entries[count]!.slot === this.last + 1 && !this.isFull; count += 1) this.add(entries[count]!);
     await writeBytes(this.handle, this.bytes.subarray(from, this.length));
-    return taken;
+    return count;
   }
 
   private add(entry: AppliedEntry): void {
     const payload = encodeEntry(entry);
     const end = this.length + lineBytes(payload);
     if (end > this.bytes.length) this.bytes = Buffer.concat([this.bytes], Math.max(end, 2 * this.bytes.length));
-    this.starts.push(this.length);
+    this.lineOffsets.push(this.length);
     this.length = writeLine(this.bytes, this.length, payload, lineBytes(payload));
   }
 
   /** Reads as many entries of slots [from, to] as fit into `bytes`, starting at the given end. It returns at least one. */
   read(from: Slot, to: Slot, bytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
-    const offsetAt = (slot: Slot) => this.starts[slot - this.first] ?? this.length;
+    const offsetAt = (slot: Slot) => this.lineOffsets[slot - this.first] ?? this.length;
     if (end === 'first') while (to > from && offsetAt(to + 1) - offsetAt(from) > bytes) to -= 1;
     else while (from < to && offsetAt(to + 1) - offsetAt(from) > bytes) from += 1;
     return decodeEntries(this.bytes.subarray(offsetAt(from), offsetAt(to + 1)), from);
@@ -83,20 +83,20 @@ class OpenFile {
  */
 export class Archive {
   private readonly folder: string;
-  private sealed: Sealed[] = [];
+  private sealed: SlotRange[] = [];
   private current: OpenFile | null = null;
-  private spare: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
+  private spareBuffer: Buffer = Buffer.allocUnsafeSlow(INITIAL_BUFFER_BYTES);
   private readonly cache = new Map<string, readonly AppliedEntry[]>();
   /** The newest slot when the archive was opened. */
   private lastAtOpen: Slot = 0;
 
-  private constructor(data: string) {
-    this.folder = path.join(data, ARCHIVE_FOLDER);
+  private constructor(dataFolder: string) {
+    this.folder = path.join(dataFolder, ARCHIVE_FOLDER);
   }
 
   /** Opens or creates the archive in a data folder, and seals a file that an earlier run left open. @throws the system's error */
-  static async open(data: string): Promise<Archive> {
-    const archive = new Archive(data);
+  static async open(dataFolder: string): Promise<Archive> {
+    const archive = new Archive(dataFolder);
     await mkdir(archive.folder, { recursive: true, mode: FOLDER_MODE });
     // File names left by a killed process may not be durable yet.
     await syncFolder(archive.folder);
@@ -169,9 +169,9 @@ export class Archive {
    * inserted, and the caller requests the earlier ones next. It must not run concurrently with `append`.
    * @throws StorageError if the write fails
    */
-  async insert(given: readonly AppliedEntry[]): Promise<void> {
+  async insert(page: readonly AppliedEntry[]): Promise<void> {
     const files = [...this.sealed, ...(this.current === null ? [] : [this.current])];
-    const entries = given.slice(1 + given.findLastIndex(({ slot }) => files.some(({ first, last }) => first <= slot && slot <= last)));
+    const entries = page.slice(1 + page.findLastIndex(({ slot }) => files.some(({ first, last }) => first <= slot && slot <= last)));
     if (entries.length === 0) return;
     const first = entries[0]!.slot;
     const last = entries.at(-1)!.slot;
@@ -194,28 +194,29 @@ export class Archive {
 
   private async appendAll(entries: readonly AppliedEntry[]): Promise<void> {
     // State hashes are chained: if they agree in one slot, everything before it is the same.
-    const again = entries.find(({ slot }) => slot === this.lastAtOpen);
-    if (again !== undefined) {
-      const [known] = await this.read(again.slot, 1);
-      if (known !== undefined && known.hash !== again.hash) throw new StorageError('damaged', localized('history_contradicts', again.slot));
+    const replayedEntry = entries.find(({ slot }) => slot === this.lastAtOpen);
+    if (replayedEntry !== undefined) {
+      const [archivedEntry] = await this.read(replayedEntry.slot, 1);
+      if (archivedEntry !== undefined && archivedEntry.hash !== replayedEntry.hash)
+        throw new StorageError('damaged', localized('history_contradicts', replayedEntry.slot));
     }
     let rest = entries.filter(({ slot }) => slot > this.last);
     while (rest.length > 0) {
       const first = rest[0]!.slot;
       if (this.current !== null && first !== this.last + 1) await this.seal();
-      this.current ??= await this.begin(first);
+      this.current ??= await this.createOpenFile(first);
       rest = rest.slice(await this.current.append(rest));
       if (this.current.isFull) await this.seal();
     }
   }
 
-  private async writeSealed(file: Sealed, entries: readonly AppliedEntry[]): Promise<void> {
+  private async writeSealed(file: SlotRange, entries: readonly AppliedEntry[]): Promise<void> {
     await writeDurably(path.join(this.folder, sealedName(file)), encodeLines(entries.map(encodeEntry)));
   }
 
-  private async begin(first: Slot): Promise<OpenFile> {
+  private async createOpenFile(first: Slot): Promise<OpenFile> {
     const handle = await open(path.join(this.folder, openName(first)), 'a', FILE_MODE);
-    return new OpenFile(first, handle, this.spare);
+    return new OpenFile(first, handle, this.spareBuffer);
   }
 
   private async seal(): Promise<void> {
@@ -226,7 +227,7 @@ export class Archive {
     await rename(path.join(this.folder, openName(current.first)), path.join(this.folder, sealedName(file)));
     await syncFolder(this.folder);
     this.current = null;
-    this.spare = current.bytes;
+    this.spareBuffer = current.bytes;
     this.sealed.push(file);
     // Close the file last, because a snapshot that is being saved may still be syncing it.
     await current.handle.close();
@@ -242,7 +243,7 @@ export class Archive {
   }
 
   /** Reads a sealed file. If it is damaged, it is renamed and null is returned. A peer then fills the gap. */
-  private async readSealed(file: Sealed): Promise<readonly AppliedEntry[] | null> {
+  private async readSealed(file: SlotRange): Promise<readonly AppliedEntry[] | null> {
     const name = path.join(this.folder, sealedName(file));
     const cached = this.cache.get(name);
     if (cached !== undefined) return cached;
@@ -278,14 +279,15 @@ async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
   try {
     return decodeEntries(await readWhole(file), first);
   } catch (error) {
-    if (!LOST.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
+    if (!DATA_LOSS_CODES.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
     return [];
   }
 }
 
 /** Writes asynchronously, because when a disk hangs, even writes to the page cache block after a few seconds. */
 async function writeBytes(handle: FileHandle, bytes: Buffer): Promise<void> {
-  for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at, bytes.length - at, null)).bytesWritten;
+  for (let position = 0; position < bytes.length; )
+    position += (await handle.write(bytes, position, bytes.length - position, null)).bytesWritten;
 }
 
 /** Returns the first entries that fit into `bytes`, but at least one. */
@@ -298,16 +300,16 @@ function takeBytes(entries: readonly AppliedEntry[], bytes: number): readonly Ap
   return end === -1 ? entries : entries.slice(0, end);
 }
 
-function digits(slot: Slot): string {
+function padSlot(slot: Slot): string {
   return String(slot).padStart(12, '0');
 }
 
-function sealedName({ first, last }: Sealed): string {
-  return `${digits(first)}-${digits(last)}.db`;
+function sealedName({ first, last }: SlotRange): string {
+  return `${padSlot(first)}-${padSlot(last)}.db`;
 }
 
 function openName(first: Slot): string {
-  return `${digits(first)}-open.db`;
+  return `${padSlot(first)}-open.db`;
 }
 
 export type ArchiveEnd =
@@ -330,32 +332,32 @@ interface ArchiveFile {
  * @returns the reason why it stopped
  * @throws the system's error
  */
-export async function* readArchive(data: string): AsyncGenerator<AppliedEntry, ArchiveEnd> {
-  const folder = path.join(data, ARCHIVE_FOLDER);
+export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEntry, ArchiveEnd> {
+  const folder = path.join(dataFolder, ARCHIVE_FOLDER);
   let next: Slot = 1;
   for (;;) {
     const files = await listFiles(folder);
     const file = files.find(({ first, last }) => first <= next && (last === null || last >= next));
     if (file === undefined) {
-      const later = files.map(({ first }) => first).filter((first) => first > next);
-      return later.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...later) - 1 };
+      const laterStarts = files.map(({ first }) => first).filter((first) => first > next);
+      return laterStarts.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...laterStarts) - 1 };
     }
     const bytes = await readWhole(path.join(folder, file.name)).catch(nullIfMissing);
     // The file was sealed or replaced since the folder was listed.
     if (bytes === null) continue;
-    let at = file.first;
+    let position = file.first;
     const { payloads, tail } = scan(bytes);
     for (const payload of payloads) {
       const entry = JSON.parse(payload) as AppliedEntry;
-      if (entry.slot !== at) break;
-      at += 1;
+      if (entry.slot !== position) break;
+      position += 1;
       if (entry.slot < next) continue;
       next += 1;
       yield entry;
     }
     // The file being written may end within a line.
-    const whole = file.last === null ? tail !== 'damaged' && at === file.first + payloads.length : at > file.last;
-    if (!whole) return { kind: 'damaged', file: path.join(folder, file.name), slot: at };
+    const isComplete = file.last === null ? tail !== 'damaged' && position === file.first + payloads.length : position > file.last;
+    if (!isComplete) return { kind: 'damaged', file: path.join(folder, file.name), slot: position };
     if (file.last === null) return { kind: 'end' };
   }
 }

@@ -14,11 +14,12 @@ const { Collection } = await import('./collection');
 const { default: Datastore } = await import('nedb-promises');
 
 let file: string;
-let logged: string[];
-const open = (at = file) => new Collection({ file: at, schema: z.string(), oldFiles: /^(.)\.json$/, log: (line) => logged.push(line) });
+let logLines: string[];
+const open = (filePath = file) =>
+  new Collection({ file: filePath, schema: z.string(), oldFiles: /^(.)\.json$/, log: (line) => logLines.push(line) });
 beforeEach(async () => {
   file = path.join(await mkdtemp(path.join(os.tmpdir(), 'qk-collection-')), 'values.db');
-  logged = [];
+  logLines = [];
 });
 afterEach(async () => {
   vi.restoreAllMocks();
@@ -33,15 +34,15 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
     mount(disk);
     await writeDurably(`${MOUNT}/a.json`, '"a old"');
     // Each value begins with its id.
-    let saved = ['a old'];
-    let inFlight = saved;
+    let savedValues = ['a old'];
+    let inFlight = savedValues;
     const runOnce = async (run: number, isChecked: boolean) => {
       const collection = open(`${MOUNT}/values.db`);
       if (isChecked) {
-        const found = await collection.load();
-        expect([saved, inFlight], `seed ${seed}, run ${run}`).toContainEqual(found);
-        saved = found;
-        inFlight = found;
+        const loadedValues = await collection.load();
+        expect([savedValues, inFlight], `seed ${seed}, run ${run}`).toContainEqual(loadedValues);
+        savedValues = loadedValues;
+        inFlight = loadedValues;
       }
       const fault = random.pick(['kill', 'EIO', 'ENOSPC'] as const);
       const injected = disk.scheduleFault(fault, random.int(0, isChecked ? 12 : 20), '');
@@ -49,10 +50,10 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
         for (let turn = 0; turn < 6; turn += 1) {
           const id = random.pick(['a', 'b', 'c']);
           const value = random.chance(0.3) ? [] : [`${id} ${run} ${turn} ${'ë'.repeat(random.int(0, 150))}`];
-          inFlight = [...saved.filter((one) => one[0] !== id), ...value].sort();
+          inFlight = [...savedValues.filter((stored) => stored[0] !== id), ...value].sort();
           const change = value[0] === undefined ? collection.remove(id) : collection.set(id, value[0]);
-          saved = await change.then(() => inFlight).catch(() => saved);
-          inFlight = saved;
+          savedValues = await change.then(() => inFlight).catch(() => savedValues);
+          inFlight = savedValues;
         }
       };
       await (fault === 'kill' ? Promise.race([injected, work()]) : work());
@@ -60,7 +61,7 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
     };
     // In the first run the fault may hit the import.
     for (let run = 0; run < 5; run += 1) await runOnce(run, run > 0);
-    expect(logged, `seed ${seed}`).toEqual([]);
+    expect(logLines, `seed ${seed}`).toEqual([]);
   }
 });
 
@@ -69,7 +70,7 @@ it('loses only a damaged line, and keeps a copy of the file', async () => {
   const damaged = (await readFile(file, 'utf8')).replace('"two"}', '"too"}');
   await writeFile(file, damaged);
   for (const collection of [open(), open()]) expect(await collection.load()).toEqual(['one', 'three']);
-  expect(logged).toEqual([expect.stringContaining('is damaged')]);
+  expect(logLines).toEqual([expect.stringContaining('is damaged')]);
   expect(await readFile(`${file}.damaged`, 'utf8')).toBe(damaged);
 });
 

@@ -26,7 +26,7 @@ export interface CollectionOptions<T> {
 export class Collection<T> {
   private data: DataFile | null = null;
   private compactAt = 0;
-  private last: Promise<unknown> = Promise.resolve();
+  private queue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly options: CollectionOptions<T>) {}
 
@@ -35,7 +35,7 @@ export class Collection<T> {
     const { file, log } = this.options;
     try {
       if ((await fileSize(file)) === null && (await this.findOldFiles()).length === 0) return [];
-      const documents = await this.use((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
+      const documents = await this.enqueue((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') log(`${file} can't be read: ${(error as Error).message}`);
@@ -45,20 +45,20 @@ export class Collection<T> {
 
   /** Adds values under new ids, with one fsync. */
   insert(entries: readonly (readonly [id: string, value: T])[]): Promise<void> {
-    return this.use((data) => data.insert(entries.map(([_id, value]) => ({ _id, value }))));
+    return this.enqueue((data) => data.insert(entries.map(([_id, value]) => ({ _id, value }))));
   }
 
   set(_id: string, value: T): Promise<void> {
-    return this.use((data) => data.update({ _id, value }));
+    return this.enqueue((data) => data.update({ _id, value }));
   }
 
   remove(id: string): Promise<void> {
-    return this.use((data) => data.remove(id));
+    return this.enqueue((data) => data.remove(id));
   }
 
-  private use<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
-    const done = this.last.then(() => watchWrite(this.options.file, this.attempt(action)));
-    this.last = done.catch(() => undefined);
+  private enqueue<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
+    const done = this.queue.then(() => watchWrite(this.options.file, this.attempt(action)));
+    this.queue = done.catch(() => undefined);
     return done;
   }
 
@@ -91,12 +91,12 @@ export class Collection<T> {
     if ((await fileSize(file)) !== null) await this.repair(await readFile(file));
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
-      const old = path.join(folder, name);
+      const oldFile = path.join(folder, name);
       // A file that can't be read now must not be imported later, over newer values. So only invalid contents are skipped.
-      const value = this.parse(old, tryParseJson(await readFile(old, 'utf8')) ?? null);
+      const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
       if (value === undefined) continue;
       await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
-      await rm(old);
+      await rm(oldFile);
       // If a power cut brought the old file back, it would replace later changes.
       await syncFolder(folder);
     }

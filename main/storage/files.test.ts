@@ -63,7 +63,8 @@ it('leaves the old file and nothing else after a failure', async () => {
 });
 
 /** The functions that any module may import from `fs`. None of them writes to a file. */
-const HARMLESS = /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|read.*|realpath|rm)(Sync)?)$/;
+const READ_ONLY_IMPORTS =
+  /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|read.*|realpath|rm)(Sync)?)$/;
 /** The modules that do something other than write a whole file, and what they need for it. */
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
@@ -79,14 +80,14 @@ const EXCEPTIONS = {
 
 it('is the only module of the product that writes whole files', async () => {
   const main = path.join(import.meta.dirname, '..');
-  const found: Record<string, string[]> = {};
+  const writersByFile: Record<string, string[]> = {};
   for (const entry of await readdir(main, { recursive: true })) {
     const name = entry.replaceAll(path.sep, '/');
     if (!name.endsWith('.ts') || /\.test\.ts$|\/testing\/|fixtures\.ts$|^storage\/files\.ts$/.test(name)) continue;
     const imports = (await readFile(path.join(main, name), 'utf8')).matchAll(/(?:import \{([^}]*)\} from )?'(?:node:)?fs(?:\/promises)?'/g);
-    const names = [...imports].flatMap(([, list = 'the whole module']) => list.split(',').map((one) => one.trim()));
-    const writers = names.filter((one) => one !== '' && !HARMLESS.test(one));
-    if (writers.length > 0) found[name] = writers.sort();
+    const names = [...imports].flatMap(([, list = 'the whole module']) => list.split(',').map((specifier) => specifier.trim()));
+    const writers = names.filter((specifier) => specifier !== '' && !READ_ONLY_IMPORTS.test(specifier));
+    if (writers.length > 0) writersByFile[name] = writers.sort();
   }
-  expect(found, 'use writeDurably or createDurably from storage/files.ts').toEqual(EXCEPTIONS);
+  expect(writersByFile, 'use writeDurably or createDurably from storage/files.ts').toEqual(EXCEPTIONS);
 });

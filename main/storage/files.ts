@@ -8,7 +8,7 @@ export const FOLDER_MODE = 0o700;
 /** The suffix of a file while `writeDurably` writes it. A crash may leave such a file behind. */
 export const UNFINISHED = '.new';
 /** Windows refuses to replace a file that another program has open, such as a virus scanner. These are its error codes, and the retry delays. */
-const BUSY = ['EPERM', 'EACCES', 'EBUSY'];
+const BUSY_CODES = ['EPERM', 'EACCES', 'EBUSY'];
 const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
 /**
@@ -72,7 +72,7 @@ export async function birthTime(file: string | FileHandle): Promise<string> {
 }
 
 /** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that makes the text from its `birthTime`. */
-export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made: string) => string);
+export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((createdAt: string) => string);
 
 /** When each write in flight began, by the monotonic clock. */
 const writesInFlight = new Map<string, number>();
@@ -85,7 +85,7 @@ export function watchWrite<T>(file: string, write: Promise<T>): Promise<T> {
 
 /** Returns a file whose write has been in flight for at least this many milliseconds, or null. */
 export function findStalledWrite(ms: number): string | null {
-  return [...writesInFlight].find(([, began]) => performance.now() - began >= ms)?.[0] ?? null;
+  return [...writesInFlight].find(([, startedAt]) => performance.now() - startedAt >= ms)?.[0] ?? null;
 }
 
 /**
@@ -138,7 +138,7 @@ export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
     try {
       return await action();
     } catch (error) {
-      if (!BUSY.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+      if (!BUSY_CODES.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
       await sleep(ms);
     }
   }
@@ -157,8 +157,8 @@ async function syncName(file: string): Promise<void> {
 
 /** Saves a copy of a file's contents, truncates the file to `bytes`, and returns the path of the copy. @throws the system's error */
 export async function backUpAndTruncate(file: string, bytes: number, contents: Buffer): Promise<string> {
-  const mark = createHash('sha256').update(contents).digest('hex').slice(0, 12);
-  const copy = `${file}.torn-${mark}`;
+  const digest = createHash('sha256').update(contents).digest('hex').slice(0, 12);
+  const copy = `${file}.torn-${digest}`;
   await writeDurably(copy, contents);
   await truncate(file, bytes);
   await syncFile(file);
@@ -171,9 +171,9 @@ export async function backUpAndTruncate(file: string, bytes: number, contents: B
  * @throws the system's error, with the path that can't be made
  */
 export async function makeFolder(folder: string, mode?: number): Promise<void> {
-  const missing: string[] = [];
-  for (let at = path.resolve(folder); at !== path.dirname(at) && !(await isFolder(at)); at = path.dirname(at)) missing.unshift(at);
-  for (const next of missing) {
+  const missingFolders: string[] = [];
+  for (let at = path.resolve(folder); at !== path.dirname(at) && !(await isFolder(at)); at = path.dirname(at)) missingFolders.unshift(at);
+  for (const next of missingFolders) {
     await mkdir(next, mode === undefined ? {} : { mode }).catch(async (error: NodeJS.ErrnoException) => {
       // Either another process has just created the folder, or the path is a file.
       if (error.code !== 'EEXIST' || !(await isFolder(next))) throw error;

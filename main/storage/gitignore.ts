@@ -13,22 +13,22 @@ export const GITIGNORE = '.gitignore';
 export async function ignoreInGit(folder: string, patterns: readonly string[]): Promise<void> {
   const file = path.join(folder, GITIGNORE);
   const isNew = (await fileSize(file)) === null;
-  const before = isNew ? Buffer.from(`/${GITIGNORE}\n`) : await readFile(file);
-  const rules = String(before).split(/\r?\n/);
-  const missing = patterns.map((pattern) => `/${pattern}`).filter((rule) => !rules.includes(rule));
-  if (missing.length === 0 || rules.includes('/*')) return;
-  const added = `${rules.at(-1) === '' ? '' : '\n'}${missing.join('\n')}\n`;
-  await writeDurably(file, Buffer.concat([before, Buffer.from(added)]), isNew ? undefined : (await stat(file)).mode & 0o777);
+  const contents = isNew ? Buffer.from(`/${GITIGNORE}\n`) : await readFile(file);
+  const rules = String(contents).split(/\r?\n/);
+  const missingRules = patterns.map((pattern) => `/${pattern}`).filter((rule) => !rules.includes(rule));
+  if (missingRules.length === 0 || rules.includes('/*')) return;
+  const addedText = `${rules.at(-1) === '' ? '' : '\n'}${missingRules.join('\n')}\n`;
+  await writeDurably(file, Buffer.concat([contents, Buffer.from(addedText)]), isNew ? undefined : (await stat(file)).mode & 0o777);
 }
 
 /**
  * Makes git ignore a whole folder if it holds only this program's files, and otherwise only those files.
  * @param ownNames the names of those files; a trailing `*` is a wildcard
  */
-export async function ignoreFolderInGit(folder: string, own: readonly string[]): Promise<void> {
+export async function ignoreFolderInGit(folder: string, ownNames: readonly string[]): Promise<void> {
   const isOwn = (name: string) =>
-    [...own, `${GITIGNORE}*`].some((one) => (one.endsWith('*') ? name.startsWith(one.slice(0, -1)) : name === one));
-  await ignoreInGit(folder, (await readdir(folder)).every(isOwn) ? ['*'] : own);
+    [...ownNames, `${GITIGNORE}*`].some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
+  await ignoreInGit(folder, (await readdir(folder)).every(isOwn) ? ['*'] : ownNames);
 }
 
 /** Makes git ignore one file in a user's folder. Outside a repository, such as on a USB stick, it does nothing. */

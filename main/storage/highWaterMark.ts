@@ -21,15 +21,15 @@ export interface MarkReading {
  */
 export class HighWaterMark {
   /** The newest record number that has not been written yet, or 0 if there is none. */
-  private next = 0;
+  private pendingMark = 0;
   private writing: Promise<void> | null = null;
 
   private constructor(private handle: FileHandle | null) {}
 
   /** Reads the mark of an incarnation. `folder` holds the marks, and `dataFolder` is the data folder. */
-  static async read(folder: string, data: string, incarnation: Incarnation): Promise<MarkReading> {
-    const all = await Promise.all(markFiles(folder, data, incarnation).map(readFrom));
-    return all.reduce((best, other) => (other.last > best.last ? other : best));
+  static async read(folder: string, dataFolder: string, incarnation: Incarnation): Promise<MarkReading> {
+    const readings = await Promise.all(markFiles(folder, dataFolder, incarnation).map(readMarkFile));
+    return readings.reduce((best, other) => (other.last > best.last ? other : best));
   }
 
   /**
@@ -37,9 +37,9 @@ export class HighWaterMark {
    * @param folder the folder of all marks, which is created if it is missing
    * @param last the number of the newest journal record
    */
-  static async open(folder: string, data: string, incarnation: Incarnation, last: number): Promise<HighWaterMark> {
-    for (const file of markFiles(folder, data, incarnation)) {
-      const handle = await begin(file, last).catch(() => null);
+  static async open(folder: string, dataFolder: string, incarnation: Incarnation, last: number): Promise<HighWaterMark> {
+    for (const file of markFiles(folder, dataFolder, incarnation)) {
+      const handle = await openMarkFile(file, last).catch(() => null);
       if (handle !== null) return new HighWaterMark(handle);
     }
     return new HighWaterMark(null);
@@ -47,7 +47,7 @@ export class HighWaterMark {
 
   /** Raises the mark to a durable journal record. It does not wait for the write, because the mark's disk may hang too. */
   raise(last: number): void {
-    this.next = last;
+    this.pendingMark = last;
     this.writing ??= this.flush();
   }
 
@@ -61,9 +61,9 @@ export class HighWaterMark {
     // Yield first, so that the vote that was waiting for this record is sent without delay.
     await setImmediate();
     try {
-      while (this.next > 0) {
-        const line = Buffer.from(encodeMark(this.next));
-        this.next = 0;
+      while (this.pendingMark > 0) {
+        const line = Buffer.from(encodeMark(this.pendingMark));
+        this.pendingMark = 0;
         await this.handle?.write(line, 0, line.length, 0);
       }
     } catch {
@@ -75,8 +75,8 @@ export class HighWaterMark {
 }
 
 /** Records that a kiosk on this machine has stored sales of a site, so that the site is not bootstrapped again if its data are lost. */
-export async function recordHasSales(folder: string, data: string, uid: string): Promise<void> {
-  for (const file of markFiles(folder, data, salesMarkName(uid))) {
+export async function recordHasSales(folder: string, dataFolder: string, uid: string): Promise<void> {
+  for (const file of markFiles(folder, dataFolder, salesMarkName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
       .then(() => createDurably(file, ''))
       .then(
@@ -87,8 +87,8 @@ export async function recordHasSales(folder: string, data: string, uid: string):
   }
 }
 
-export async function hadSales(folder: string, data: string, uid: string): Promise<boolean> {
-  const sizes = await Promise.all(markFiles(folder, data, salesMarkName(uid)).map((file) => fileSize(file).catch(() => null)));
+export async function hadSales(folder: string, dataFolder: string, uid: string): Promise<boolean> {
+  const sizes = await Promise.all(markFiles(folder, dataFolder, salesMarkName(uid)).map((file) => fileSize(file).catch(() => null)));
   return sizes.some((size) => size !== null);
 }
 
@@ -97,17 +97,17 @@ function salesMarkName(uid: string): string {
 }
 
 /** Returns the two possible paths of a mark. The second is the fallback for a user without a writable home folder. */
-export function markFiles(folder: string, data: string, name: string): readonly string[] {
-  return [path.join(folder, name), path.join(path.dirname(path.resolve(data)), 'witnesses', name)];
+export function markFiles(folder: string, dataFolder: string, name: string): readonly string[] {
+  return [path.join(folder, name), path.join(path.dirname(path.resolve(dataFolder)), 'witnesses', name)];
 }
 
-async function readFrom(file: string): Promise<MarkReading> {
+async function readMarkFile(file: string): Promise<MarkReading> {
   const [last = '', made, anchor] = (await readFile(file, 'utf8').catch(() => '')).split('\n');
   if (!/^\d+$/.test(last)) return { last: 0, original: false };
   return { last: Number(last), original: (await checkOrigin(file, { made, anchor: anchor || undefined })) !== 'copy' };
 }
 
-async function begin(file: string, last: number): Promise<FileHandle> {
+async function openMarkFile(file: string, last: number): Promise<FileHandle> {
   await makeFolder(path.dirname(file), FOLDER_MODE);
   const handle = await open(file, constants.O_WRONLY | constants.O_CREAT, FILE_MODE);
   try {

@@ -31,8 +31,8 @@ function snapshot(slot: number, ...parts: SnapshotPart[]): Snapshot {
   return { slot, hash: HASH, parts };
 }
 
-function texts(of: Snapshot | null): string[] | undefined {
-  return of?.parts.map(({ bytes }) => Buffer.from(bytes).toString());
+function texts(source: Snapshot | null): string[] | undefined {
+  return source?.parts.map(({ bytes }) => Buffer.from(bytes).toString());
 }
 
 function entry(slot: number, padding = ''): AppliedEntry {
@@ -71,20 +71,25 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await store.append([accept(1), accept(2), accept(3)]);
     await store.archive.append(entries(1, 3));
     await close();
-    const learned = (slot: number) => ({ t: 'learn', slot, ballot: BALLOT, value: { kind: 'no-op' } });
-    const again = await reopen();
+    const learnRecord = (slot: number) => ({ t: 'learn', slot, ballot: BALLOT, value: { kind: 'no-op' } });
+    const reopened = await reopen();
     // The journal already records slots 1 and 2 as chosen.
-    const first = [accept(1), accept(2), accept(3), learned(3)];
-    expect(again.takeState().records).toEqual(first);
-    const overruled = { ...accept(4), ballot: { ...BALLOT, round: 6 }, value: { kind: 'version', version: 2 }, chosen: 3 } as JournalRecord;
-    await again.append([overruled]);
+    const first = [accept(1), accept(2), accept(3), learnRecord(3)];
+    expect(reopened.takeState().records).toEqual(first);
+    const staleAccept = {
+      ...accept(4),
+      ballot: { ...BALLOT, round: 6 },
+      value: { kind: 'version', version: 2 },
+      chosen: 3,
+    } as JournalRecord;
+    await reopened.append([staleAccept]);
     // The other kiosks chose slots 5 and 6 before this kiosk's slow journal had them.
-    await again.archive.append(entries(4, 6));
+    await reopened.archive.append(entries(4, 6));
     await close();
-    const known = [...first, overruled, learned(4), learned(5), learned(6)];
-    for (let life = 0; life < 2; life += 1) {
+    const expectedRecords = [...first, staleAccept, learnRecord(4), learnRecord(5), learnRecord(6)];
+    for (let restart = 0; restart < 2; restart += 1) {
       const next = await reopen();
-      expect(next.takeState().records).toEqual(known);
+      expect(next.takeState().records).toEqual(expectedRecords);
     }
   });
 
@@ -92,16 +97,16 @@ describe('an archive that is ahead of the journal after a crash', () => {
     const store = await reopen();
     await store.append([accept(1), { ...accept(2), value: { kind: 'version', version: 2 } } as JournalRecord]);
     await store.archive.append(entries(1, 2));
-    const again = await reopen();
-    expect(again).toMatchObject({ rejoins: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
+    const reopened = await reopen();
+    expect(reopened).toMatchObject({ rejoins: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
   });
 
   it('stops the kiosk if an entry now has another result', async () => {
     const store = await reopen();
     await store.archive.append(entries(1, 3));
-    const again = await reopen();
-    const others = entries(1, 3).map((entry) => ({ ...entry, hash: 'b'.repeat(64) }));
-    await expect(again.archive.append(others)).rejects.toThrow(/differ up to slot 3.*--rejoin/);
+    const reopened = await reopen();
+    const changedEntries = entries(1, 3).map((entry) => ({ ...entry, hash: 'b'.repeat(64) }));
+    await expect(reopened.archive.append(changedEntries)).rejects.toThrow(/differ up to slot 3.*--rejoin/);
   });
 });
 
@@ -115,11 +120,11 @@ describe('snapshots on disk', () => {
     const after = await files('snapshot');
     expect(after.filter((name) => before.includes(name))).toHaveLength(1);
     expect(after).toHaveLength(3);
-    const again = await reopen();
-    const { snapshot: loaded } = again.takeState();
+    const reopened = await reopen();
+    const { snapshot: loaded } = reopened.takeState();
     expect(loaded?.slot).toBe(9);
     expect(texts(loaded)).toEqual(['head 9', 'never changed']);
-    await again.saveSnapshot(snapshot(12, part('head 12'), loaded!.parts[1]!));
+    await reopened.saveSnapshot(snapshot(12, part('head 12'), loaded!.parts[1]!));
     expect((await files('snapshot')).filter((name) => before.includes(name))).toHaveLength(1);
   });
 
@@ -130,8 +135,8 @@ describe('snapshots on disk', () => {
     const folder = path.join(options.folder, 'snapshot');
     await writeFile(path.join(folder, 'part-000000000008-00000.bin'), 'half of a part');
     await writeFile(path.join(folder, 'manifest-000000000008.db.new'), 'half of a manifest');
-    const again = await reopen();
-    expect(texts(again.takeState().snapshot)).toEqual(['five']);
+    const reopened = await reopen();
+    expect(texts(reopened.takeState().snapshot)).toEqual(['five']);
     await close();
     expect(await files('snapshot')).toHaveLength(2);
   });
@@ -143,9 +148,9 @@ describe('snapshots on disk', () => {
     await close();
     const [name = ''] = (await files('snapshot')).filter((file) => file.startsWith('part'));
     await writeFile(path.join(options.folder, 'snapshot', name), 'fivf');
-    const again = await reopen();
-    expect(again.rejoins).toBe(true);
-    expect(again.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
+    const reopened = await reopen();
+    expect(reopened.rejoins).toBe(true);
+    expect(reopened.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
   });
 });
 
@@ -160,12 +165,12 @@ describe('the journal below a snapshot', () => {
     // Slot 3 is above the snapshot: its file stays.
     await store.checkpoint([{ t: 'chosen', slot: 2 }]);
     expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
-    const again = await reopen();
-    const restored = again.takeState();
+    const reopened = await reopen();
+    const restored = reopened.takeState();
     expect(restored.promised.round).toBe(99);
     expect(restored.records).toEqual([{ t: 'chosen', slot: 2 }, accept(3), { t: 'chosen', slot: 2 }]);
     expect(restored.snapshot?.slot).toBe(2);
-    await again.append([accept(4)]);
+    await reopened.append([accept(4)]);
   });
 
   it('is summarized with the promises that its acceptances imply, also after a restart', async () => {
@@ -188,7 +193,7 @@ describe('the journal below a snapshot', () => {
   });
 
   it('is reported missing if it is still needed, and so is its snapshot', async () => {
-    const make = async () => {
+    const writeThreeSegments = async () => {
       const store = await reopen();
       await store.append([accept(1), accept(2)]);
       await store.saveSnapshot(snapshot(1, part('one')));
@@ -198,16 +203,16 @@ describe('the journal below a snapshot', () => {
       expect(await journals()).toEqual(['journal-000001.db', 'journal-000002.db', 'journal-000003.db']);
       await close();
     };
-    await make();
+    await writeThreeSegments();
     await rm(path.join(options.folder, 'journal-000001.db'));
-    const lost = await reopen();
-    expect(lost.notes.join()).toMatch(/lacks its segment 1/);
+    const withoutSegment = await reopen();
+    expect(withoutSegment.notes.join()).toMatch(/lacks its segment 1/);
     await close();
     await rm(options.folder, { recursive: true });
-    await make();
+    await writeThreeSegments();
     await rm(path.join(options.folder, 'snapshot'), { recursive: true });
-    const bare = await reopen();
-    expect(bare.notes.join()).toMatch(/snapshot of slot 1.*is gone/);
+    const withoutSnapshot = await reopen();
+    expect(withoutSnapshot.notes.join()).toMatch(/snapshot of slot 1.*is gone/);
   });
 
   it('opens after a kill between writing the new file and deleting the old ones', async () => {
@@ -219,10 +224,10 @@ describe('the journal below a snapshot', () => {
     await store.append([accept(2)]);
     await close();
     await writeFile(path.join(options.folder, 'journal-000001.db'), old);
-    const again = await reopen();
-    expect(again.rejoins).toBe(false);
-    expect(again.takeState().records).toEqual([accept(1), accept(2)]);
-    await again.checkpoint([]);
+    const reopened = await reopen();
+    expect(reopened.rejoins).toBe(false);
+    expect(reopened.takeState().records).toEqual([accept(1), accept(2)]);
+    await reopened.checkpoint([]);
     expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
   });
 });
@@ -257,15 +262,15 @@ describe('the archive', () => {
       [200, 1, 400],
       [400, 400, 400],
     ] as const) {
-      const on = await store.archive.read(from, 10_000);
-      const back = await store.archive.readBack(from, 10_000);
-      expect([on[0]?.slot, back.at(-1)?.slot]).toEqual([from, from]);
-      for (const page of [on, back]) {
+      const forwardPage = await store.archive.read(from, 10_000);
+      const backwardPage = await store.archive.readBack(from, 10_000);
+      expect([forwardPage[0]?.slot, backwardPage.at(-1)?.slot]).toEqual([from, from]);
+      for (const page of [forwardPage, backwardPage]) {
         expect(page.map(({ slot }) => slot)).toEqual(page.map((_, index) => page[0]!.slot + index));
         expect(JSON.stringify(page).length).toBeLessThan(11_000);
       }
-      expect(on.length > 10 || on.at(-1)?.slot === last).toBe(true);
-      expect(back.length > 10 || back[0]?.slot === first).toBe(true);
+      expect(forwardPage.length > 10 || forwardPage.at(-1)?.slot === last).toBe(true);
+      expect(backwardPage.length > 10 || backwardPage[0]?.slot === first).toBe(true);
     }
     expect([await store.archive.read(7, 1), await store.archive.readBack(7, 1)].map((page) => page.map(({ slot }) => slot))).toEqual([
       [7],
@@ -277,16 +282,16 @@ describe('the archive', () => {
 
   it('reuses the buffer of the previous file', async () => {
     const store = await reopen();
-    const grown = vi.spyOn(Buffer, 'concat');
-    const growing = async (from: number, to: number): Promise<number> => {
-      grown.mockClear();
+    const concatSpy = vi.spyOn(Buffer, 'concat');
+    const countReallocations = async (from: number, to: number): Promise<number> => {
+      concatSpy.mockClear();
       await store.archive.append(entries(from, to, 'x'.repeat(400)));
-      return grown.mock.calls.filter(([, length = 0]) => length > 64 * 1024).length;
+      return concatSpy.mock.calls.filter(([, length = 0]) => length > 64 * 1024).length;
     };
-    const first = await growing(1, 3_000);
+    const first = await countReallocations(1, 3_000);
     const sealed = (await files('archive')).filter((name) => !name.includes('open')).length;
-    const later = await growing(3_001, 9_000);
-    grown.mockRestore();
+    const later = await countReallocations(3_001, 9_000);
+    concatSpy.mockRestore();
     expect(sealed).toBeGreaterThan(0);
     expect([first > 0, later]).toEqual([true, 0]);
     for (const slot of [1, 2_999, 3_001, 9_000]) expect((await store.archive.read(slot, 1)).map((read) => read.slot)).toEqual([slot]);

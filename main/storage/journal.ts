@@ -100,15 +100,15 @@ export class JournalReader {
     const file = segmentFile(this.owner.folder, number);
     const bytes = await readFile(file);
     const result = scan(bytes);
-    const bad = result.tail !== 'whole';
-    if (bad && (result.tail === 'damaged' || !last)) throw this.damaged(file, `is damaged at byte ${result.at}`);
+    const hasFault = result.tail !== 'whole';
+    if (hasFault && (result.tail === 'damaged' || !last)) throw this.damaged(file, `is damaged at byte ${result.at}`);
     if (result.payloads.length === 0) {
       // Only the last segment may lack a complete head: a crash came before its first record.
       if (!last || (this.head === null && hasMarker)) throw this.damaged(file, 'is empty');
       await this.dropUnused(file, bytes);
       return;
     }
-    if (bad) {
+    if (hasFault) {
       const copy = await backUpAndTruncate(file, result.goodBytes, bytes);
       this.notes.push(
         `the last write was cut short by a crash: ${bytes.length - result.goodBytes} bytes cut from ${file}, copied to ${copy}`,
@@ -118,7 +118,7 @@ export class JournalReader {
     for (const [index, payload] of result.payloads.entries()) this.checkLine(file, payload, index === 0);
     this.segments.push({ number, highest: 0 });
     this.lastSegment = await openLog(file, result.payloads.length);
-    for (const { r } of (await this.lastSegment.find()).slice(1)) this.takeRecord(file, r);
+    for (const { r } of (await this.lastSegment.find()).slice(1)) this.loadRecord(file, r);
   }
 
   private async dropUnused(file: string, bytes: Buffer): Promise<void> {
@@ -133,12 +133,12 @@ export class JournalReader {
   private checkLine(file: string, payload: string, first: boolean): void {
     const document = tryParseJson(payload) as { _id?: unknown; h?: unknown } | undefined;
     if (document === undefined) throw this.damaged(file, 'holds a record that is not JSON');
-    if (first) this.takeHead(file, document.h);
+    if (first) this.loadHead(file, document.h);
     if (document._id !== this.lastId + 1) throw this.damaged(file, `holds record ${String(document._id)} after record ${this.lastId}`);
     this.lastId += 1;
   }
 
-  private takeHead(file: string, value: unknown): void {
+  private loadHead(file: string, value: unknown): void {
     const version = (value as { version?: unknown } | undefined)?.version;
     if (version === undefined) throw this.damaged(file, 'does not begin with its head');
     const parsed = headSchema.safeParse(value);
@@ -163,7 +163,7 @@ export class JournalReader {
     this.head = head;
   }
 
-  private takeRecord(file: string, value: unknown): void {
+  private loadRecord(file: string, value: unknown): void {
     const parsed = journalRecordSchema.safeParse(value);
     if (!parsed.success) throw newerFormatError(file);
     this.records.push(parsed.data);
@@ -172,8 +172,8 @@ export class JournalReader {
     segment.highest = Math.max(segment.highest, recordSlot(parsed.data));
   }
 
-  private damaged(file: string, what: string): StorageError {
-    return new StorageError('damaged', `the journal ${file} ${what}, and it may have held a vote`);
+  private damaged(file: string, problem: string): StorageError {
+    return new StorageError('damaged', `the journal ${file} ${problem}, and it may have held a vote`);
   }
 }
 

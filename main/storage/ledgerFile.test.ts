@@ -14,8 +14,8 @@ const RECORDS: readonly LedgerRecord[] = [
 let root: string;
 let incarnation: string;
 /** The ledger's bytes after the first record, and after both. */
-let older: Buffer;
-let whole: Buffer;
+let oneRecordBytes: Buffer;
+let twoRecordBytes: Buffer;
 const folder = () => path.join(root, 'data');
 const ledger = () => path.join(folder(), 'ledger.db');
 const counter = () => path.join(root, 'state', `ledger-${incarnation}`);
@@ -34,9 +34,9 @@ beforeEach(async () => {
   const store = await open();
   ({ incarnation } = store);
   await store.record(RECORDS.slice(0, 1));
-  older = await readFile(ledger());
+  oneRecordBytes = await readFile(ledger());
   await store.record(RECORDS.slice(1));
-  whole = await readFile(ledger());
+  twoRecordBytes = await readFile(ledger());
   await store.close();
 });
 afterEach(() => rm(root, { recursive: true }));
@@ -50,55 +50,55 @@ describe('the ledger', () => {
 
   it('drops a torn record that was never counted', async () => {
     await writeFile(counter(), '1\n');
-    await writeFile(ledger(), whole.subarray(0, -9));
+    await writeFile(ledger(), twoRecordBytes.subarray(0, -9));
     expect(await restart()).toEqual({ isSame: true, ledger: RECORDS.slice(0, 1) });
   });
 
   it.each([
-    ['put back in place', () => writeFile(ledger(), older)],
-    ['cut short', () => writeFile(ledger(), whole.subarray(0, -9))],
-    ['changed', () => writeFile(ledger(), String(whole).replace('3.1', '4.1'))],
-    ['out of order', () => writeFile(ledger(), Buffer.concat([whole.subarray(older.length), older]))],
+    ['put back in place', () => writeFile(ledger(), oneRecordBytes)],
+    ['cut short', () => writeFile(ledger(), twoRecordBytes.subarray(0, -9))],
+    ['changed', () => writeFile(ledger(), String(twoRecordBytes).replace('3.1', '4.1'))],
+    ['out of order', () => writeFile(ledger(), Buffer.concat([twoRecordBytes.subarray(oneRecordBytes.length), oneRecordBytes]))],
     ['deleted', () => rm(ledger())],
-  ])('begins a new incarnation if it is %s', async (_, spoil) => {
-    await spoil();
+  ])('begins a new incarnation if it is %s', async (_, corrupt) => {
+    await corrupt();
     expect(await restart()).toEqual({ isSame: false, ledger: [] });
   });
 
   type Change = () => Promise<unknown>;
   const highWaterMark = () => path.join(root, 'state', incarnation);
-  const unchanged = async () => {};
+  const noChange = async () => {};
   const markChanges: Record<string, Change> = {
-    current: unchanged,
+    current: noChange,
     missing: () => rm(highWaterMark()),
     damaged: () => writeFile(highWaterMark(), '\0\0'),
     copied: () => rm(`${highWaterMark()}.anchor`),
     ahead: async () => writeFile(highWaterMark(), (await readFile(highWaterMark(), 'utf8')).replace(/^\d+/, '9')),
   };
   const counters: Record<string, Change> = {
-    current: unchanged,
+    current: noChange,
     old: () => writeFile(counter(), '1\n'),
     missing: () => rm(counter()),
     damaged: () => writeFile(counter(), '\0\0'),
     ahead: () => writeFile(counter(), '3\n'),
   };
   const folders: Record<string, Change> = {
-    intact: unchanged,
+    intact: noChange,
     copied: copy,
   };
   const KEEPS_ALL = /^intact folder, (current|old) counter, (?!ahead)/;
   const KEEPS_VOTE = /^(intact|copied) folder, (?!ahead)\w+ counter, current witness/;
 
-  for (const [folderIs, changeFolder] of Object.entries(folders))
-    for (const [counterIs, changeCounter] of Object.entries(counters))
-      for (const [markIs, changeMark] of Object.entries(markChanges)) {
-        const name = `${folderIs} folder, ${counterIs} counter, ${markIs} witness`;
-        const loses = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
-        it(`${name}: loses ${loses}`, async () => {
+  for (const [folderState, changeFolder] of Object.entries(folders))
+    for (const [counterState, changeCounter] of Object.entries(counters))
+      for (const [markState, changeMark] of Object.entries(markChanges)) {
+        const name = `${folderState} folder, ${counterState} counter, ${markState} witness`;
+        const expectedLoss = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
+        it(`${name}: loses ${expectedLoss}`, async () => {
           await Promise.all([changeFolder(), changeCounter(), changeMark()]);
           const expected = {
-            isSame: loses !== 'vote',
-            ledger: { nothing: RECORDS, reserve: [...RECORDS, { t: 'lost' }], vote: [] }[loses],
+            isSame: expectedLoss !== 'vote',
+            ledger: { nothing: RECORDS, reserve: [...RECORDS, { t: 'lost' }], vote: [] }[expectedLoss],
           };
           expect([await restart(), await restart()]).toEqual([expected, expected]);
         });

@@ -18,16 +18,16 @@ const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;
 export async function readLedger(file: string) {
   const bytes = await readFile(file);
   const { payloads, tail, goodBytes } = scan(bytes);
-  const intact = tail === 'damaged' ? salvage(bytes) : payloads;
-  const documents = intact.map((payload): Document => JSON.parse(payload));
+  const intactPayloads = tail === 'damaged' ? salvage(bytes) : payloads;
+  const documents = intactPayloads.map((payload): Document => JSON.parse(payload));
   const ids = new Set(documents.map(({ _id }) => Number(_id)));
   const last = Number(documents.at(-1)?._id ?? 0);
   const missing = Array.from({ length: last }, (_, index) => index + 1).filter((id) => !ids.has(id));
   const endsIntact = () => {
-const text = bytes.toString('latin1').trimEnd();
-return text.endsWith(intact.at(-1) ?? '\n');
-};
-if (tail === 'damaged' && !endsIntact()) missing.push(last + 1);
+    const text = bytes.toString('latin1').trimEnd();
+    return text.endsWith(intactPayloads.at(-1) ?? '\n');
+  };
+  if (tail === 'damaged' && !endsIntact()) missing.push(last + 1);
   const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
   return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing, goodBytes, bytes };
 }
@@ -64,15 +64,15 @@ export class LedgerFile {
    */
   async load(folder: Pick<FoundLedger, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
-    const read = (await fileSize(file)) === null ? null : await readLedger(file);
-    const scanned = read?.records ?? [];
-    const counted = await this.readCounter(scanned.length > 0);
-    const fault = read?.tail === 'damaged' ? DAMAGED : ledgerFault({ records: scanned, counted, ...folder });
+    const contents = (await fileSize(file)) === null ? null : await readLedger(file);
+    const scannedRecords = contents?.records ?? [];
+    const counterValue = await this.readCounter(scannedRecords.length > 0);
+    const fault = contents?.tail === 'damaged' ? DAMAGED : ledgerFault({ records: scannedRecords, counted: counterValue, ...folder });
     if (fault?.loses === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
-    if (read?.tail === 'torn') await backUpAndTruncate(file, read.goodBytes, read.bytes);
-    if (scanned.length === 0) return [];
-    this.data = await openLog(file, scanned.length);
+    if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.goodBytes, contents.bytes);
+    if (scannedRecords.length === 0) return [];
+    this.data = await openLog(file, scannedRecords.length);
     const records = parseRecords(file, await this.data.find());
     if (fault !== null) {
       // This record must be durable before there is a new counter, which makes the next start trust the ledger.

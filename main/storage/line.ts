@@ -10,15 +10,15 @@ import { crc32 } from 'node:zlib';
  * is not mistaken for a torn tail. The payload is JSON with everything beyond ASCII escaped: NeDB takes
  * U+2028, U+2029 and U+0085 for line ends.
  */
-const FIELD = 8;
-const HEADER_BYTES = 4 * FIELD + 1;
+const FIELD_LENGTH = 8;
+const HEADER_BYTES = 4 * FIELD_LENGTH + 1;
 const NEWLINE = 0x0a;
 const NUL = 0x00;
 /** Disks write whole sectors. After a power cut, sectors that were not written read as zeros. */
 const SECTOR_BYTES = 512;
 
 function hex(value: number): string {
-  return value.toString(16).padStart(FIELD, '0');
+  return value.toString(16).padStart(FIELD_LENGTH, '0');
 }
 
 export function lineBytes(payload: string): number {
@@ -83,12 +83,13 @@ interface Header {
 }
 
 function readHeader(text: string): Header | null {
-  const fields = text.slice(0, 3 * FIELD);
-  if (text.length < HEADER_BYTES || text[4 * FIELD] !== ' ' || text.slice(3 * FIELD, 4 * FIELD) !== hex(crc32(fields))) return null;
+  const fields = text.slice(0, 3 * FIELD_LENGTH);
+  if (text.length < HEADER_BYTES || text[4 * FIELD_LENGTH] !== ' ' || text.slice(3 * FIELD_LENGTH, 4 * FIELD_LENGTH) !== hex(crc32(fields)))
+    return null;
   return {
-    length: Number.parseInt(fields.slice(0, FIELD), 16),
-    remaining: Number.parseInt(fields.slice(FIELD, 2 * FIELD), 16),
-    payloadCrc: fields.slice(2 * FIELD),
+    length: Number.parseInt(fields.slice(0, FIELD_LENGTH), 16),
+    remaining: Number.parseInt(fields.slice(FIELD_LENGTH, 2 * FIELD_LENGTH), 16),
+    payloadCrc: fields.slice(2 * FIELD_LENGTH),
   };
 }
 
@@ -118,15 +119,15 @@ export function scan(bytes: Buffer): Scan {
     const header = readHeader(bytes.toString('latin1', at, at + HEADER_BYTES));
     if (header === null) return stop(isTornHeader(bytes, at, groupEnd));
     const end = at + HEADER_BYTES + header.length;
-    const lastOfGroup: number = groupEnd ?? at + header.remaining;
-    if (lastOfGroup !== at + header.remaining || end + 1 > lastOfGroup) return stop(false);
-    if (end > bytes.length) return stop(bytes.length < lastOfGroup);
+    const endOfGroup: number = groupEnd ?? at + header.remaining;
+    if (endOfGroup !== at + header.remaining || end + 1 > endOfGroup) return stop(false);
+    if (end > bytes.length) return stop(bytes.length < endOfGroup);
     const payload = bytes.toString('latin1', at + HEADER_BYTES, end);
-    const whole = hex(crc32(payload)) === header.payloadCrc && (end === bytes.length || bytes[end] === NEWLINE);
-    if (!whole) return stop(bytes.length <= lastOfGroup && hasNulSector(bytes, at, Math.min(end + 1, bytes.length)));
+    const isIntact = hex(crc32(payload)) === header.payloadCrc && (end === bytes.length || bytes[end] === NEWLINE);
+    if (!isIntact) return stop(bytes.length <= endOfGroup && hasNulSector(bytes, at, Math.min(end + 1, bytes.length)));
     payloads.push(payload);
     at = Math.min(end + 1, bytes.length);
-    groupEnd = at >= lastOfGroup ? null : lastOfGroup;
+    groupEnd = at >= endOfGroup ? null : endOfGroup;
   }
   return { payloads, goodBytes: at, tail: 'whole', at };
 }
@@ -142,7 +143,7 @@ function isTornHeader(bytes: Buffer, at: number, groupEnd: number | null): boole
 }
 
 function isHeaderPrefix(rest: Buffer): boolean {
-  return /^[0-9a-f]*$/.test(rest.toString('latin1').slice(0, 4 * FIELD)) && rest.length < HEADER_BYTES;
+  return /^[0-9a-f]*$/.test(rest.toString('latin1').slice(0, 4 * FIELD_LENGTH)) && rest.length < HEADER_BYTES;
 }
 
 /** Reports whether the range [from, to) overlaps a sector that reads as zeros. Bytes before `from` are not considered. */

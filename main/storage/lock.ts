@@ -29,17 +29,17 @@ export async function lockFolder(folder: string): Promise<Lock> {
   };
 }
 
-async function listen(key: string, what: string): Promise<net.Server> {
-  const inUse = () =>
-    new StorageError('locked', `another process already uses ${what}; end it first, or give this kiosk a folder of its own`);
+async function listen(key: string, description: string): Promise<net.Server> {
+  const lockedError = () =>
+    new StorageError('locked', `another process already uses ${description}; end it first, or give this kiosk a folder of its own`);
   const address = lockAddress(`quorum-kiosk-${createHash('sha256').update(key).digest('hex').slice(0, 32)}`);
   if (address.startsWith('/')) {
-    if (await isListening(address)) throw inUse();
+    if (await isListening(address)) throw lockedError();
     await rm(address, { force: true });
   }
   return new Promise((resolve, reject) => {
     const server = net.createServer((socket) => socket.destroy());
-    server.once('error', (error: NodeJS.ErrnoException) => reject(error.code === 'EADDRINUSE' ? inUse() : error));
+    server.once('error', (error: NodeJS.ErrnoException) => reject(error.code === 'EADDRINUSE' ? lockedError() : error));
     server.listen(address, () => {
       server.unref();
       resolve(server);

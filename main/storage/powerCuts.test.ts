@@ -15,7 +15,7 @@ import { Disk, MOUNT, mount, openStore } from './testing/disk';
 skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, which Windows does not offer' : null);
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 200);
-const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);
+const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 const RUNS = 12;
 const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/marks`, kiosk: 1, uid: 'uid00000' };
 const HASH = 'a'.repeat(64);
@@ -31,7 +31,7 @@ function entries(from: Slot, to: Slot): AppliedEntry[] {
   return Array.from({ length: to - from + 1 }, (_, index) => entry(from + index));
 }
 
-function learned(slot: Slot): JournalRecord {
+function learnRecord(slot: Slot): JournalRecord {
   return { t: 'learn', slot, ballot: entry(slot).ballot, value: entry(slot).value };
 }
 
@@ -46,14 +46,14 @@ class Kiosk {
   private retired: 'no' | 'maybe' | 'yes' = 'no';
   /** The journal records that the store has acknowledged, and those that are being written. */
   private records: readonly JournalRecord[] = [];
-  private writing: readonly JournalRecord[] = [];
+  private pendingRecords: readonly JournalRecord[] = [];
   /** The newest snapshot that the store has acknowledged, and the one that is being written. */
   private snapshot: Snapshot | null = null;
-  private saving: Snapshot | null = null;
+  private pendingSnapshot: Snapshot | null = null;
   /** The slots that were passed to the archive, those that it has written, and those that it has synced. */
-  private given = new Set<Slot>();
-  private written = new Set<Slot>();
-  private synced = new Set<Slot>();
+  private submittedSlots = new Set<Slot>();
+  private writtenSlots = new Set<Slot>();
+  private syncedSlots = new Set<Slot>();
   private applied: Slot = 0;
   private count = 0;
   /** The probabilities of a checkpoint and of a snapshot in each step. They vary from seed to seed. */
@@ -96,26 +96,26 @@ class Kiosk {
     }
     expect({ incarnation, rejoins }, notes.join()).toEqual({ incarnation: this.incarnation ?? incarnation, rejoins: this.rejoins });
     const { snapshot, records } = restored;
-    expect([formatSnapshot(this.snapshot), formatSnapshot(this.saving)]).toContain(formatSnapshot(snapshot));
+    expect([formatSnapshot(this.snapshot), formatSnapshot(this.pendingSnapshot)]).toContain(formatSnapshot(snapshot));
     const history = await this.checkHistory(store);
     this.checkJournal(restored, history);
-    Object.assign(this, { incarnation, retired: 'no', records, writing: [], snapshot, saving: null });
-    this.given = new Set(history);
-    this.written = new Set(history);
+    Object.assign(this, { incarnation, retired: 'no', records, pendingRecords: [], snapshot, pendingSnapshot: null });
+    this.submittedSlots = new Set(history);
+    this.writtenSlots = new Set(history);
     this.applied = snapshot?.slot ?? 0;
   }
 
   private async checkHistory({ archive }: Store): Promise<ReadonlySet<Slot>> {
-    const found: AppliedEntry[] = [];
+    const actual: AppliedEntry[] = [];
     for (let slot = 1; slot <= archive.last; slot += 1) {
       const page = await archive.read(slot, 100_000);
-      found.push(...page);
+      actual.push(...page);
       slot = page.at(-1)?.slot ?? slot;
     }
-    const slots = new Set(found.map(({ slot }) => slot));
-    expect(found).toEqual([...slots].map(entry));
-    expect([...slots].filter((slot) => !this.given.has(slot))).toEqual([]);
-    expect([...this.synced].filter((slot) => !slots.has(slot))).toEqual([]);
+    const slots = new Set(actual.map(({ slot }) => slot));
+    expect(actual).toEqual([...slots].map(entry));
+    expect([...slots].filter((slot) => !this.submittedSlots.has(slot))).toEqual([]);
+    expect([...this.syncedSlots].filter((slot) => !slots.has(slot))).toEqual([]);
     return slots;
   }
 
@@ -124,17 +124,17 @@ class Kiosk {
    * that were recovered from the archive.
    */
   private checkJournal({ snapshot, promised, records }: PersistedState, history: ReadonlySet<Slot>): void {
-    const found = records.map(canonicalJson);
-    const first = this.records.findIndex((record) => canonicalJson(record) === found[0]);
+    const actual = records.map(canonicalJson);
+    const first = this.records.findIndex((record) => canonicalJson(record) === actual[0]);
     const dropped = first === -1 ? this.records : this.records.slice(0, first);
-    const expected = [...this.records.slice(dropped.length), ...this.writing].map(canonicalJson);
-    const end = found.findIndex((record, index) => record !== expected[index]);
-    const same = end === -1 ? found.length : end;
-    expect(same).toBeGreaterThanOrEqual(this.records.length - dropped.length);
-    expect(records.slice(same)).toEqual(records.slice(same).map((record) => learned((record as { slot: Slot }).slot)));
+    const expected = [...this.records.slice(dropped.length), ...this.pendingRecords].map(canonicalJson);
+    const end = actual.findIndex((record, index) => record !== expected[index]);
+    const matchCount = end === -1 ? actual.length : end;
+    expect(matchCount).toBeGreaterThanOrEqual(this.records.length - dropped.length);
+    expect(records.slice(matchCount)).toEqual(records.slice(matchCount).map((record) => learnRecord((record as { slot: Slot }).slot)));
 
     const base = snapshot?.slot ?? 0;
-    for (let slot = base + 1; history.has(slot); slot += 1) expect(found).toContain(canonicalJson(learned(slot)));
+    for (let slot = base + 1; history.has(slot); slot += 1) expect(actual).toContain(canonicalJson(learnRecord(slot)));
     const promises = [promised, ...records.flatMap((record) => (record.t === 'promise' || record.t === 'accept' ? [record.ballot] : []))];
     const highest = promises.reduce((a, b) => (compareBallots(a, b) > 0 ? a : b));
     for (const record of dropped) {
@@ -151,20 +151,20 @@ class Kiosk {
 
   private async append(store: Store): Promise<void> {
     await this.pause();
-    this.writing = Array.from({ length: this.random.int(1, 5) }, () => this.record());
-    await this.write(store, store.append(this.writing));
+    this.pendingRecords = Array.from({ length: this.random.int(1, 5) }, () => this.record());
+    await this.write(store, store.append(this.pendingRecords));
   }
 
   private async checkpoint(store: Store): Promise<void> {
     await this.pause();
-    this.writing = [this.follow(), ...Array.from({ length: this.random.int(0, 5) }, () => this.record())];
-    await this.write(store, store.checkpoint(this.writing));
+    this.pendingRecords = [this.follow(), ...Array.from({ length: this.random.int(0, 5) }, () => this.record())];
+    await this.write(store, store.checkpoint(this.pendingRecords));
   }
 
   private async write(store: Store, work: Promise<void>): Promise<void> {
     await this.awaitWrite(store, work);
-    this.records = [...this.records, ...this.writing];
-    this.writing = [];
+    this.records = [...this.records, ...this.pendingRecords];
+    this.pendingRecords = [];
   }
 
   /** Awaits a write. If it fails, checks that the store refuses the next one too. */
@@ -180,10 +180,10 @@ class Kiosk {
     const { random } = this;
     if (random.chance(0.2)) return this.follow();
     this.count += 1;
-    const voted = { ...ballot(random.int(1, 1_000)), priority: this.count };
-    if (random.chance(0.3)) return { t: 'promise', ballot: voted };
+    const recordBallot = { ...ballot(random.int(1, 1_000)), priority: this.count };
+    if (random.chance(0.3)) return { t: 'promise', ballot: recordBallot };
     const slot = this.applied + random.int(1, 5);
-    return { t: 'accept', slot, ballot: voted, value: entry(slot).value, chosen: this.snapshot?.slot ?? 0 };
+    return { t: 'accept', slot, ballot: recordBallot, value: entry(slot).value, chosen: this.snapshot?.slot ?? 0 };
   }
 
   /** Returns a record that stands for the state that a checkpoint must repeat. */
@@ -198,31 +198,31 @@ class Kiosk {
     const first = archive.last >= base ? archive.firstSlot : base + 1;
     if (first > 1 && random.chance(0.5)) {
       const page = entries(Math.max(1, first - random.int(1, 10)), first - 1);
-      const missing = page.slice(1 + page.findLastIndex(({ slot }) => this.given.has(slot))).map(({ slot }) => slot);
-      for (const slot of missing) this.given.add(slot);
+      const missing = page.slice(1 + page.findLastIndex(({ slot }) => this.submittedSlots.has(slot))).map(({ slot }) => slot);
+      for (const slot of missing) this.submittedSlots.add(slot);
       await archive.insert(page);
-      for (const slot of missing) this.synced.add(slot);
+      for (const slot of missing) this.syncedSlots.add(slot);
       return;
     }
     const page = entries(this.applied + 1, this.applied + random.int(1, 6));
-    for (const { slot } of page) this.given.add(slot);
+    for (const { slot } of page) this.submittedSlots.add(slot);
     await archive.append(page);
-    for (const { slot } of page) this.written.add(slot);
+    for (const { slot } of page) this.writtenSlots.add(slot);
     this.applied += page.length;
   }
 
   private async save(store: Store, slot: Slot): Promise<void> {
     const { random } = this;
     await this.pause();
-    const written = [...this.written];
-    const old = (this.snapshot?.parts ?? []).filter(() => random.chance(0.6));
-    const made = Array.from({ length: random.int(1, 3) }, (_, index): SnapshotPart => {
+    const writtenSlots = [...this.writtenSlots];
+    const reusedParts = (this.snapshot?.parts ?? []).filter(() => random.chance(0.6));
+    const newParts = Array.from({ length: random.int(1, 3) }, (_, index): SnapshotPart => {
       return { kind: 'sales', bytes: Buffer.from(`part ${index} of ${slot} `.repeat(random.int(1, 100))) };
     });
-    this.saving = { slot, hash: HASH, parts: [...old, ...made] };
-    await this.awaitWrite(store, store.saveSnapshot(this.saving));
-    this.snapshot = this.saving;
-    for (const each of written) this.synced.add(each);
+    this.pendingSnapshot = { slot, hash: HASH, parts: [...reusedParts, ...newParts] };
+    await this.awaitWrite(store, store.saveSnapshot(this.pendingSnapshot));
+    this.snapshot = this.pendingSnapshot;
+    for (const writtenSlot of writtenSlots) this.syncedSlots.add(writtenSlot);
   }
 
   /** Installs a snapshot from another kiosk, which is ahead of this one. */
@@ -257,8 +257,8 @@ async function runUntilFault(kiosk: Kiosk, disk: Disk, random: Random): Promise<
   else if (failure !== null) throw failure;
 }
 
-it(`what storage acknowledged survives power cuts, kills and disk errors at any call, in ${SEEDS} seeds from ${FIRST} on`, async () => {
-  for (let seed = FIRST; seed < FIRST + SEEDS; seed += 1) {
+it(`what storage acknowledged survives power cuts, kills and disk errors at any call, in ${SEEDS} seeds from ${FIRST_SEED} on`, async () => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
     const random = new Random(seed);
     const disk = new Disk(random);
     mount(disk);

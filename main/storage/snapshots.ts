@@ -12,7 +12,7 @@ import { encodeLines, scan } from './line';
 const FOLDER = 'snapshot';
 const MANIFEST_NAME = /^manifest-\d{12}\.db$/;
 const PART_NAME = /^part-\d{12}-\d{5}\.bin$/;
-const READS = 16;
+const PARALLEL_READS = 16;
 
 /** The one record of a manifest: the slot of the snapshot, and its parts in order. */
 const manifestSchema = z.strictObject({
@@ -40,8 +40,8 @@ export class SnapshotFolder {
   /** The files of parts that are already on disk. */
   private readonly files = new WeakMap<Uint8Array, Manifest['parts'][number]>();
 
-  constructor(data: string) {
-    this.folder = path.join(data, FOLDER);
+  constructor(dataFolder: string) {
+    this.folder = path.join(dataFolder, FOLDER);
   }
 
   /** The newest complete snapshot, or null. @throws StorageError if it is damaged */
@@ -61,8 +61,8 @@ export class SnapshotFolder {
   async save(snapshot: Snapshot): Promise<void> {
     const parts: Manifest['parts'] = [];
     for (const [index, part] of snapshot.parts.entries()) {
-      const known = this.files.get(part.bytes);
-      parts.push(known ?? (await this.writePart(snapshot.slot, index, part)));
+      const existingPart = this.files.get(part.bytes);
+      parts.push(existingPart ?? (await this.writePart(snapshot.slot, index, part)));
     }
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
     await writeDurably(this.manifestFile(snapshot.slot), encodeLines([JSON.stringify({ _id: 1, m: manifest })]));
@@ -89,17 +89,17 @@ export class SnapshotFolder {
     if (name === undefined) return null;
     const file = path.join(this.folder, name);
     const { payloads, tail } = scan(await readWhole(file));
-    if (tail !== 'whole' || payloads[0] === undefined) throw damaged(file);
+    if (tail !== 'whole' || payloads[0] === undefined) throw damagedError(file);
     const parsed = manifestSchema.safeParse((JSON.parse(payloads[0]) as { m?: unknown }).m);
     if (!parsed.success) throw newerFormatError(file);
-    if (this.manifestFile(parsed.data.slot) !== file) throw damaged(file);
+    if (this.manifestFile(parsed.data.slot) !== file) throw damagedError(file);
     return parsed.data;
   }
 
   private async readParts(manifest: Manifest): Promise<Snapshot> {
     const parts: SnapshotPart[] = [];
-    for (let at = 0; at < manifest.parts.length; at += READS) {
-      parts.push(...(await Promise.all(manifest.parts.slice(at, at + READS).map((part) => this.readPart(part)))));
+    for (let at = 0; at < manifest.parts.length; at += PARALLEL_READS) {
+      parts.push(...(await Promise.all(manifest.parts.slice(at, at + PARALLEL_READS).map((part) => this.readPart(part)))));
     }
     return { slot: manifest.slot, hash: manifest.hash, parts };
   }
@@ -107,17 +107,17 @@ export class SnapshotFolder {
   private async readPart(part: Manifest['parts'][number]): Promise<SnapshotPart> {
     const file = path.join(this.folder, part.file);
     const bytes = await readWhole(file).catch(nullIfMissing);
-    if (bytes === null || bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damaged(file);
+    if (bytes === null || bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damagedError(file);
     this.files.set(bytes, part);
     return { kind: part.kind, bytes };
   }
 
   private async removeUnused(manifest: Manifest): Promise<void> {
-    const needed = new Set([path.basename(this.manifestFile(manifest.slot)), ...manifest.parts.map(({ file }) => file)]);
-    for (const name of await readdir(this.folder)) if (!needed.has(name)) await rm(path.join(this.folder, name), { force: true });
+    const neededFiles = new Set([path.basename(this.manifestFile(manifest.slot)), ...manifest.parts.map(({ file }) => file)]);
+    for (const name of await readdir(this.folder)) if (!neededFiles.has(name)) await rm(path.join(this.folder, name), { force: true });
   }
 }
 
-function damaged(file: string): StorageError {
+function damagedError(file: string): StorageError {
   return new StorageError('damaged', localized('snapshot_damaged', file));
 }

@@ -27,7 +27,7 @@ function accept(slot: number, clerk = 'ann'): JournalRecord {
   return { t: 'accept', slot, ballot: ballot(slot), chosen: slot - 1, value: batch(buy(`r${slot}`, '1 demo', { clerk })) };
 }
 
-async function fill(groups: readonly (readonly JournalRecord[])[]): Promise<JournalRecord[]> {
+async function writeJournal(groups: readonly (readonly JournalRecord[])[]): Promise<JournalRecord[]> {
   const store = await Store.open(options);
   for (const group of groups) await store.append(group);
   await store.close();
@@ -55,10 +55,10 @@ async function expectRejoin(before: string, reason: RegExp): Promise<void> {
   expect(store.incarnation).not.toBe(before);
   expect(store.takeState()).toMatchObject({ snapshot: null, records: [] });
   await store.close();
-  const kept = await readdir(path.join(options.folder, 'aside'));
-  expect(kept.length).toBeGreaterThan(0);
-  const again = await reopen();
-  expect(again).toMatchObject({ incarnation: store.incarnation, records: [], notes: [] });
+  const quarantineFolders = await readdir(path.join(options.folder, 'aside'));
+  expect(quarantineFolders.length).toBeGreaterThan(0);
+  const reopened = await reopen();
+  expect(reopened).toMatchObject({ incarnation: store.incarnation, records: [], notes: [] });
 }
 
 async function readIncarnation(): Promise<string> {
@@ -76,20 +76,20 @@ describe('the journal', () => {
     await first.append([{ t: 'chosen', slot: 2 }]);
     const { incarnation } = first;
     await first.close();
-    const again = await reopen();
-    expect(again.incarnation).toBe(incarnation);
-    expect(again.records).toEqual([
+    const reopened = await reopen();
+    expect(reopened.incarnation).toBe(incarnation);
+    expect(reopened.records).toEqual([
       { t: 'promise', ballot: ballot(3) },
       accept(1),
       accept(2, 'line\u2028end \u0085 Käthe'),
       { t: 'chosen', slot: 2 },
     ]);
-    expect(again.notes).toEqual([]);
+    expect(reopened.notes).toEqual([]);
   });
 
   it('continues over several segments, and checks that none is missing', async () => {
     const groups = Array.from({ length: 12 }, (_, group) => Array.from({ length: 1_000 }, (_, index) => accept(group * 1_000 + index + 1)));
-    const records = await fill(groups);
+    const records = await writeJournal(groups);
     expect((await readdir(options.folder)).filter((name) => name.endsWith('.db'))).toHaveLength(3);
     expect((await reopen()).records).toEqual(records);
     await rm(journalFile(2));
@@ -118,7 +118,7 @@ describe('the journal', () => {
   });
 
   it('is readable by its owner alone', async () => {
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     expectMode(await stat(options.folder), 0o700);
     expectMode(await stat(journalFile()), 0o600);
   });
@@ -156,28 +156,28 @@ describe('a damaged journal (S13)', () => {
       if (slot % 20 === 0) return accept(slot, slot % 40 === 0 ? 'Zoë' : 'ann');
       return slot % 7 === 0 ? { t: 'promise', ballot: ballot(slot) } : { t: 'chosen', slot };
     });
-    const long: JournalRecord[][] = [];
-    while (records.length > 0) long.push(records.splice(0, 1 + (long.length % 6)));
-    return long;
+    const result: JournalRecord[][] = [];
+    while (records.length > 0) result.push(records.splice(0, 1 + (result.length % 6)));
+    return result;
   }
 
   it('truncated anywhere in the last group opens with the complete lines', async () => {
-    const records = await fill(groups);
+    const records = await writeJournal(groups);
     const bytes = await readFile(journalFile());
     const whole = [0, ...[...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1)];
     const lastGroup = whole[whole.length - 4]!;
     for (const length of [lastGroup, lastGroup + 1, lastGroup + 40, bytes.length - 300, bytes.length - 2, bytes.length - 1]) {
       await writeFile(journalFile(), bytes.subarray(0, length));
       await cutPower();
-      const again = await reopen();
-      expect(records.slice(0, again.records.length)).toEqual(again.records);
-      expect(again.records.length).toBeGreaterThanOrEqual(3);
-      if (length > lastGroup && length < bytes.length - 1) expect(again.notes.join()).toMatch(/cut short by a crash/);
+      const reopened = await reopen();
+      expect(records.slice(0, reopened.records.length)).toEqual(reopened.records);
+      expect(reopened.records.length).toBeGreaterThanOrEqual(3);
+      if (length > lastGroup && length < bytes.length - 1) expect(reopened.notes.join()).toMatch(/cut short by a crash/);
     }
   });
 
   it('cut in an earlier group is damaged only if a later group exists', async () => {
-    await fill(groups);
+    await writeJournal(groups);
     const bytes = await readFile(journalFile());
     const middle = Buffer.concat([bytes.subarray(0, 700), bytes.subarray(705)]);
     await writeFile(journalFile(), middle);
@@ -185,7 +185,7 @@ describe('a damaged journal (S13)', () => {
   });
 
   it('of 300 records is refused after any single bit flip', { timeout: 120_000 }, async () => {
-    await fill(longGroups());
+    await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     expect(scan(bytes).payloads.length).toBeGreaterThan(300);
     const ends = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
@@ -193,20 +193,20 @@ describe('a damaged journal (S13)', () => {
     // beginning of the file.
     const sizes = [1, ...longGroups().map(({ length }) => length)];
     const starts = sizes.map((_, index) => ends[sizes.slice(0, index).reduce((sum, size) => sum + size, 0) - 1] ?? 0);
-    const silent: number[] = [];
+    const undetectedBits: number[] = [];
     const flip = (bit: number, from: number) => {
       bytes[bit >> 3]! ^= 1 << (bit & 7);
-      if (scan(bytes.subarray(from)).tail !== 'damaged') silent.push(bit);
+      if (scan(bytes.subarray(from)).tail !== 'damaged') undetectedBits.push(bit);
       bytes[bit >> 3]! ^= 1 << (bit & 7);
     };
     for (const [index, start] of starts.entries())
       for (let bit = start * 8; bit < (starts[index + 1] ?? bytes.length) * 8; bit += 1) flip(bit, start);
     for (let bit = 0; bit < bytes.length * 8; bit += 101) flip(bit, 0);
-    expect(silent).toEqual([]);
+    expect(undetectedBits).toEqual([]);
   });
 
   it('of 300 records, cut at any byte, has only complete records and is recognized as torn', async () => {
-    await fill(longGroups());
+    await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     const intact = scan(bytes).payloads;
     const ends = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
@@ -231,7 +231,7 @@ describe('a damaged journal (S13)', () => {
   it('makes the kiosk join again after any of 500 bit flips', {
     timeout: 120_000,
   }, async () => {
-    await fill(longGroups());
+    await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     const marker = await readFile(path.join(options.folder, 'journal.exists'));
     const incarnation = await readIncarnation();
@@ -253,21 +253,21 @@ describe('a damaged journal (S13)', () => {
   });
 
   it('has a torn tail if sectors of the last group are zeros; elsewhere that is damage', async () => {
-    const big = Array.from({ length: 20 }, (_, index) => accept(index + 4));
-    const records = await fill([[accept(1)], [accept(2)], [accept(3)], big]);
+    const largeGroup = Array.from({ length: 20 }, (_, index) => accept(index + 4));
+    const records = await writeJournal([[accept(1)], [accept(2)], [accept(3)], largeGroup]);
     await cutPower();
     const bytes = await readFile(journalFile());
     const sectors = Math.floor(bytes.length / 512);
     const tail = Buffer.from(bytes);
     tail.fill(0, (sectors - 3) * 512, (sectors - 1) * 512);
     await writeFile(journalFile(), tail);
-    const again = await reopen();
-    expect(again.records.length).toBeLessThan(records.length);
-    expect(again.records.length).toBeGreaterThanOrEqual(3);
-    expect(records.slice(0, again.records.length)).toEqual(again.records);
-    const early = Buffer.from(bytes);
-    early.fill(0, 512, 1024);
-    await writeFile(journalFile(), early);
+    const reopened = await reopen();
+    expect(reopened.records.length).toBeLessThan(records.length);
+    expect(reopened.records.length).toBeGreaterThanOrEqual(3);
+    expect(records.slice(0, reopened.records.length)).toEqual(reopened.records);
+    const zeroedEarly = Buffer.from(bytes);
+    zeroedEarly.fill(0, 512, 1024);
+    await writeFile(journalFile(), zeroedEarly);
     await expectRejoin(await readIncarnation(), /is damaged/);
   });
 
@@ -275,7 +275,7 @@ describe('a damaged journal (S13)', () => {
     ['repeated', [0, 1, 2, 2]],
     ['swapped', [0, 2, 1]],
   ])('with %s lines is quarantined before NeDB can tidy them up', async (_, order) => {
-    await fill([[accept(1)], [accept(2)]]);
+    await writeJournal([[accept(1)], [accept(2)]]);
     const lines = (await readFile(journalFile(), 'utf8')).split(/^/m);
     const damaged = order.map((index) => lines[index]).join('');
     await writeFile(journalFile(), damaged);
@@ -284,14 +284,14 @@ describe('a damaged journal (S13)', () => {
   });
 
   it('loses zeros after the last group', async () => {
-    const records = await fill(groups);
+    const records = await writeJournal(groups);
     const bytes = await readFile(journalFile());
     await writeFile(journalFile(), Buffer.concat([bytes, Buffer.alloc(4096)]));
     expect((await reopen()).records).toEqual(records);
   });
 
   it('that was emptied or deleted is not taken for a new folder (S14)', async () => {
-    await fill(groups);
+    await writeJournal(groups);
     await truncate(journalFile(), 0);
     await expectRejoin(await readIncarnation(), /is empty/);
     await rm(journalFile());
@@ -309,7 +309,7 @@ describe('a damaged journal (S13)', () => {
   });
 
   it('is created again after a kill during its creation', async () => {
-    await fill([]);
+    await writeJournal([]);
     await rm(path.join(options.folder, 'journal.exists'));
     const bytes = await readFile(journalFile());
     await writeFile(journalFile(), bytes.subarray(0, 20));
@@ -318,7 +318,7 @@ describe('a damaged journal (S13)', () => {
 
   it('with records of a newer program is refused and stays: they may be votes', async () => {
     const { value, ...vote } = accept(2) as Extract<JournalRecord, { t: 'accept' }>;
-    const records = await fill([[accept(1)], [{ ...vote, value: { ...value, added: true } } as unknown as JournalRecord]]);
+    const records = await writeJournal([[accept(1)], [{ ...vote, value: { ...value, added: true } } as unknown as JournalRecord]]);
     expect(records).toHaveLength(2);
     const before = await readFile(journalFile());
     await expect(Store.open(options)).rejects.toThrow(/newer version.*update this kiosk/);
@@ -327,7 +327,7 @@ describe('a damaged journal (S13)', () => {
   });
 
   it('of a newer version is refused with the remedy', async () => {
-    await fill([]);
+    await writeJournal([]);
     const payload = JSON.stringify({ _id: 1, h: { version: 99 } });
     await writeFile(journalFile(), `${encodeLine(payload, lineBytes(payload))}\n`);
     await expect(Store.open(options)).rejects.toThrow(/newer version.*update this kiosk/);
@@ -344,13 +344,13 @@ describe('a data folder', () => {
   );
 
   it('of another kiosk or site is refused, and both are named', async () => {
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     await expect(Store.open({ ...options, kiosk: 2 })).rejects.toThrow(/belongs to kiosk 1, not to kiosk 2/);
     await expect(Store.open({ ...options, uid: 'other000' })).rejects.toThrow(/uid uid00000, this site's is other000/);
   });
 
   it('that was copied to another machine does not vote under its old identity', async () => {
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     const before = await readIncarnation();
     const machine = path.join(root, 'other machine');
     const copy = path.join(machine, 'kiosk-1');
@@ -363,28 +363,28 @@ describe('a data folder', () => {
     ['file by file', 'marks', () => true],
     ['file by file, by a user without a home folder', '/proc/none', () => true],
     ['without its marker', 'marks', (name: string) => name.endsWith('.db')],
-  ])('that was restored from an old copy, %s, is recognized', async (_, marksFolder, isTaken) => {
+  ])('that was restored from an old copy, %s, is recognized', async (_, marksFolder, isRestored) => {
     options = { ...options, marksFolder: path.resolve(root, marksFolder) };
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     const before = await readIncarnation();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
-    await fill([[accept(2)]]);
+    await writeJournal([[accept(2)]]);
     // Overwrites the existing files, so that folder and files keep their inodes.
     for (const name of await readdir(copy)) {
       const file = path.join(copy, name);
-      if (!isTaken(name)) await rm(path.join(options.folder, name), { recursive: true });
+      if (!isRestored(name)) await rm(path.join(options.folder, name), { recursive: true });
       else if ((await stat(file)).isFile()) await writeFile(path.join(options.folder, name), await readFile(file));
     }
     await expectRejoin(before, /is older than what this kiosk has written there/);
   });
 
   it('that was restored with the whole home folder is recognized as a copy', async () => {
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     const before = await readIncarnation();
     const copy = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
     await cp(root, copy, { recursive: true, preserveTimestamps: true });
-    await fill([[accept(2)]]);
+    await writeJournal([[accept(2)]]);
     await rm(root, { recursive: true });
     await cp(copy, root, { recursive: true, preserveTimestamps: true });
     await rm(copy, { recursive: true });
@@ -392,7 +392,7 @@ describe('a data folder', () => {
   });
 
   it('that was restored is recognized as a copy even without a high-water mark', async () => {
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     const before = await readIncarnation();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
@@ -403,7 +403,7 @@ describe('a data folder', () => {
   });
 
   it('keeps its identity after a move, or when all inodes change', async () => {
-    const records = await fill([[accept(1)]]);
+    const records = await writeJournal([[accept(1)]]);
     const copy = path.join(root, 'copy');
     await rename(options.folder, copy);
     await cp(copy, options.folder, { recursive: true });
@@ -422,7 +422,7 @@ describe('a data folder', () => {
   });
 
   it('is not used beside a copy of it, which would vote a second time', async () => {
-    await fill([[accept(1)]]);
+    await writeJournal([[accept(1)]]);
     const original = options.folder;
     const copy = path.join(root, 'copy');
     await cp(original, copy, { recursive: true });
@@ -435,12 +435,12 @@ describe('a data folder', () => {
   });
 
   it('that is new opens no site whose tickets were sold on this machine, by whichever kiosk', async () => {
-    await fill([]);
+    await writeJournal([]);
     await rm(options.folder, { recursive: true });
-    const unsold = await Store.open(options);
-    expect(unsold.rejoins).toBe(false);
-    await unsold.append([accept(1)]);
-    await unsold.close();
+    const storeWithoutSales = await Store.open(options);
+    expect(storeWithoutSales.rejoins).toBe(false);
+    await storeWithoutSales.append([accept(1)]);
+    await storeWithoutSales.close();
     await rm(options.folder, { recursive: true });
     for (const kiosk of [1, 2]) {
       const store = await Store.open({ ...options, folder: path.join(root, `new-${kiosk}`), kiosk });
@@ -457,14 +457,14 @@ describe('a data folder', () => {
     const store = await Store.open(options);
     await store.append([{ t: 'promise', ballot: ballot(1) }]);
     await store.close();
-    const again = await Store.open({ ...options, rejoin: true });
-    expect(again.incarnation).not.toBe(store.incarnation);
-    expect(again.rejoins).toBe(false);
-    await again.append([{ t: 'learn', slot: 1, ballot: ballot(1), value: { kind: 'no-op' } }]);
-    await again.close();
-    const given = await Store.open({ ...options, rejoin: true });
-    expect(given.rejoins).toBe(true);
-    await given.close();
+    const reopened = await Store.open({ ...options, rejoin: true });
+    expect(reopened.incarnation).not.toBe(store.incarnation);
+    expect(reopened.rejoins).toBe(false);
+    await reopened.append([{ t: 'learn', slot: 1, ballot: ballot(1), value: { kind: 'no-op' } }]);
+    await reopened.close();
+    const rejoined = await Store.open({ ...options, rejoin: true });
+    expect(rejoined.rejoins).toBe(true);
+    await rejoined.close();
   });
 
   it('that must not vote again is quarantined at the next start', async () => {

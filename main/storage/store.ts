@@ -37,12 +37,12 @@ const SEGMENT_RECORDS = 5_000;
 const SEGMENT_BYTES = 2 * 1024 * 1024;
 const MARKER = 'journal.exists';
 /** The names that a kiosk creates in its data folder. */
-const CONTENTS =
+const DATA_FOLDER_ENTRIES =
   'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* window.json actions.json fences.json'.split(
     ' ',
   );
 const INCARNATION_BYTES = 8;
-const APPLIED_BYTES = 512 * 1024;
+const ARCHIVE_PAGE_BYTES = 512 * 1024;
 
 export interface StoreOptions extends JournalOwner {
   /** If true, the data are quarantined and the kiosk begins a new incarnation, as `--rejoin` requests. */
@@ -69,7 +69,7 @@ export class Store {
   readonly rejoins: boolean;
   readonly archive: Archive;
   private snapshotSlot: Slot;
-  private failed: StorageError | null = null;
+  private firstError: StorageError | null = null;
   private hasSales = false;
 
   /** @internal Use Store.open. */
@@ -98,7 +98,7 @@ export class Store {
 
   /** The first write error, or null. After one, every write is rejected. */
   get fault(): StorageError | null {
-    return this.failed;
+    return this.firstError;
   }
 
   /**
@@ -106,7 +106,7 @@ export class Store {
    * @throws StorageError. It is never retried, because after a failed fsync the kernel may report the same data as written ("fsyncgate")
    */
   async append(records: readonly JournalRecord[]): Promise<void> {
-    if (this.failed !== null) throw this.failed;
+    if (this.firstError !== null) throw this.firstError;
     try {
       if (this.journal.lastSegment.lines >= SEGMENT_RECORDS || this.journal.lastSegment.bytes >= SEGMENT_BYTES) await this.rotate();
       await appendToLog(this.journal.lastSegment, this.documents(records));
@@ -117,32 +117,32 @@ export class Store {
         await recordHasSales(this.options.marksFolder, this.options.folder, this.options.uid);
       }
     } catch (error) {
-      this.failed = ioError('journal', this.options.folder, error);
-      throw this.failed;
+      this.firstError = ioError('journal', this.options.folder, error);
+      throw this.firstError;
     }
   }
 
   /** Appends to the ledger, and resolves once the records are durable and counted. Calls must not overlap. @throws StorageError */
   async record(records: readonly LedgerRecord[]): Promise<void> {
-    if (this.failed !== null) throw this.failed;
+    if (this.firstError !== null) throw this.firstError;
     try {
       await this.files.ledger.append(records);
     } catch (error) {
-      this.failed ??= ioError('write', (error as NodeJS.ErrnoException).path ?? this.options.folder, error);
-      throw this.failed;
+      this.firstError ??= ioError('write', (error as NodeJS.ErrnoException).path ?? this.options.folder, error);
+      throw this.firstError;
     }
   }
 
   /** Resolves once the snapshot, and the archive up to its slot, are durable. Calls must not overlap. @throws StorageError */
   async saveSnapshot(snapshot: Snapshot): Promise<void> {
-    if (this.failed !== null) throw this.failed;
+    if (this.firstError !== null) throw this.firstError;
     try {
       await this.archive.sync();
       await this.files.snapshots.save(snapshot);
       this.snapshotSlot = snapshot.slot;
     } catch (error) {
-      this.failed ??= ioError('snapshot', this.options.folder, error);
-      throw this.failed;
+      this.firstError ??= ioError('snapshot', this.options.folder, error);
+      throw this.firstError;
     }
   }
 
@@ -152,17 +152,17 @@ export class Store {
    * @throws StorageError
    */
   async checkpoint(records: readonly JournalRecord[]): Promise<void> {
-    if (this.failed !== null) throw this.failed;
+    if (this.firstError !== null) throw this.firstError;
     try {
-      const needed = this.journal.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
-      const first = needed ?? this.journal.segments.at(-1)!.number + 1;
+      const firstNeeded = this.journal.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
+      const first = firstNeeded ?? this.journal.segments.at(-1)!.number + 1;
       await this.rotate(first, records);
       this.files.highWaterMark.raise(this.journal.lastId);
       while (this.journal.segments[0]!.number < first) await rm(segmentFile(this.options.folder, this.journal.segments.shift()!.number));
       await syncFolder(this.options.folder);
     } catch (error) {
-      this.failed ??= ioError('journal', this.options.folder, error);
-      throw this.failed;
+      this.firstError ??= ioError('journal', this.options.folder, error);
+      throw this.firstError;
     }
   }
 
@@ -205,11 +205,11 @@ export class Store {
     };
     const headId = this.journal.lastId + 1;
     this.journal.lastId = headId;
-    const old = this.journal.lastSegment;
+    const previousSegment = this.journal.lastSegment;
     this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.documents(records)]);
     this.journal.segments.push({ number, highest: 0 });
     this.track(records);
-    await old.close();
+    await previousSegment.close();
   }
 
   /** Marks the data as unusable, so that the next start quarantines them and rejoins the site. @throws StorageError */
@@ -229,7 +229,7 @@ export class Store {
       await syncFolder(path.dirname(folder));
       if (process.platform !== 'win32') await chmod(folder, FOLDER_MODE);
       lock = await lockFolder(folder);
-      await ignoreFolderInGit(folder, CONTENTS);
+      await ignoreFolderInGit(folder, DATA_FOLDER_ENTRIES);
       return await openLocked(options, lock);
     } catch (error) {
       await lock?.release();
@@ -253,8 +253,8 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
     mayBootstrap = !(await hasChosenEntries(options));
     await retire(folder, 'the operator asked for it');
   }
-  const retired = await readRetirement(folder);
-  if (retired !== null) return rejoin(options, lock, retired, mayBootstrap);
+  const retirementReason = await readRetirement(folder);
+  if (retirementReason !== null) return rejoin(options, lock, retirementReason, mayBootstrap);
   try {
     return await restore(options, lock, notes);
   } catch (error) {
@@ -292,7 +292,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   if (numbers.length === 0 && (owner !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
   // After a power cut during a checkpoint, some deleted segments may be back.
-  const dropped = numbers.splice(
+  const staleSegments = numbers.splice(
     0,
     numbers.findLastIndex((number, index) => number !== (numbers[index - 1] ?? 0) + 1),
   );
@@ -303,11 +303,11 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     const isLost = await hadSales(options.marksFolder, folder, options.uid);
     if (isLost)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
-    return begin(options, lock, { notes, rejoins: options.rejoin === true || isLost });
+    return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || isLost });
   }
   const { head } = reader;
   if (numbers[0]! > head.first) throw new StorageError('damaged', `the journal in ${folder} lacks its segment ${numbers[0]! - 1}`);
-  for (const number of dropped) await rm(segmentFile(folder, number));
+  for (const number of staleSegments) await rm(segmentFile(folder, number));
   const snapshot = await snapshots.load();
   if ((snapshot?.slot ?? 0) < head.snapshot)
     throw new StorageError('damaged', `the snapshot of slot ${head.snapshot}, on which the journal in ${folder} stands, is gone`);
@@ -322,7 +322,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     notes,
   );
   const archive = await Archive.open(folder);
-  const applied = await findArchivedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
+  const learnRecords = await findArchivedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
   if (owner?.origin !== 'original' || !owner.hasAnchor) await writeMarker(options, head.incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, head.incarnation, lastId);
@@ -331,10 +331,10 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     head,
     { summary, segments, lastId, lastSegment: reader.lastSegment! },
     { lock, snapshots, archive, highWaterMark, ledger: ledgerFile },
-    { snapshot, promised: promisedBefore, records: [...records, ...applied], ledger },
+    { snapshot, promised: promisedBefore, records: [...records, ...learnRecords], ledger },
     notes,
   );
-  if (applied.length > 0) await store.append(applied);
+  if (learnRecords.length > 0) await store.append(learnRecords);
   return store;
 }
 
@@ -345,28 +345,28 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
  * @throws StorageError if the archive and the journal contradict each other
  */
 async function findArchivedBeyond(records: readonly JournalRecord[], archive: Archive, chosen: Slot): Promise<readonly JournalRecord[]> {
-  const applied: JournalRecord[] = [];
+  const learnRecords: JournalRecord[] = [];
   for (let next = chosen + 1; next <= archive.last; ) {
-    const page = await archive.read(next, APPLIED_BYTES);
+    const page = await archive.read(next, ARCHIVE_PAGE_BYTES);
     if (page.length === 0) break;
-    for (const { slot, ballot, value } of page) applied.push({ t: 'learn', slot, ballot, value });
+    for (const { slot, ballot, value } of page) learnRecords.push({ t: 'learn', slot, ballot, value });
     next += page.length;
   }
-  const values = new Map(applied.map((record) => [recordSlot(record), record]));
+  const values = new Map(learnRecords.map((record) => [recordSlot(record), record]));
   for (const record of records) {
-    const known = record.t === 'accept' ? values.get(record.slot) : undefined;
-    if (record.t !== 'accept' || known?.t !== 'learn' || compareBallots(record.ballot, known.ballot) < 0) continue;
-    if (canonicalJson(record.value) !== canonicalJson(known.value))
+    const learnRecord = record.t === 'accept' ? values.get(record.slot) : undefined;
+    if (record.t !== 'accept' || learnRecord?.t !== 'learn' || compareBallots(record.ballot, learnRecord.ballot) < 0) continue;
+    if (canonicalJson(record.value) !== canonicalJson(learnRecord.value))
       throw new StorageError('damaged', `the journal and the history hold different entries in slot ${record.slot}`);
   }
-  return applied;
+  return learnRecords;
 }
 
 /** Begins a new incarnation in an empty folder. The marker is durable before the first vote. */
-async function begin(
+async function beginIncarnation(
   options: StoreOptions,
   lock: Lock,
-  how: { readonly notes: readonly string[]; readonly rejoins: boolean },
+  startup: { readonly notes: readonly string[]; readonly rejoins: boolean },
 ): Promise<Store> {
   const incarnation = randomBytes(INCARNATION_BYTES).toString('hex');
   await lock.add(incarnation);
@@ -379,7 +379,7 @@ async function begin(
     last: 0,
     snapshot: 0,
     first: 1,
-    rejoins: how.rejoins,
+    rejoins: startup.rejoins,
   };
   const snapshots = new SnapshotFolder(options.folder);
   await snapshots.load();
@@ -389,15 +389,15 @@ async function begin(
   const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
   const journal = { summary: new JournalSummary(), segments: [{ number: 1, highest: 0 }], lastId: 1, lastSegment: segment };
   const files = { lock, snapshots, archive, highWaterMark, ledger: new LedgerFile(options, incarnation) };
-  return new Store(options, head, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, how.notes);
+  return new Store(options, head, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
 }
 
 /** Quarantines the data and begins a new incarnation. If the site is already open, the kiosk does not vote until it is readmitted. */
 async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBootstrap = false): Promise<Store> {
-  const quarantined = await quarantine(options.folder);
-  const store = await begin(options, lock, {
+  const quarantineFolder = await quarantine(options.folder);
+  const store = await beginIncarnation(options, lock, {
     notes: [
-      `${reason}. The data were put aside in ${quarantined}; this kiosk joins the site again${mayBootstrap ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
+      `${reason}. The data were put aside in ${quarantineFolder}; this kiosk joins the site again${mayBootstrap ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
     ],
     rejoins: !mayBootstrap,
   });

@@ -9,7 +9,7 @@ export type Change = readonly [file: string, from: string, to: string];
 
 /** Bundles the command-line program of the current sources into `folder`, as one minified file, cli.js, that needs nothing else. */
 export async function bundle(folder: string, changes: readonly Change[] = []): Promise<void> {
-  const open = new Set(changes);
+  const unappliedChanges = new Set(changes);
   await build({
     configFile: false,
     logLevel: 'error',
@@ -28,18 +28,18 @@ export async function bundle(folder: string, changes: readonly Change[] = []): P
         name: 'changes',
         enforce: 'pre',
         transform(code, id) {
-          let changed = code;
+          let patchedCode = code;
           for (const change of changes) {
             const [file, from, to] = change;
-            if (path.relative(ROOT, id) !== file || !changed.includes(from)) continue;
-            changed = changed.replace(from, to);
-            open.delete(change);
+            if (path.relative(ROOT, id) !== file || !patchedCode.includes(from)) continue;
+            patchedCode = patchedCode.replace(from, to);
+            unappliedChanges.delete(change);
           }
-          return changed === code ? undefined : changed;
+          return patchedCode === code ? undefined : patchedCode;
         },
       },
     ],
   });
-  for (const [file, from] of open) throw new Error(`${file} does not say "${from}"`);
+  for (const [file, from] of unappliedChanges) throw new Error(`${file} does not say "${from}"`);
   await writeFile(path.join(folder, 'package.json'), '{"type":"commonjs"}');
 }

@@ -7,18 +7,18 @@ import { loadTicketKey } from '../../site/ticketKeys';
 
 /** The secret in the codes of a sale's tickets. Only the log has it. */
 export async function saleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
-  const texts = await textsIn(site.data(kiosk));
+  const texts = await readAllFiles(site.data(kiosk));
   return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);
 }
 
 /** Reads all files in a folder. It retries on errors, because a running kiosk may rename a file meanwhile. */
-async function textsIn(folder: string, triesLeft = 10): Promise<readonly string[]> {
+async function readAllFiles(folder: string, triesLeft = 10): Promise<readonly string[]> {
   const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   try {
     return await Promise.all(files.map((file) => readFile(path.join(file.parentPath, file.name), 'latin1')));
   } catch (error) {
     if (triesLeft === 0) throw error;
-    return textsIn(folder, triesLeft - 1);
+    return readAllFiles(folder, triesLeft - 1);
   }
 }
 

@@ -23,13 +23,13 @@ export async function keepRelease(): Promise<void> {
   const builds = await mkdtemp(path.join(os.tmpdir(), 'qk-release-'));
   const release = path.join(builds, 'release');
   // The same program, but it makes its snapshots early.
-  const hasty = path.join(builds, 'hasty');
+  const earlySnapshotBuild = path.join(builds, 'hasty');
   let site: Site | null = null;
   try {
     await bundle(release);
-    await bundle(hasty, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
+    await bundle(earlySnapshotBuild, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
     site = await new Site(undefined, release).createFiles({ events: ['match=100000:1200'], kiosks: GUEST, members: MEMBERS.length });
-    await keep(site, path.join(release, 'cli.js'), await history(site, hasty, release));
+    await keep(site, path.join(release, 'cli.js'), await runWorkload(site, earlySnapshotBuild, release));
   } finally {
     await site?.remove();
     await rm(builds, { recursive: true });
@@ -37,8 +37,8 @@ export async function keepRelease(): Promise<void> {
 }
 
 /** Runs a workload on the site, and returns the responses that later versions must reproduce. */
-async function history(site: Site, hasty: string, release: string): Promise<RecordedResponses> {
-  site.programs = hasty;
+async function runWorkload(site: Site, earlySnapshotBuild: string, release: string): Promise<RecordedResponses> {
+  site.programs = earlySnapshotBuild;
   await open(site);
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
@@ -74,11 +74,11 @@ async function history(site: Site, hasty: string, release: string): Promise<Reco
 
 /** Prints the schema fields that no logged command uses. @throws if a whole command is unused */
 async function checkCommands(data: string): Promise<void> {
-  const used = new Set<string>();
+  const usedFields = new Set<string>();
   for await (const { value } of readArchive(data) as AsyncGenerator<AppliedEntry>)
-    for (const command of commandsIn(value)) for (const field of fieldsIn(command, command.op)) used.add(field);
+    for (const command of commandsIn(value)) for (const field of fieldsIn(command, command.op)) usedFields.add(field);
   const fields = new Set(LOGGED_COMMANDS.flatMap(({ op, command }) => fieldsOf(command, op)));
-  const unused = [...fields].filter((field) => !used.has(field));
+  const unused = [...fields].filter((field) => !usedFields.has(field));
   process.stdout.write(`not in the kept release: ${unused.join(', ')}\n`);
   const missing = unused.filter((field) => field.includes('.op='));
   if (missing.length > 0) throw new Error(`use these commands in officeDay.ts: ${missing.join(', ')}`);

@@ -42,7 +42,7 @@ export interface RecordedResponses {
   readonly code: string;
 }
 
-interface Kept {
+interface ReleaseData {
   readonly uid: string;
   /** The public key of its tickets. */
   readonly key: string;
@@ -60,10 +60,10 @@ export async function keep(site: Site, program: string, said: RecordedResponses)
     }
   }
   const { uid } = await site.readSite();
-  const kept: Kept = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said, files };
+  const release: ReleaseData = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said, files };
   await writeFile(PROGRAM, brotliCompressSync(await readFile(program)));
   await rm(KIOSK_PROGRAM, { force: true });
-  await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(kept)));
+  await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(release)));
 }
 
 /** Unpacks the program of the last release into a folder, as cli.js. */
@@ -77,19 +77,19 @@ export async function keptProgram(folder: string): Promise<string> {
 }
 
 /** Unpacks the data folders of a release's kiosks. */
-export async function keptData(folder: string, version = RELEASES[0]!): Promise<Omit<Kept, 'files'>> {
-  const { files, ...rest } = JSON.parse(brotliDecompressSync(await readFile(dataFile(version))).toString()) as Kept;
+export async function keptData(folder: string, version = RELEASES[0]!): Promise<Omit<ReleaseData, 'files'>> {
+  const { files, ...rest } = JSON.parse(brotliDecompressSync(await readFile(dataFile(version))).toString()) as ReleaseData;
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(folder, name);
     await mkdir(path.dirname(file), { recursive: true });
-    if (path.basename(file) === MARKER) await mark(file, JSON.parse(text));
+    if (path.basename(file) === MARKER) await rewriteMarker(file, JSON.parse(text));
     else if (!file.endsWith('.anchor')) await writeFile(file, text, 'latin1');
   }
   return rest;
 }
 
 /** Rewrites a folder's marker and deletes its high-water marks, so that the store does not reject the folder as a copy. */
-async function mark(file: string, owner: { readonly incarnation: string }): Promise<void> {
+async function rewriteMarker(file: string, owner: { readonly incarnation: string }): Promise<void> {
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (made) => JSON.stringify({ ...owner, made, anchor }));
   for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(highWaterMarkFolder(), name), { force: true });

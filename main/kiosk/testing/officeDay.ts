@@ -17,81 +17,83 @@ type HoldResponse = ResponseTo<HoldResult>;
 export async function officeDay(site: Site, kiosk: number, name: string): Promise<void> {
   const ann = `ann-${name}`;
   const gala = `gala-${name}`;
-  const rained = `rained-${name}`;
+  const cancelledEvent = `rained-${name}`;
   let count = 0;
 
-  function ask<A extends OkResponse>(asked: Request): Promise<A> {
+  function send<A extends OkResponse>(baseRequest: Request): Promise<A> {
     count += 1;
-    const request = changesState(asked.op) ? { id: `${name}-${count}`, clerk: ann, ...asked } : asked;
+    const request = changesState(baseRequest.op) ? { id: `${name}-${count}`, clerk: ann, ...baseRequest } : baseRequest;
     return site.askUntilOk<A>(kiosk, request as Request);
   }
-  function say<A extends OkResponse>(line: string): Promise<A> {
+  function runCommand<A extends OkResponse>(line: string): Promise<A> {
     const parsed = parseLine(line, 'USD');
     if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message}`);
-    return ask(parsed.request);
+    return send(parsed.request);
   }
-  const buy = (line: string) => say<BuyResponse>(`buy ${line}`);
+  const buy = (line: string) => runCommand<BuyResponse>(`buy ${line}`);
   const ticketsOf = ({ items }: BuyResponse) => items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
-  const codeIn = async ({ sale, requestId, event, tickets }: BuyResponse, place: number) =>
-    encodeTicket(site, { sale, event, number: tickets[place]!, secret: await saleSecret(site, kiosk, requestId) });
+  const ticketCodeAt = async ({ sale, requestId, event, tickets }: BuyResponse, ticketIndex: number) =>
+    encodeTicket(site, { sale, event, number: tickets[ticketIndex]!, secret: await saleSecret(site, kiosk, requestId) });
 
-  await say(`clerk add ${ann} --pin 4711 --name Ann`);
-  await say(`clerk change ${ann} --pin 4712 --may sell,void,admit --name Ann K.`);
-  await say(`clerk disable ${ann}`);
-  await say(`clerk enable ${ann}`);
+  await runCommand(`clerk add ${ann} --pin 4711 --name Ann`);
+  await runCommand(`clerk change ${ann} --pin 4712 --may sell,void,admit --name Ann K.`);
+  await runCommand(`clerk disable ${ann}`);
+  await runCommand(`clerk enable ${ann}`);
 
   const times = '--starts 2090-11-28T19:00:00-08:00 --ends 2090-11-28T22:00:00-08:00 --sales-end 2090-11-28T20:00:00-08:00';
-  await say(`event create ${gala} --capacity 30 --price adult=30,child=10,guest=0 --quota child=5 ${times} --reentry yes --name Gala`);
-  await say(`event change ${gala} --capacity 40 --price adult=32.50 --quota child=6 --ends none --name Gala night`);
-  await say(`event change ${gala} --starts 2090-11-28T19:30:00-08:00 --sales-end none --reentry yes`);
-  await say(`event close ${gala}`);
-  await say(`event open ${gala}`);
-  await say(`event create ${rained} --capacity 5 --price adult=20`);
+  await runCommand(
+    `event create ${gala} --capacity 30 --price adult=30,child=10,guest=0 --quota child=5 ${times} --reentry yes --name Gala`,
+  );
+  await runCommand(`event change ${gala} --capacity 40 --price adult=32.50 --quota child=6 --ends none --name Gala night`);
+  await runCommand(`event change ${gala} --starts 2090-11-28T19:30:00-08:00 --sales-end none --reentry yes`);
+  await runCommand(`event close ${gala}`);
+  await runCommand(`event open ${gala}`);
+  await runCommand(`event create ${cancelledEvent} --capacity 5 --price adult=20`);
 
-  await say('shift open 100');
-  const cash = await buy(`2 ${gala}/adult --given 70 --expects 65`);
-  const card = await buy(`1 ${gala}/adult + 2 ${gala}/child --pay card`);
-  const parts = await buy(`3 ${gala}/adult --pay cash=20,card`);
+  await runCommand('shift open 100');
+  const cashSale = await buy(`2 ${gala}/adult --given 70 --expects 65`);
+  const cardSale = await buy(`1 ${gala}/adult + 2 ${gala}/child --pay card`);
+  const splitSale = await buy(`3 ${gala}/adult --pay cash=20,card`);
   await buy(`1 ${gala}/guest --pay free`);
-  const late = await buy(`1 ${rained} + 1 ${gala}`);
-  const match = await buy('1 match');
-  await say(`payment ${card.sale} cash`);
-  await say(`payment ${card.sale} card`);
-  await say(`payment ${match.sale} cash=2,card`);
-  await ask({ op: 'payment', sale: match.sale, payment: { kind: 'cash', given: 2_000 } });
+  const mixedSale = await buy(`1 ${cancelledEvent} + 1 ${gala}`);
+  const matchSale = await buy('1 match');
+  await runCommand(`payment ${cardSale.sale} cash`);
+  await runCommand(`payment ${cardSale.sale} card`);
+  await runCommand(`payment ${matchSale.sale} cash=2,card`);
+  await send({ op: 'payment', sale: matchSale.sale, payment: { kind: 'cash', given: 2_000 } });
 
   // One ticket of the first hold stays unsold.
-  const { hold } = await say<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
+  const { hold } = await runCommand<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
   await buy(`2 ${gala} --hold ${hold}`);
-  const other = await say<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
-  await say(`hold release ${other.hold}`);
+  const secondHold = await runCommand<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
+  await runCommand(`hold release ${secondHold.hold}`);
 
-  await ask({ op: 'print', sale: cash.sale, tickets: ticketsOf(cash) });
-  await ask({ op: 'confirm', sale: cash.sale, tickets: ticketsOf(cash) });
-  await ask({ op: 'print', sale: cash.sale, tickets: ticketsOf(cash) });
-  await ask({ op: 'print', sale: cash.sale, tickets: [], receipt: true });
-  await ask({ op: 'confirm', sale: cash.sale, tickets: [], receipt: true, missing: [0] });
-  await ask({ op: 'print', sale: parts.sale, tickets: ticketsOf(parts) });
-  await ask({ op: 'confirm', sale: parts.sale, tickets: ticketsOf(parts), missing: [0, 0, 0] });
+  await send({ op: 'print', sale: cashSale.sale, tickets: ticketsOf(cashSale) });
+  await send({ op: 'confirm', sale: cashSale.sale, tickets: ticketsOf(cashSale) });
+  await send({ op: 'print', sale: cashSale.sale, tickets: ticketsOf(cashSale) });
+  await send({ op: 'print', sale: cashSale.sale, tickets: [], receipt: true });
+  await send({ op: 'confirm', sale: cashSale.sale, tickets: [], receipt: true, missing: [0] });
+  await send({ op: 'print', sale: splitSale.sale, tickets: ticketsOf(splitSale) });
+  await send({ op: 'confirm', sale: splitSale.sale, tickets: ticketsOf(splitSale), missing: [0, 0, 0] });
 
-  const code = await codeIn(cash, 0);
-  for (const action of ['', '--undo', '', '--out', '']) await say(`admit ${code} --event ${gala} ${action}`);
-  await say(`admit ${await codeIn(card, 0)} --event ${gala}`);
-  await say(`admit ${await codeIn(match, 0)}`);
-  await say(`admit ${await codeIn(match, 0)} --undo --manager`);
+  const code = await ticketCodeAt(cashSale, 0);
+  for (const action of ['', '--undo', '', '--out', '']) await runCommand(`admit ${code} --event ${gala} ${action}`);
+  await runCommand(`admit ${await ticketCodeAt(cardSale, 0)} --event ${gala}`);
+  await runCommand(`admit ${await ticketCodeAt(matchSale, 0)}`);
+  await runCommand(`admit ${await ticketCodeAt(matchSale, 0)} --undo --manager`);
 
-  await say(`void ${parts.sale} --ticket ${gala}/${parts.tickets[0]} --reason too many`);
-  await ask({ op: 'void', sale: cash.sale, manager: true, expects: { cash: 6_500, card: 0 }, reason: 'ill' });
-  await ask({ op: 'void', sale: match.sale, undo: true });
-  const wrong = await buy(`2 ${gala}`);
-  await say(`cancel ${wrong.requestId}`);
-  await say(`cancel never-${name}`);
-  await say(`event cancel ${rained}`);
-  await say(`void ${late.sale} --ticket ${rained}/1`);
+  await runCommand(`void ${splitSale.sale} --ticket ${gala}/${splitSale.tickets[0]} --reason too many`);
+  await send({ op: 'void', sale: cashSale.sale, manager: true, expects: { cash: 6_500, card: 0 }, reason: 'ill' });
+  await send({ op: 'void', sale: matchSale.sale, undo: true });
+  const mistakenSale = await buy(`2 ${gala}`);
+  await runCommand(`cancel ${mistakenSale.requestId}`);
+  await runCommand(`cancel never-${name}`);
+  await runCommand(`event cancel ${cancelledEvent}`);
+  await runCommand(`void ${mixedSale.sale} --ticket ${cancelledEvent}/1`);
 
-  await say('shift out 20 --reason bank');
-  await say('shift in 5 --reason change');
-  await say('shift close 100');
-  await say('shift open 50');
+  await runCommand('shift out 20 --reason bank');
+  await runCommand('shift in 5 --reason change');
+  await runCommand('shift close 100');
+  await runCommand('shift open 50');
   await buy(`1 ${gala}`);
 }

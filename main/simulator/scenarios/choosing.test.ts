@@ -12,8 +12,8 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     site.crash(1);
     site.heal();
     // Kiosk 3 has seen none of this. It must not propose a new value in a slot that kiosk 2 has applied.
-    const asked = site.buy(3, 1);
-    expect(awaitResult(site, asked)).toMatchObject({ ok: true });
+    const request = site.buy(3, 1);
+    expect(awaitResult(site, request)).toMatchObject({ ok: true });
     awaitConvergence(site);
     expect(site.checker.length).toBeGreaterThan(before);
     expect(site.sold(3)).toBe(11);
@@ -33,13 +33,13 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     // 1, 2 and 4 are three of five and continue. The checker sees that each slot has a majority of its own configuration.
     expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     site.isolate(4);
-    const stranded = site.buy(1, 1);
+    const blockedSale = site.buy(1, 1);
     site.run(3_000);
     // Kiosks 1 and 2 were a majority of the old three members, but are not a majority of the new five.
-    expect(stranded.result).toBeNull();
+    expect(blockedSale.result).toBeNull();
     site.heal();
     awaitResult(site, added);
-    awaitResult(site, stranded);
+    awaitResult(site, blockedSale);
     awaitConvergence(site);
     expect(site.sold(5)).toBe(2);
   });
@@ -67,9 +67,9 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     site.isolate(3);
     expect(awaitResult(site, site.buy(1, 1))).toMatchObject({ ok: true });
     site.isolate(4);
-    const stranded = site.buy(1, 1);
+    const blockedSale = site.buy(1, 1);
     site.run(3_000);
-    expect(stranded.result).toBeNull();
+    expect(blockedSale.result).toBeNull();
   });
 
   it('S5: a gap is filled with a no-op only if nobody in the majority has a value for it', () => {
@@ -79,9 +79,9 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     // Single Accepts get lost while the leader has several in flight. Then it crashes.
     site.faults = { ...site.faults, loss: 0.4 };
     const sales = Array.from({ length: 12 }, () => {
-      const asked = site.buy(leader, 1);
+      const request = site.buy(leader, 1);
       site.run(2);
-      return asked;
+      return request;
     });
     site.crash(leader);
     site.faults = { ...site.faults, loss: 0 };

@@ -5,21 +5,21 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
   it('S18: a request is sold once, at whichever kiosk the clerk repeats it', () => {
     const site = openSite(seed);
     const leader = site.leader()!;
-    const [one = 0, two = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
+    const [follower = 0, otherFollower = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     const sale = site.buy(leader, 3);
     // The others accept it, and the leader crashes before it answers.
     site.run(4);
     site.crash(leader);
-    const again = site.retry(one, sale);
-    const third = site.retry(two, sale);
-    const first = awaitResult(site, again);
+    const repeat = site.retry(follower, sale);
+    const third = site.retry(otherFollower, sale);
+    const first = awaitResult(site, repeat);
     expect(first).toMatchObject({ ok: true });
     expect(awaitResult(site, third)).toEqual(first);
     site.start(leader);
     site.run(2_000);
     expect(awaitResult(site, site.retry(leader, sale))).toEqual(first);
     awaitConvergence(site);
-    expect(site.sold(one)).toBe(3);
+    expect(site.sold(follower)).toBe(3);
   });
 
   it('S18: a used id with other contents is refused', () => {
@@ -34,7 +34,7 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     const site = openSite(seed, { capacity: 5 });
     awaitResult(site, site.buy(1, 4));
     awaitConvergence(site);
-    const results = [2, 3].map((kiosk) => site.buy(kiosk, 1)).map((asked) => awaitResult(site, asked));
+    const results = [2, 3].map((kiosk) => site.buy(kiosk, 1)).map((request) => awaitResult(site, request));
     expect(results.filter(({ ok }) => ok)).toHaveLength(1);
     expect(results.find(({ ok }) => !ok)).toMatchObject({ reason: 'sold_out' });
     awaitConvergence(site);

@@ -4,23 +4,22 @@ import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 const HOUR_MS = 60 * 60 * 1_000;
 
-
 describe.each(SEEDS)('clocks, seed %i', (seed) => {
-  const timeOf = (site: ReturnType<typeof openSite>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);
+  const siteHours = (site: ReturnType<typeof openSite>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);
 
   it.each([13, -13])('a kiosk that is off by %i hours neither leads nor sets the time', (hours) => {
     const site = openSite(seed);
-    const wrong = site.leader()!;
+    const skewedKiosk = site.leader()!;
     const salesEnd = new Date(EPOCH_MS + 5 * HOUR_MS).toISOString();
     expect(awaitResult(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({
       ok: true,
     });
-    site.kiosk(wrong).clockOff = hours * HOUR_MS;
-    expect(site.until(() => site.leader() !== null && site.leader() !== wrong, 10_000)).toBe(true);
-    const sold = awaitResult(site, site.buy(wrong, 1));
+    site.kiosk(skewedKiosk).clockOff = hours * HOUR_MS;
+    expect(site.until(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
+    const sold = awaitResult(site, site.buy(skewedKiosk, 1));
     expect(sold).toMatchObject({ ok: true });
     awaitConvergence(site);
-    expect(timeOf(site)).toBe(0);
+    expect(siteHours(site)).toBe(0);
   });
 
   it('sales end at the agreed time, without a sale', () => {

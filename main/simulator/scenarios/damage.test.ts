@@ -44,17 +44,17 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
   it('S14: a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
     const site = openSite(seed);
     const leader = site.leader()!;
-    const lost = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    const other = [1, 2, 3].find((kiosk) => kiosk !== leader && kiosk !== lost)!;
+    const victim = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
+    const other = [1, 2, 3].find((kiosk) => kiosk !== leader && kiosk !== victim)!;
     awaitResult(site, site.buy(leader, 2));
-    site.crash(lost);
-    site.wipe(lost, true);
-    site.start(lost);
-    expect(site.until(() => site.view(lost).lostData, 5_000)).toBe(true);
+    site.crash(victim);
+    site.wipe(victim, true);
+    site.start(victim);
+    expect(site.until(() => site.view(victim).lostData, 5_000)).toBe(true);
     // It can't be added as another member.
-    expect(awaitResult(site, site.change(leader, 'add', lost))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(awaitResult(site, site.change(lost, 'readmit', lost))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(leader).inForce && !site.view(lost).lostData, 10_000)).toBe(true);
+    expect(awaitResult(site, site.change(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(awaitResult(site, site.change(victim, 'readmit', victim))).toMatchObject({ ok: true });
+    expect(site.until(() => site.view(leader).inForce && !site.view(victim).lostData, 10_000)).toBe(true);
     expect(site.checker.members).toHaveLength(3);
     // Its vote counts: the site sells without the other kiosk.
     site.crash(other);
@@ -108,18 +108,18 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       }
       for (const kiosk of [1, 2, 4]) site.crash(kiosk);
       // Only this kiosk has accepted the sale. A recovery is allowed to treat it as chosen.
-      const open = site.buy(3, 1);
+      const pendingSale = site.buy(3, 1);
       site.run(3_000);
-      expect(open.result).toBeNull();
+      expect(pendingSale.result).toBeNull();
       expect(site.view(3)).toMatchObject({ majority: false, canPropose: false });
       site.recover(3);
       expect(site.view(3)).toMatchObject({ generation: 2, members: [{ kiosk: 3 }] });
-      expect(awaitResult(site, open)).toMatchObject({ ok: true });
+      expect(awaitResult(site, pendingSale)).toMatchObject({ ok: true });
       expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
       site.start(1);
-      const old = site.buy(1, 1);
+      const oldGenerationSale = site.buy(1, 1);
       site.run(3_000);
-      expect(old.result).toBeNull();
+      expect(oldGenerationSale.result).toBeNull();
       expect(site.view(1)).toMatchObject({ generation: 1, connected: [] });
       site.crash(1);
       site.crash(3);

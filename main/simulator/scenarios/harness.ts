@@ -12,12 +12,12 @@ export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site
   return site;
 }
 
-export function awaitResult(site: Site, asked: ClientRequest, withinMs = 10_000) {
+export function awaitResult(site: Site, request: ClientRequest, withinMs = 10_000) {
   expect(
-    site.until(() => asked.result !== null, withinMs),
-    `${asked.command.requestId} has no answer within ${withinMs} ms`,
+    site.until(() => request.result !== null, withinMs),
+    `${request.command.requestId} has no answer within ${withinMs} ms`,
   ).toBe(true);
-  return asked.result!;
+  return request.result!;
 }
 
 export function awaitConvergence(site: Site, withinMs = 10_000): void {

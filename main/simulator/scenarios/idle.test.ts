@@ -6,7 +6,7 @@ import { awaitResult, openSite } from './harness';
 
 const reserves = (site: Site) => site.kiosk(1).tickets.reserves;
 
-function season(initialMembers: number, events: number, capacity: number, keep: number): Site {
+function openSiteWithEvents(initialMembers: number, events: number, capacity: number, keep: number): Site {
   const site = openSite(1, { initialMembers, capacity, keep });
   checkIdle(site);
   for (let index = 1; index < events; index += 1) createEvent(site, 1, `event${index}`, capacity, keep);
@@ -21,7 +21,7 @@ describe('an idle site writes nothing', () => {
     [5, 40, 14, 3],
     [9, 3, 100, 10],
   ])('with %i kiosks and %i events of %i tickets, keep %i', (kiosks, events, capacity, keep) => {
-    const site = season(kiosks, events, capacity, keep);
+    const site = openSiteWithEvents(kiosks, events, capacity, keep);
     expect(reserves(site).open.length).toBeGreaterThanOrEqual(3);
     const { length } = site.checker;
     site.crash(2);
@@ -31,7 +31,7 @@ describe('an idle site writes nothing', () => {
   });
 
   it('once a recall has ended, while a kiosk is away', () => {
-    const site = season(3, 3, 100, 10);
+    const site = openSiteWithEvents(3, 3, 100, 10);
     site.crash(3);
     expect(awaitResult(site, site.buy(1, 95))).toMatchObject({ reason: 'not_enough' });
     checkIdle(site, 20_000);
@@ -39,14 +39,14 @@ describe('an idle site writes nothing', () => {
   });
 
   it('when no side has a majority, and a sale is not reported', () => {
-    const site = season(4, 3, 100, 10);
+    const site = openSiteWithEvents(4, 3, 100, 10);
     site.split([1, 2], [3, 4]);
     expect(awaitResult(site, site.buy(1))).toMatchObject({ unreported: true });
     checkIdle(site, 20_000);
   });
 
   it('when a kiosk has not heard that its certificate is revoked', () => {
-    const site = season(3, 1, 1_000, 10);
+    const site = openSiteWithEvents(3, 1, 1_000, 10);
     site.revoked.add(3);
     checkIdle(site);
     expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ heldBack: 10 });
@@ -54,7 +54,7 @@ describe('an idle site writes nothing', () => {
 });
 
 it('a sale does not make the kiosks renew full reserves', () => {
-  const site = season(3, 12, 1_500, 100);
+  const site = openSiteWithEvents(3, 12, 1_500, 100);
   const before = site.checker.reserves.commands.length;
   for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy(1, 10));
   checkIdle(site);

@@ -11,10 +11,10 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
       const change = site.change(leader, 'leader', successor);
       for (let tick = 0; tick < 30; tick += 1) {
         for (const kiosk of [1, 2, 3]) {
-          const asked = site.buy(kiosk, 1);
+          const request = site.buy(kiosk, 1);
           const at = site.now;
           site.run(0);
-          sales.push({ at, done: () => asked.result !== null });
+          sales.push({ at, done: () => request.result !== null });
         }
         site.run(10);
         for (const sale of sales)
@@ -55,13 +55,13 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
 
   it('S30: a leader whose disk takes two seconds per write hands over, and does not lead again', () => {
     const site = openSite(seed);
-    const slow = site.leader()!;
-    site.slowDisk(slow, 2_000);
+    const slowKiosk = site.leader()!;
+    site.slowDisk(slowKiosk, 2_000);
     for (let sale = 0; sale < 40; sale += 1) {
-      site.buy([1, 2, 3].find((kiosk) => kiosk !== slow) ?? 1, 1);
+      site.buy([1, 2, 3].find((kiosk) => kiosk !== slowKiosk) ?? 1, 1);
       site.run(100);
     }
-    expect(site.until(() => site.leader() !== null && site.leader() !== slow, 5_000)).toBe(true);
+    expect(site.until(() => site.leader() !== null && site.leader() !== slowKiosk, 5_000)).toBe(true);
     const next = site.leader()!;
     for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy(next, 1), 1_000)).toMatchObject({ ok: true });
     site.run(3_000);
@@ -74,14 +74,14 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const leader = site.leader()!;
     const at = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
     const removal = site.change(at, 'remove', leader);
-    let waited = 0;
+    let longestWaitMs = 0;
     for (let sale = 0; sale < 40; sale += 1) {
-      const began = site.now;
+      const startedAt = site.now;
       expect(awaitResult(site, site.buy(at, 1), 2_000)).toMatchObject({ ok: true });
-      waited = Math.max(waited, site.now - began);
+      longestWaitMs = Math.max(longestWaitMs, site.now - startedAt);
     }
     expect(awaitResult(site, removal)).toMatchObject({ ok: true });
-    expect(waited).toBeLessThan(400);
+    expect(longestWaitMs).toBeLessThan(400);
     expect(site.until(() => site.view(leader).role === 'removed', 5_000)).toBe(true);
     expect(site.view(leader).removedFrom).toBe(site.view(at).inForceFrom);
   });
@@ -99,13 +99,13 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const site = openSite(seed, { kiosks: 5 });
     for (const kiosk of [4, 5]) site.crash(kiosk);
     site.run(2_000);
-    const four = site.change(1, 'add', 4);
-    const five = site.change(2, 'add', 5, 'add-five');
+    const addFour = site.change(1, 'add', 4);
+    const addFive = site.change(2, 'add', 5, 'add-five');
     site.run(1_500);
     expect(awaitResult(site, site.change(3, 'remove', 4))).toMatchObject({ ok: true });
-    expect(awaitResult(site, four)).toMatchObject({ ok: false, reason: 'withdrawn' });
+    expect(awaitResult(site, addFour)).toMatchObject({ ok: false, reason: 'withdrawn' });
     expect(awaitResult(site, site.cancel(3, 'add-five'))).toMatchObject({ ok: true });
-    expect(awaitResult(site, five)).toMatchObject({ ok: false, reason: 'withdrawn' });
+    expect(awaitResult(site, addFive)).toMatchObject({ ok: false, reason: 'withdrawn' });
     for (const kiosk of [4, 5]) site.start(kiosk);
     site.run(5_000);
     expect(site.checker.members.map(({ kiosk }) => kiosk)).toEqual([1, 2, 3]);
@@ -126,9 +126,9 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   });
 
   it('S34: commands of a new version are proposed once all members understand them; an old kiosk stops and says so', () => {
-    const mixed = openSite(seed, { supports: new Map([1, 2].map((id) => [id, 2])) });
-    for (let sale = 0; sale < 5; sale += 1) awaitResult(mixed, mixed.buy(1, 1));
-    expect(mixed.kiosk(1).tickets.commandsVersion).toBe(1);
+    const mixedSite = openSite(seed, { supports: new Map([1, 2].map((id) => [id, 2])) });
+    for (let sale = 0; sale < 5; sale += 1) awaitResult(mixedSite, mixedSite.buy(1, 1));
+    expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(1);
     const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, 2])) });
     awaitResult(site, site.buy(1, 1));
     expect(site.until(() => site.kiosk(1).tickets.commandsVersion === 2, 5_000)).toBe(true);

@@ -47,13 +47,13 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     site.wipe(2);
     site.heal();
     site.start(2);
-    const stranded = site.buy(3, 1);
+    const blockedSale = site.buy(3, 1);
     site.run(5_000);
     // Kiosks 2 and 3 are running, but they are no majority, because kiosk 2 has lost its vote.
-    expect(stranded.result).toBeNull();
+    expect(blockedSale.result).toBeNull();
     expect(site.view(2).role).toBe(site.kiosk(2).tickets.applied > 0 ? 'learner' : 'founding');
     site.start(1);
-    expect(awaitResult(site, stranded)).toMatchObject({ ok: true });
+    expect(awaitResult(site, blockedSale)).toMatchObject({ ok: true });
     awaitConvergence(site);
     expect(site.view(2).role).toBe('learner');
     expect(site.sold(2)).toBe(5);
@@ -111,7 +111,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
   it('S32: a site grows from one to three to five and shrinks to three under load, and nothing is lost', () => {
     const site = openSite(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
     const sales: ClientRequest[] = [];
-    const under = (change: ClientRequest) => {
+    const sellDuring = (change: ClientRequest) => {
       const selling = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
       expect(
         site.until(() => {
@@ -122,8 +122,8 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
       expect(change.result).toMatchObject({ ok: true });
     };
     awaitResult(site, site.buy(1, 1));
-    for (const kiosk of [2, 3, 4, 5]) under(site.change(1, 'add', kiosk));
-    for (const kiosk of [1, 2]) under(site.change(4, 'remove', kiosk));
+    for (const kiosk of [2, 3, 4, 5]) sellDuring(site.change(1, 'add', kiosk));
+    for (const kiosk of [1, 2]) sellDuring(site.change(4, 'remove', kiosk));
     for (const kiosk of [1, 2]) site.crash(kiosk);
     for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     awaitConvergence(site);
@@ -137,13 +137,13 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const site = openSite(seed, { kiosks: 4 });
     addKiosks(site, 1, [4]);
     const leader = site.leader()!;
-    const away = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
-    const at = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== away)!;
-    site.crash(away);
-    awaitResult(site, site.change(at, 'remove', away));
+    const offlineKiosk = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
+    const at = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== offlineKiosk)!;
+    site.crash(offlineKiosk);
+    awaitResult(site, site.change(at, 'remove', offlineKiosk));
     expect(site.until(() => site.view(at).inForce, 10_000)).toBe(true);
-    site.start(away);
-    expect(site.until(() => site.view(away).role === 'removed', 5_000)).toBe(true);
+    site.start(offlineKiosk);
+    expect(site.until(() => site.view(offlineKiosk).role === 'removed', 5_000)).toBe(true);
     expect(site.leader()).toBe(leader);
   });
 

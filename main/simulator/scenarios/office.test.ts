@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { PIN } from '../../tickets/fixtures';
 import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
-
 describe.each(SEEDS)('the box office, seed %i', (seed) => {
   it('admits one person with a ticket that two doors scan at once, also if the leader dies meanwhile', () => {
     const site = openSite(seed);
@@ -36,7 +35,7 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     const sales = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
     const closing = site.submit(2, { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     const late = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
-    const results = [...sales, ...late].map((asked) => awaitResult(site, asked));
+    const results = [...sales, ...late].map((request) => awaitResult(site, request));
     const counted = results.filter(({ ok }) => ok).length;
     for (const result of results) if (!result.ok) expect(result.reason).toBe('no_shift');
     expect(awaitResult(site, closing)).toMatchObject({ ok: true, closed: { z: 1, expected: 1_000 + counted * 2_405 } });
@@ -47,8 +46,8 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
   it('is complete in the snapshot for a kiosk that was away', () => {
     const site = openSite(seed, { snapshotEvery: 5, keptSlots: 2 });
     const leader = site.leader()!;
-    const away = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    site.isolate(away);
+    const offlineKiosk = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
+    site.isolate(offlineKiosk);
     const clerk = { target: 'ann', name: 'Ann', permissions: ['clerks' as const], pin: PIN };
     expect(awaitResult(site, site.submit(leader, { op: 'clerk', action: { kind: 'add', ...clerk } }))).toMatchObject({ ok: true });
     awaitResult(site, site.submit(leader, { op: 'shift', action: { kind: 'open', float: 500 } }));
@@ -59,11 +58,13 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     });
     site.heal();
     awaitConvergence(site);
-    const { tickets } = site.kiosk(away);
+    const { tickets } = site.kiosk(offlineKiosk);
     expect(tickets.clerks.all()).toMatchObject([{ id: 'ann', active: true }]);
     expect(tickets.shifts.view(1)).toMatchObject({ closed: { z: 1 } });
     expect(tickets.events()[0]).toMatchObject({ capacity: 50, sold: 20 });
-    expect(awaitResult(site, site.submit(away, { op: 'event', action: { kind: 'close', event: 'demo' } }))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.submit(offlineKiosk, { op: 'event', action: { kind: 'close', event: 'demo' } }))).toMatchObject({
+      ok: true,
+    });
     expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: false, reason: 'closed' });
     awaitConvergence(site);
   });

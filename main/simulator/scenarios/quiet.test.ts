@@ -3,14 +3,14 @@ import type { Site } from '../site';
 import { awaitResult, openSite, SEEDS } from './harness';
 
 /** Runs the site for ten seconds, and returns the number of messages sent. */
-function traffic(site: Site): number {
+function countMessages(site: Site): number {
   const sum = () => [...site.messageCounts.values()].reduce((all, count) => all + count, 0);
   const before = sum();
   site.run(10_000);
   return sum() - before;
 }
 
-function quiet(seed: number): Site {
+function openIdleSite(seed: number): Site {
   const site = openSite(seed);
   awaitResult(site, site.buy(1));
   site.run(75_000);
@@ -22,11 +22,11 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
     const site = openSite(seed);
     awaitResult(site, site.buy(1));
     site.run(1_000);
-    const busy = traffic(site);
+    const busyCount = countMessages(site);
     const leader = site.leader()!;
     const { ballot } = site.view(leader);
     site.run(65_000);
-    expect(traffic(site)).toBeLessThan(busy / 4);
+    expect(countMessages(site)).toBeLessThan(busyCount / 4);
     for (const kiosk of [1, 2, 3]) {
       expect(awaitResult(site, site.buy(kiosk), 60)).toMatchObject({ ok: true });
       site.run(70_000);
@@ -36,7 +36,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
 
   it('replaces a silent leader within about two seconds, and as fast as usual once somebody uses a kiosk', () => {
     for (const touched of [false, true]) {
-      const site = quiet(seed);
+      const site = openIdleSite(seed);
       const leader = site.leader()!;
       const other = leader === 1 ? 2 : 1;
       if (touched) site.kiosk(other).input({ type: 'activity' });

@@ -5,27 +5,27 @@ import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, openSite } from './harness';
 
 const reserves = (site: Site, at = 1) => site.kiosk(at).tickets.reserves;
-const own = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
+const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
 
-function becomes(site: Site, condition: () => boolean): void {
+function waitUntil(site: Site, condition: () => boolean): void {
   expect(site.until(condition, 15_000), String(condition)).toBe(true);
 }
 
 /** Three kiosks with ten of a hundred tickets each. */
-function lent(seed: number, options: Partial<SiteOptions> = {}): Site {
+function openSiteWithReserves(seed: number, options: Partial<SiteOptions> = {}): Site {
   const site = openSite(seed, { keep: 10, capacity: 100, ...options });
-  becomes(site, () => reserves(site).open.length === 3 && site.converged());
+  waitUntil(site, () => reserves(site).open.length === 3 && site.converged());
   return site;
 }
 
 function cutOff(site: Site, id: number): void {
   site.isolate(id, true);
-  becomes(site, () => own(site, id).alone);
+  waitUntil(site, () => escrowView(site, id).alone);
 }
 
 function reconnect(site: Site, id: number): void {
   site.heal();
-  becomes(site, () => own(site, id).unreported.length === 0 && own(site, id).left.length > 0 && site.converged());
+  waitUntil(site, () => escrowView(site, id).unreported.length === 0 && escrowView(site, id).left.length > 0 && site.converged());
 }
 
 function sell(site: Site, id: number, n = 1, requestId?: string) {
@@ -49,7 +49,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('let all kiosks sell at once after a power cut without a network, and report in pages', () => {
-    const site = lent(seed, { keep: 60, capacity: 1_000 });
+    const site = openSiteWithReserves(seed, { keep: 60, capacity: 1_000 });
     site.run(2_000);
     for (const id of [1, 2, 3]) {
       site.crash(id);
@@ -60,38 +60,38 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
       for (let left = 59; left >= 0; left -= 1) expect(sell(site, id)).toMatchObject({ unreported: true, remaining: left });
     }
     for (const id of [1, 2, 3]) reconnect(site, id);
-    expect(own(site, 2)).toMatchObject({ reported: { sales: 60, notes: [] }, left: [{ n: 60 }] });
+    expect(escrowView(site, 2)).toMatchObject({ reported: { sales: 60, notes: [] }, left: [{ n: 60 }] });
     expect(site.sold(1)).toBe(180);
   });
 
   it('replace a try that was chosen while its answer was cut off', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     const id = (site.leader()! % 3) + 1;
     for (const other of [1, 2, 3]) site.cutOneWay(other, id);
     const { sale } = sell(site, id, 2, 'x');
     expect(site.sold(site.leader()!)).toBe(2);
     reconnect(site, id);
-    expect(own(site, id).reported?.notes).toMatchObject([{ kind: 'replaced', sale }]);
+    expect(escrowView(site, id).reported?.notes).toMatchObject([{ kind: 'replaced', sale }]);
     expect(site.sold(1)).toBe(2);
     for (const other of [1, 2, 3]) expect(sell(site, other, 2, 'x').sale).toBe(sale);
   });
 
   it('do not sell a request again that was answered just before a power cut', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     const { sale } = sell(site, 3, 2, 'x');
     site.run(100);
     site.crash(3);
     site.isolate(3, true);
     site.start(3);
-    const again = site.buy(3, 2, 'x');
+    const repeat = site.buy(3, 2, 'x');
     sell(site, 3);
     reconnect(site, 3);
-    expect(awaitResult(site, again)).toMatchObject({ sale });
+    expect(awaitResult(site, repeat)).toMatchObject({ sale });
     expect(site.sold(1)).toBe(3);
   });
 
   it("do not cancel the other kiosk's sale of a request that was sold twice", () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     cutOff(site, 3);
     for (const id of [3, 1]) sell(site, id, 1, 'x');
     reconnect(site, 3);
@@ -99,7 +99,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('stop a kiosk that has lost its ledger and its counter', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     site.run(100);
     site.crash(3);
     site.lose(3, 0);
@@ -110,18 +110,18 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('end in the ledger when nothing is to be kept, and begin again', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     for (const [keep, last] of [
       [0, 'ended'],
       [5, 'begun'],
     ] as const) {
       site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', keep } });
-      becomes(site, () => site.kiosk(3).recorded.at(-1)?.t === last && (own(site, 3).left[0]?.n ?? 0) === keep);
+      waitUntil(site, () => site.kiosk(3).recorded.at(-1)?.t === last && (escrowView(site, 3).left[0]?.n ?? 0) === keep);
     }
   });
 
   it('keep only the first customer waiting for a kiosk whose disk hangs', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     const leader = site.leader()!;
     site.slowDisk((leader % 3) + 1, 100_000);
     expect(awaitResult(site, site.buy(leader, 95), 12_000)).toMatchObject({ remaining: 90 });
@@ -129,7 +129,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('sell no request that is being cancelled, and cancel none that they have sold', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     cutOff(site, 3);
     site.cancel(3, 'x');
     const cancelled = site.buy(3, 1, 'x');
@@ -140,7 +140,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('are reported before their shift is closed at the same kiosk', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     awaitResult(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 0 } }));
     cutOff(site, 3);
     awaitResult(site, site.submit(3, { op: 'buy', items: [{ event: 'demo', category: 'adult', n: 1 }], shift: 1 }));
@@ -150,7 +150,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it("keep the site's time at a kiosk whose clock is wrong", () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     site.kiosk(3).clockOff = 5 * 3_600_000;
     site.run(2_000);
     cutOff(site, 3);
@@ -159,16 +159,16 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('come back for a buy that needs them, also where that takes more than a second', () => {
-    const near = lent(seed);
-    expect(awaitResult(near, near.buy(2, 100), 150)).toMatchObject({ ok: true });
-    const far = lent(seed);
-    far.faults = { ...CALM, delayMin: 300, delayMax: 350 };
-    far.run(20_000);
-    expect(sell(far, 2, 100).remaining).toBe(0);
+    const fastSite = openSiteWithReserves(seed);
+    expect(awaitResult(fastSite, fastSite.buy(2, 100), 150)).toMatchObject({ ok: true });
+    const slowSite = openSiteWithReserves(seed);
+    slowSite.faults = { ...CALM, delayMin: 300, delayMax: 350 };
+    slowSite.run(20_000);
+    expect(sell(slowSite, 2, 100).remaining).toBe(0);
   });
 
   it('of a kiosk that is cut off are named when the rest is sold out', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     cutOff(site, 3);
     sell(site, 1, 90);
     expect(awaitResult(site, site.buy(2), 1_200)).toMatchObject({
@@ -182,7 +182,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
 
   it('let both kiosks of a minority sell while they still reach each other', () => {
     const site = openSite(seed, { initialMembers: 5, keep: 10 });
-    becomes(site, () => reserves(site).open.length === 5 && site.converged());
+    waitUntil(site, () => reserves(site).open.length === 5 && site.converged());
     site.split([1, 2], [3, 4, 5]);
     expect([1, 2, 3].map((id) => sell(site, id, 10).unreported)).toEqual([true, true, undefined]);
     for (const id of [1, 2]) reconnect(site, id);
@@ -190,7 +190,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('shrink with the pool', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     sell(site, 1, 65);
     site.run(500);
     expect(site.kiosk(1).tickets.events()[0]!.lent).toBeLessThanOrEqual(12);
@@ -198,17 +198,17 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it.each([true, false])('come back before their kiosk is removed if it is linked: %s', (linked) => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     if (!linked) cutOff(site, 3);
     expect(awaitResult(site, site.change(1, 'remove', 3))).toMatchObject({ ok: true });
     expect(reserves(site).open.some(({ kiosk }) => kiosk === 3)).toBe(!linked);
   });
 
   it('are written off as stolen once the certificate is revoked', () => {
-    const site = lent(seed);
+    const site = openSiteWithReserves(seed);
     site.crash(3);
     site.revoked.add(3);
-    becomes(site, () => reserves(site).open.length === 2);
+    waitUntil(site, () => reserves(site).open.length === 2);
     awaitConvergence(site);
     expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });
   });

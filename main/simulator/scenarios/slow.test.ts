@@ -14,19 +14,19 @@ const NETWORKS = [
 
 describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
   it.each(SEEDS)('a leader is elected, sells, and is replaced when it dies, seed %i', (seed) => {
-    const trip = 2 * delayMax;
+    const roundTripMs = 2 * delayMax;
     const site = new Site({ seed, initialMembers: 3, faults: { ...CALM, delayMin, delayMax } });
-    site.awaitLeader(10 * trip + 2_000);
-    for (const kiosk of [1, 2, 3]) expect(awaitResult(site, site.buy(kiosk), 4 * trip + 500)).toMatchObject({ ok: true });
+    site.awaitLeader(10 * roundTripMs + 2_000);
+    for (const kiosk of [1, 2, 3]) expect(awaitResult(site, site.buy(kiosk), 4 * roundTripMs + 500)).toMatchObject({ ok: true });
     // Two kiosks may have campaigned at the same time. From now on, none may campaign.
-    site.run(5 * trip);
-    const leader = site.awaitLeader(10 * trip);
+    site.run(5 * roundTripMs);
+    const leader = site.awaitLeader(10 * roundTripMs);
     const { ballot } = site.view(leader);
-    site.run(20 * trip + 5_000);
+    site.run(20 * roundTripMs + 5_000);
     expect([site.leader(), site.view(leader).ballot]).toEqual([leader, ballot]);
     site.crash(leader);
     const [other] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
-    expect(awaitResult(site, site.buy(other!), 10 * trip + 2_000)).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(other!), 10 * roundTripMs + 2_000)).toMatchObject({ ok: true });
   });
 });
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
-const SHORT = { snapshotEvery: 10, keptSlots: 2 };
+const FREQUENT_SNAPSHOTS = { snapshotEvery: 10, keptSlots: 2 };
 
 describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   it('S1: a new leader that lacks slots which the others dropped installs their snapshot first', () => {
-    const site = openSite(seed, SHORT);
+    const site = openSite(seed, FREQUENT_SNAPSHOTS);
     site.isolate(3);
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));
     expect(site.kiosk(2).disk.snapshot!.slot).toBeGreaterThan(20);
@@ -19,7 +19,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
 
   it('S16: a crash during an installation leaves the old state or the new one, and keeps the promise', () => {
     for (let moment = 0; moment < 12; moment += 1) {
-      const site = openSite(seed, SHORT);
+      const site = openSite(seed, FREQUENT_SNAPSHOTS);
       site.isolate(3);
       for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));
       site.heal();
@@ -33,7 +33,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   });
 
   it('S18: a snapshot contains the table of requests', () => {
-    const site = openSite(seed, SHORT);
+    const site = openSite(seed, FREQUENT_SNAPSHOTS);
     const sale = site.buy(1, 2, 'first');
     const first = awaitResult(site, sale);
     site.isolate(3);
@@ -48,7 +48,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   });
 
   it('S17: kiosks that were killed while applying have the same state at the same slot', () => {
-    const site = openSite(seed, SHORT);
+    const site = openSite(seed, FREQUENT_SNAPSHOTS);
     for (let round = 0; round < 6; round += 1) {
       for (let sale = 0; sale < 8; sale += 1) site.buy(((sale + round) % 3) + 1, 1);
       site.run(3 + round);
@@ -63,7 +63,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   });
 
   it('a new kiosk catches up by snapshot before it votes, while the site sells', () => {
-    const site = openSite(seed, { ...SHORT, kiosks: 5 });
+    const site = openSite(seed, { ...FREQUENT_SNAPSHOTS, kiosks: 5 });
     for (const kiosk of [4, 5]) site.isolate(kiosk);
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));
     site.heal();
@@ -75,7 +75,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   });
 
   it('no member is removed until a majority of the others has the whole history', () => {
-    const site = openSite(seed, { ...SHORT, kiosks: 5 });
+    const site = openSite(seed, { ...FREQUENT_SNAPSHOTS, kiosks: 5 });
     for (const kiosk of [4, 5]) site.crash(kiosk);
     site.run(100);
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));

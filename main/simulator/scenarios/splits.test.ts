@@ -12,9 +12,9 @@ function splits(n: number): { left: number[]; right: number[] }[] {
   });
 }
 
-function minority(site: Site, group: readonly number[], sold: readonly ClientRequest[]): void {
+function expectNoSales(site: Site, group: readonly number[], sold: readonly ClientRequest[]): void {
   // Requests at a minority get no answer during the split.
-  for (const asked of sold) if (group.includes(asked.command.kiosk)) expect(asked.result).toBeNull();
+  for (const request of sold) if (group.includes(request.command.kiosk)) expect(request.result).toBeNull();
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }
 
@@ -26,14 +26,14 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       const site = openSite(index + 1, { initialMembers: n });
       site.split(left, right, index % 2 === 0);
       site.run(1_000);
-      const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
+      const request = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
       site.run(1_500);
-      const [few, many] = left.length < half ? [left, right] : [right, left];
-      for (const sale of asked) if (many.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
+      const [minorityGroup, majorityGroup] = left.length < half ? [left, right] : [right, left];
+      for (const sale of request) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
       site.run(1_500);
-      minority(site, few, asked);
+      expectNoSales(site, minorityGroup, request);
       site.heal();
-      for (const sale of asked) awaitResult(site, sale);
+      for (const sale of request) awaitResult(site, sale);
       awaitConvergence(site);
       expect(site.sold(1)).toBe(n);
     }
@@ -44,13 +44,13 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       const site = openSite(index + 1, { initialMembers: n });
       for (const from of left) for (const to of right) site.cutOneWay(from, to);
       site.run(1_000);
-      const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
+      const request = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
       site.run(1_500);
-      const many = left.length < half ? right : left;
-      for (const sale of asked) if (many.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
+      const majorityGroup = left.length < half ? right : left;
+      for (const sale of request) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
       site.run(1_500);
       site.heal();
-      for (const sale of asked) awaitResult(site, sale);
+      for (const sale of request) awaitResult(site, sale);
       awaitConvergence(site);
       expect(site.sold(1)).toBe(n);
     }

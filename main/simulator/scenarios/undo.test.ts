@@ -7,15 +7,15 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const kiosk = site.leader()!;
     const other = [1, 2, 3].find((id) => id !== kiosk)!;
     site.isolate(kiosk);
-    const ghost = site.buy(kiosk, 4, 'ghost');
+    const unknownSale = site.buy(kiosk, 4, 'ghost');
     site.run(2_000);
-    site.withdraw(kiosk, ghost);
-    const given = site.cancel(kiosk, 'ghost');
+    site.withdraw(kiosk, unknownSale);
+    const cancel = site.cancel(kiosk, 'ghost');
     site.run(2_000);
     expect(awaitResult(site, site.buy(other, 3))).toMatchObject({ ok: true });
     site.heal();
-    expect(awaitResult(site, given)).toMatchObject({ ok: true, target: 'ghost' });
-    expect(awaitResult(site, site.retry(other, ghost))).toMatchObject({ ok: false, reason: 'cancelled' });
+    expect(awaitResult(site, cancel)).toMatchObject({ ok: true, target: 'ghost' });
+    expect(awaitResult(site, site.retry(other, unknownSale))).toMatchObject({ ok: false, reason: 'cancelled' });
     expect(awaitResult(site, site.buy(other, 2))).toMatchObject({ ok: true, remaining: 0 });
     awaitConvergence(site);
   });
@@ -26,7 +26,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const kiosk = [1, 2, 3].find((id) => id !== leader)!;
     const at = [1, 2, 3].find((id) => id !== leader && id !== kiosk)!;
     // The kiosk does not know whether this was sold.
-    const ghost = site.buy(kiosk, 2, 'ghost');
+    const unknownSale = site.buy(kiosk, 2, 'ghost');
     site.run(1);
     site.isolate(kiosk);
     site.run(500);
@@ -38,7 +38,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toContain('given-up');
     site.heal();
     expect(site.until(() => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000)).toBe(true);
-    expect(awaitResult(site, site.retry(at, ghost))).toMatchObject({ ok: false, reason: 'cancelled' });
+    expect(awaitResult(site, site.retry(at, unknownSale))).toMatchObject({ ok: false, reason: 'cancelled' });
     awaitConvergence(site);
     expect(site.sold(at)).toBe(0);
   });
@@ -67,14 +67,14 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const sale = awaitResult(site, site.buy(1, 2, 'sale'));
     if (!sale.ok || sale.op !== 'buy') throw new Error('not sold');
     // The power fails between the claim and the answer: nobody knows whether a page was printed.
-    const lost = site.print(1, sale.sale, [1, 2], 'claim');
+    const lostClaim = site.print(1, sale.sale, [1, 2], 'claim');
     site.run(6);
     site.crash(1);
-    const again = awaitResult(site, site.print(2, sale.sale, [1, 2]));
-    expect(again).toMatchObject({ ok: true, op: 'print' });
-    const first = awaitResult(site, site.retry(3, lost));
+    const repeat = awaitResult(site, site.print(2, sale.sale, [1, 2]));
+    expect(repeat).toMatchObject({ ok: true, op: 'print' });
+    const first = awaitResult(site, site.retry(3, lostClaim));
     // One of the two has the original of both tickets, the other has COPY 1.
-    const copies = [first, again].map((result) => (result.ok && result.op === 'print' ? result.copies.join() : ''));
+    const copies = [first, repeat].map((result) => (result.ok && result.op === 'print' ? result.copies.join() : ''));
     expect(copies.sort()).toEqual(['0,0', '1,1']);
     expect(awaitResult(site, site.cancel(2, 'sale'))).toMatchObject({ ok: false, reason: 'printed' });
     expect(awaitResult(site, site.void(3, sale.sale))).toMatchObject({ ok: true, total: 2_406 });

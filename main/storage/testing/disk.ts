@@ -86,7 +86,7 @@ export type Fault = 'kill' | 'EIO' | 'ENOSPC';
  */
 export class Disk {
   private readonly root = new Folder(1);
-  private numbers = 1;
+  private lastNumber = 1;
   /** The directory changes that are not synced yet. The two changes of a rename form one atomic group. */
   private changes: (readonly DirectoryChange[])[] = [];
   private readonly open = new Map<number, OpenFile>();
@@ -95,7 +95,7 @@ export class Disk {
   private fault: { readonly kind: Fault; calls: number; readonly pattern: string; readonly onFault: () => void } | null = null;
   private process = 1;
   /** Whether the process was killed. Its calls then never return. */
-  private ended = false;
+  private isKilled = false;
 
   constructor(private readonly random: Random) {}
 
@@ -108,7 +108,7 @@ export class Disk {
 
   /** Kills the process, with or without a power cut, and prepares the disk for the next one. */
   async restart(power: 'cut' | 'kept'): Promise<void> {
-    this.ended = true;
+    this.isKilled = true;
     // Let the old process run until it blocks in its next call.
     await new Promise(setImmediate);
     this.calls.push(`  power ${power}`);
@@ -116,12 +116,12 @@ export class Disk {
     this.open.clear();
     this.fault = null;
     this.process += 1;
-    this.ended = false;
+    this.isKilled = false;
   }
 
   private losePower(): void {
-    const kept = this.random.pick([0, 0.5, 1]);
-    for (const changes of this.changes) if (this.random.chance(kept)) for (const change of changes) change.folder.sync(change);
+    const survivalChance = this.random.pick([0, 0.5, 1]);
+    for (const changes of this.changes) if (this.random.chance(survivalChance)) for (const change of changes) change.folder.sync(change);
     this.changes = [];
     this.root.losePower(this.random);
   }
@@ -131,9 +131,9 @@ export class Disk {
     const { process } = this;
     for (let turns = this.random.int(0, 3); turns > 0; turns -= 1) await null;
     if (this.random.chance(0.05)) await new Promise(setImmediate);
-    if (this.ended || process !== this.process) return new Promise(() => {});
+    if (this.isKilled || process !== this.process) return new Promise(() => {});
     const result = work();
-    return this.ended ? new Promise(() => {}) : result;
+    return this.isKilled ? new Promise(() => {}) : result;
   }
 
   /**
@@ -144,14 +144,14 @@ export class Disk {
     const { fault } = this;
     const call = parts.join(' ');
     this.calls.push(call.replaceAll(`${MOUNT}/`, ''));
-    if (fault === null || this.ended) return !this.ended;
+    if (fault === null || this.isKilled) return !this.isKilled;
     fault.calls -= 1;
     if (fault.calls >= 0 || !call.includes(fault.pattern)) return true;
     this.fault = null;
     this.calls.push(`  ${fault.kind}`);
     fault.onFault();
     if (fault.kind !== 'kill') throw systemError(fault.kind);
-    this.ended = true;
+    this.isKilled = true;
     return false;
   }
 
@@ -216,15 +216,15 @@ export class Disk {
   }
 
   openFile(file: string, flags: string | number): number {
-    const how = typeof flags === 'number' ? flags : FLAGS[flags]!;
+    const openFlags = typeof flags === 'number' ? flags : FLAGS[flags]!;
     let node = this.find(file);
     if (node === undefined) {
-      if ((how & fs.constants.O_CREAT) === 0) throw systemError('ENOENT');
+      if ((openFlags & fs.constants.O_CREAT) === 0) throw systemError('ENOENT');
       node = new File(this.nextNumber());
       this.link([file, node]);
-    } else if (node instanceof File && (how & fs.constants.O_TRUNC) !== 0 && this.mayModify('empty', file)) node.set(EMPTY);
+    } else if (node instanceof File && (openFlags & fs.constants.O_TRUNC) !== 0 && this.mayModify('empty', file)) node.set(EMPTY);
     const descriptor = FIRST_DESCRIPTOR + this.nextNumber();
-    this.open.set(descriptor, { file, node, appends: (how & fs.constants.O_APPEND) !== 0 });
+    this.open.set(descriptor, { file, node, appends: (openFlags & fs.constants.O_APPEND) !== 0 });
     return descriptor;
   }
 
@@ -237,18 +237,18 @@ export class Disk {
     const { file, node, appends } = this.at(descriptor);
     const before = (node as File).bytes;
     const at = appends || position === null ? before.length : position;
-    const put = (length: number) => {
+    const writePrefix = (length: number) => {
       (node as File).set(Buffer.concat([before.subarray(0, at), bytes.subarray(0, length), before.subarray(at + length)]));
       return length;
     };
     try {
       if (!this.mayModify('write', file, at, bytes.length)) return bytes.length;
     } catch (error) {
-      put(this.random.int(0, bytes.length - 1));
+      writePrefix(this.random.int(0, bytes.length - 1));
       throw error;
     }
     const grows = at + bytes.length > before.length;
-    return put(grows && this.random.chance(0.05) ? this.random.int(1, bytes.length) : bytes.length);
+    return writePrefix(grows && this.random.chance(0.05) ? this.random.int(1, bytes.length) : bytes.length);
   }
 
   truncate(file: string | number, length: number): void {
@@ -260,7 +260,7 @@ export class Disk {
   async sync(descriptor: number): Promise<void> {
     const { file, node } = this.at(descriptor);
     const written = node instanceof File ? node.bytes : EMPTY;
-    const named = this.changes.filter((changes) => changes.some(({ folder }) => folder === node));
+    const folderChanges = this.changes.filter((changes) => changes.some(({ folder }) => folder === node));
     await this.call(() => {
       try {
         if (!this.mayModify('sync', file)) return;
@@ -270,8 +270,8 @@ export class Disk {
         throw error;
       }
       if (node instanceof File) node.sync(written);
-      for (const change of named.flat()) change.folder.sync(change);
-      this.changes = this.changes.filter((changes) => !named.includes(changes));
+      for (const change of folderChanges.flat()) change.folder.sync(change);
+      this.changes = this.changes.filter((changes) => !folderChanges.includes(changes));
     });
   }
 
@@ -286,8 +286,8 @@ export class Disk {
   }
 
   private nextNumber(): number {
-    this.numbers += 1;
-    return this.numbers;
+    this.lastNumber += 1;
+    return this.lastNumber;
   }
 }
 
@@ -359,18 +359,18 @@ function createWriteStream(file: string): Writable {
  * Redirects the calls for simulated paths and descriptors. It patches Node's own module, so that NeDB's calls are redirected too, and
  * must therefore run before NeDB is loaded.
  */
-function divert(target: object, calls: Readonly<Record<string, (...given: never[]) => unknown>>): void {
+function redirect(target: object, calls: Readonly<Record<string, (...args: never[]) => unknown>>): void {
   for (const [name, simulated] of Object.entries(calls)) {
-    const real = Reflect.get(target, name) as (...given: unknown[]) => unknown;
-    Reflect.set(target, name, (...given: unknown[]) => {
-      const [file] = given;
-      const ours = typeof file === 'number' ? file >= FIRST_DESCRIPTOR : String(file).startsWith(MOUNT);
-      return ours ? simulated(...(given as never[])) : real.apply(target, given);
+    const real = Reflect.get(target, name) as (...args: unknown[]) => unknown;
+    Reflect.set(target, name, (...args: unknown[]) => {
+      const [file] = args;
+      const isSimulated = typeof file === 'number' ? file >= FIRST_DESCRIPTOR : String(file).startsWith(MOUNT);
+      return isSimulated ? simulated(...(args as never[])) : real.apply(target, args);
     });
   }
 }
 
-divert(fs, {
+redirect(fs, {
   accessSync: () => {},
   createReadStream: (file: string) =>
     Readable.from(
@@ -382,7 +382,7 @@ divert(fs, {
   createWriteStream,
   statSync: (file: string) => disk.stat(file),
 });
-divert(fs.promises, {
+redirect(fs.promises, {
   access: (file: string) => disk.call(() => void disk.stat(file)),
   appendFile: writeFile.bind(null, 'a'),
   chmod: () => disk.call(() => {}),
