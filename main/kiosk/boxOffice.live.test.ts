@@ -8,11 +8,11 @@ beforeEach(async () => {
   await site.start(1);
 });
 
-const runCommand = (line: string) => site.command(1, line);
+const run = (line: string) => site.command(1, line);
 
 /** Checks that the gate's two commands both refuse a code in this way. */
 async function expectRefused(code: string, refusal: object): Promise<void> {
-  const responses = await Promise.all(['admit', 'verify'].map((command) => runCommand(`${command} ${code}`)));
+  const responses = await Promise.all(['admit', 'verify'].map((command) => run(`${command} ${code}`)));
   for (const response of responses) expect(response).toMatchObject({ ok: false, exit: 1, ...refusal });
 }
 
@@ -22,29 +22,20 @@ function encodeTicket(event: string, number: number, sale: string, secret = 1): 
 
 describe('with the command-line client', () => {
   it('a shift can be opened and closed, and the Z report has the cash of its sales', async () => {
-    expect(await runCommand('shift close 0')).toMatchObject({ ok: false, reason: 'no_shift', exit: 1 });
-    expect(await runCommand('shift open 100 --clerk ann')).toMatchObject({
-      ok: true,
-      shift: 1,
-      expected: 10_000,
-      requestId: expect.any(String),
-    });
-    const purchase = await runCommand('buy 2 --given 50 --clerk ann');
-    expect(purchase).toMatchObject({
-      ok: true,
-      shift: 1,
-      payment: { kind: 'cash', given: 5_000, change: 2_600 },
-    });
-    expect(await runCommand('buy 1 --pay card --clerk ann')).toMatchObject({ ok: true, shift: 1, payment: { kind: 'card' } });
-    expect(await runCommand('buy 1')).toMatchObject({ ok: true, shift: null });
-    expect(await runCommand('shift out 20 --clerk ann --reason bank')).toMatchObject({ ok: true, expected: 10_400 });
+    expect(await run('shift close 0')).toMatchObject({ ok: false, reason: 'no_shift', exit: 1 });
+    expect(await run('shift open 100 --clerk ann')).toMatchObject({ ok: true, shift: 1, expected: 10_000, requestId: expect.any(String) });
+    const purchase = await run('buy 2 --given 50 --clerk ann');
+    expect(purchase).toMatchObject({ ok: true, shift: 1, payment: { kind: 'cash', given: 5_000, change: 2_600 } });
+    expect(await run('buy 1 --pay card --clerk ann')).toMatchObject({ ok: true, shift: 1, payment: { kind: 'card' } });
+    expect(await run('buy 1')).toMatchObject({ ok: true, shift: null });
+    expect(await run('shift out 20 --clerk ann --reason bank')).toMatchObject({ ok: true, expected: 10_400 });
     // The refund comes from the open drawer of the kiosk that voids the sale.
-    expect(await runCommand(`void ${String(purchase.sale)} --clerk ann --reason rain`)).toMatchObject({
+    expect(await run(`void ${String(purchase.sale)} --clerk ann --reason rain`)).toMatchObject({
       ok: true,
       total: 2_400,
       refund: { cash: 2_400 },
     });
-    expect(await runCommand('shift close 80 --clerk ann')).toMatchObject({
+    expect(await run('shift close 80 --clerk ann')).toMatchObject({
       ok: true,
       shift: 1,
       closed: { z: 1, expected: 8_000, counted: 8_000, difference: 0 },
@@ -52,14 +43,14 @@ describe('with the command-line client', () => {
   });
 
   it('events and clerks can be changed, and the log shows it without PINs', async () => {
-    expect(await runCommand('event create opera --capacity 10 --price adult=40')).toMatchObject({ ok: true, event: 'opera' });
-    expect(await runCommand('buy 1 opera')).toMatchObject({ ok: true, total: 4_000 });
-    expect(await runCommand('event change opera --price adult=45 --capacity 1')).toMatchObject({ ok: true });
-    expect(await runCommand('buy 1 opera --expects 40')).toMatchObject({ ok: false, reason: 'sold_out' });
-    expect(await runCommand('event close match')).toMatchObject({ ok: true });
-    expect(await runCommand('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
-    expect(await runCommand('buy 1')).toMatchObject({ ok: true, event: 'gala' });
-    expect(await runCommand('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
+    expect(await run('event create opera --capacity 10 --price adult=40')).toMatchObject({ ok: true, event: 'opera' });
+    expect(await run('buy 1 opera')).toMatchObject({ ok: true, total: 4_000 });
+    expect(await run('event change opera --price adult=45 --capacity 1')).toMatchObject({ ok: true });
+    expect(await run('buy 1 opera --expects 40')).toMatchObject({ ok: false, reason: 'sold_out' });
+    expect(await run('event close match')).toMatchObject({ ok: true });
+    expect(await run('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
+    expect(await run('buy 1')).toMatchObject({ ok: true, event: 'gala' });
+    expect(await run('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
     const stdout = await site.text(1, 'show');
     expect(stdout).toContain('event change opera: 1 tickets, adult 45.00');
     expect(stdout).toContain('clerk add mia: name Mia');
@@ -68,7 +59,7 @@ describe('with the command-line client', () => {
 
   it('a ticket admits one person, and verify says when that was', async () => {
     // Ids that clients choose can be guessed.
-    const purchase = await runCommand('buy 2 gala --id 1');
+    const purchase = await run('buy 2 gala --id 1');
     const secret = await saleSecret(site, 1, '1');
     const [firstCode = '', secondCode = ''] = await Promise.all(
       [1, 2].map((number) => encodeTicket('gala', number, String(purchase.sale), secret)),
@@ -80,15 +71,8 @@ describe('with the command-line client', () => {
       message: expect.stringMatching(/^this ticket is forged: .*don't admit anybody/),
     });
     await expectRefused(`${firstCode} --event match`, { reason: 'wrong_event', event: 'gala' });
-    expect(await runCommand(`verify ${firstCode}`)).toMatchObject({
-      ok: true,
-      op: 'verify',
-      event: 'gala',
-      number: 1,
-      checked: 'log',
-      exit: 0,
-    });
-    expect(await runCommand(`admit ${firstCode}`)).toMatchObject({ ok: true, event: 'gala', number: 1 });
+    expect(await run(`verify ${firstCode}`)).toMatchObject({ ok: true, op: 'verify', event: 'gala', number: 1, checked: 'log', exit: 0 });
+    expect(await run(`admit ${firstCode}`)).toMatchObject({ ok: true, event: 'gala', number: 1 });
     await expectRefused(firstCode, {
       reason: 'already_used',
       first: { kiosk: 1, clerk: 'operator' },
@@ -100,7 +84,7 @@ describe('with the command-line client', () => {
       reason: 'unknown_sale',
       message: expect.stringContaining('has no ticket 4'),
     });
-    await runCommand(`void ${String(purchase.sale)} --manager`);
+    await run(`void ${String(purchase.sale)} --manager`);
     await expectRefused(secondCode, {
       reason: 'already_void',
       undone: { kiosk: 1, clerk: 'operator', at: expect.any(Number) },
@@ -109,40 +93,39 @@ describe('with the command-line client', () => {
     // Signed with a stolen key: the log has no such sale.
     await expectRefused(await encodeTicket('gala', 1, '1.1'), { reason: 'unknown_sale' });
     // Signed, but this kiosk does not know the sale yet.
-    expect(await runCommand(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
-    expect(await runCommand(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    expect(await runCommand('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
-    expect(await runCommand(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
+    expect(await run(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
+    expect(await run(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await run('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
+    expect(await run(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     // A new signing key is used without a restart. Tickets of the old one stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
     const renewed = await encodeTicket('gala', 1, String(purchase.sale), secret);
     expect(renewed).not.toBe(firstCode);
-    for (const code of [firstCode, renewed])
-      expect(await runCommand(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    for (const code of [firstCode, renewed]) expect(await run(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 1');
-    expect(await runCommand(`verify ${firstCode}`)).toMatchObject({ ok: false, reason: 'bad_code' });
-    expect(await runCommand(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await runCommand(`reprint ${String(purchase.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await runCommand('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await run(`verify ${firstCode}`)).toMatchObject({ ok: false, reason: 'bad_code' });
+    expect(await run(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await run(`reprint ${String(purchase.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await run('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });
 
   it('currency, time zone and place are those of the log, whatever the site file says', async () => {
-    const purchase = await runCommand('buy 1 gala --id 1');
+    const purchase = await run('buy 1 gala --id 1');
     const code = await encodeTicket('gala', 1, String(purchase.sale), await saleSecret(site, 1, '1'));
     await site.end(1);
     await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo' }));
     await site.start(1);
-    await expect.poll(() => runCommand(`admit ${code}`)).toMatchObject({ ok: true });
-    const secondScan = await runCommand(`admit ${code}`);
+    await expect.poll(() => run(`admit ${code}`)).toMatchObject({ ok: true });
+    const secondScan = await run(`admit ${code}`);
     const { at } = secondScan.first as { readonly at: number };
     const siteTime = new Intl.DateTimeFormat('en-GB', { timeZone: 'America/Los_Angeles', dateStyle: 'medium', timeStyle: 'short' }).format(
       at,
     );
     expect(secondScan.message).toContain(siteTime);
     const warning = "this kiosk's site file says JPY, Asia/Tokyo, but the site uses USD, America/Los_Angeles";
-    expect(await runCommand('status')).toMatchObject({ warnings: [expect.stringContaining(warning)] });
+    expect(await run('status')).toMatchObject({ warnings: [expect.stringContaining(warning)] });
     expect(site.stderr(1)).toContain(`warning: ${warning}`);
   });
 });

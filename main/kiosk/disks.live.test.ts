@@ -51,7 +51,6 @@ const FAILURE_MESSAGES: Readonly<Record<Failure, RegExp>> = {
   EIO: EXT4_ERROR,
   EROFS: EXT4_ERROR,
 };
-/** ext4 is read-only after a disk error. */
 const READ_ONLY = /\(EROFS\); the disk has become read-only: check it, then restart this kiosk$/;
 const STARTUP_MESSAGES: Readonly<Record<Failure, RegExp>> = { ENOSPC: FAILURE_MESSAGES.ENOSPC, EIO: READ_ONLY, EROFS: READ_ONLY };
 

@@ -19,7 +19,6 @@ const BATCH_MAX = 256;
 export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'log' | 'stop' }>;
 
 export interface DriverListener {
-  /** Carries the engine's messages to the other kiosks. */
   readonly links: { send(to: KioskId, message: Message): void };
   onEffect(effect: KioskEffect): void;
   onStep(): void;

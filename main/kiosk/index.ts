@@ -38,7 +38,7 @@ export interface KioskOptions {
   readonly kiosk: KioskId;
   /** Path of site.json. The kiosk's certificates are beside it. */
   readonly sitePath: string;
-  /** Data folder; null for the default one. */
+  /** The data folder, or null for the default. */
   readonly dataPath: string | null;
   /** Quarantine the data and join as a new kiosk. */
   readonly rejoin: boolean;

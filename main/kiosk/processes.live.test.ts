@@ -3,8 +3,6 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 
-/** The command-line client and the kiosk's own program, as an operator uses them. */
-
 describe('three headless kiosks', () => {
   it('answer buy, show and status in JSON and as text', async () => {
     const site = await LiveSite.open({ events: ['match=100:1200'] });

@@ -15,7 +15,7 @@ const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; re
 ];
 /** With a round trip of 2 s a sale at a follower takes 4 s, and one that waits for a new leader 7 s. */
 const SALE_MS = 15_000;
-/** One campaign for each leader, and some that collide. */
+/** Allows one election per leader, plus a few that collide. */
 const ROUNDS_MAX = 6;
 
 async function openSite(context: TestContext) {

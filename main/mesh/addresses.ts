@@ -74,7 +74,6 @@ export class Addresses {
     return [...this.trustedAddresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
   }
 
-  /** All addresses of all other kiosks, for dialling. */
   peers(): readonly PeerAddress[] {
     const trustedAddresses = [...this.trustedAddresses.values()].flat();
     const unverifiedAddresses = [...this.unverifiedAddresses.values()]

@@ -36,7 +36,7 @@ class IdentityError extends Error {}
 
 /**
  * Dials a kiosk at one address until there is a link with it. It first probes the port with plain TCP connections, which are cheap enough
- * to be repeated often, and makes the real call once one of them succeeds.
+ * to be repeated often, and starts the TLS handshake once a probe succeeds.
  */
 export class Dialer {
   private activeSocket: Socket | null = null;

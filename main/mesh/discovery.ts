@@ -18,7 +18,6 @@ export interface DiscoveryOptions {
   readonly self: KioskSpec;
   /** Called with the address of a possible kiosk of this site. mDNS is unauthenticated, so the address may be forged. */
   readonly onFound: (address: PeerAddress) => void;
-  /** Called once if the search doesn't work on this network. */
   readonly log: (line: string) => void;
 }
 

@@ -6,8 +6,6 @@ import type { Hello, Message } from '../log/messages';
 import { createAuthority, createKioskCertificate } from '../site/authority';
 import { type LinkRefusal, Mesh, type PeerAddress, type TlsFiles } from './index';
 
-/** Helpers for the tests of this folder: meshes that record their callbacks, and a TCP proxy that can be cut. */
-
 export const UID = 'uid00000';
 const HOST = '127.0.0.1';
 

@@ -69,7 +69,7 @@ export interface LinkSocket {
 export interface LinkCallbacks {
   /** Whether this connection should become the link. Asked only on the side that decides. */
   shouldAccept(hello: Hello): boolean;
-  /** A kiosk of the site is at this IP address. */
+  /** Called with each IP address that a peer's host name resolves to. */
   onFound(address: string): void;
   onLink(wire: LinkSocket, hello: Hello, address: string): void;
   onUnlink(kiosk: KioskId, wire: LinkSocket): void;

@@ -31,7 +31,6 @@ export const MESSAGE_BYTES_MAX = 1_000_000;
 export const REPEAT_REFUSAL_MS = 60_000;
 export const REFUSALS_MAX = 100;
 export const QUOTE_CHARS_MAX = 200;
-/** The listening side's hello. */
 export const HELLO_EVENT = 'hello';
 /** Sent by a dialer with the lower id to select this connection as the link. */
 export const CHOSEN_EVENT = 'chosen';

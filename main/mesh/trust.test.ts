@@ -10,8 +10,6 @@ import { at, TestNetwork, UID } from './fixtures';
 import type { LinkRefusal, TlsFiles } from './index';
 import { CONNECT_TIMEOUT_MS, REMOVED_GRACE_MS, SILENCE_MS, UNAUTHENTICATED_PER_ADDRESS } from './settings';
 
-/** Certificates that change while the mesh runs, kiosks that are removed, and the resources that strangers can use. */
-
 const network = new TestNetwork();
 let makeBundle: (kiosk: number, days?: number) => Promise<TlsFiles>;
 let bundle1: TlsFiles;

@@ -47,7 +47,6 @@ function apply(tickets: Tickets, command: Command): void {
   tickets.apply(tickets.applied + 1, batch(command));
 }
 
-/** Makes these sales, and undoes some of them. */
 function applySales(specs: readonly Partial<SaleSpec>[], tickets = openOffice()): Tickets {
   for (const [index, saleSpec] of specs.entries()) {
     const {
@@ -130,27 +129,26 @@ describe('a search', () => {
       { requiredKeys: [] },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(saleSpec, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (specs, criteria, limit) => {
+      fc.asyncProperty(fc.array(saleSpec, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (specs, terms, limit) => {
         const tickets = applySales(specs);
-        const number = criteria.text === undefined ? null : Number(criteria.text);
+        const number = terms.text === undefined ? null : Number(terms.text);
         const expected = listSales(tickets)
           .filter(
             (sale) =>
-              (criteria.kiosk === undefined || sale.kiosk === criteria.kiosk) &&
-              (criteria.clerk === undefined || sale.clerk === criteria.clerk) &&
-              (criteria.payment === undefined || sale.payment.kind === criteria.payment) &&
-              (criteria.status === undefined || sale.status === criteria.status) &&
-              (criteria.from === undefined || sale.at >= criteria.from) &&
-              (criteria.to === undefined || sale.at < criteria.to) &&
+              (terms.kiosk === undefined || sale.kiosk === terms.kiosk) &&
+              (terms.clerk === undefined || sale.clerk === terms.clerk) &&
+              (terms.payment === undefined || sale.payment.kind === terms.payment) &&
+              (terms.status === undefined || sale.status === terms.status) &&
+              (terms.from === undefined || sale.at >= terms.from) &&
+              (terms.to === undefined || sale.at < terms.to) &&
               sale.items.some(
-                (item) =>
-                  (criteria.event === undefined || item.event === criteria.event) && (number === null || item.tickets.includes(number)),
+                (item) => (terms.event === undefined || item.event === terms.event) && (number === null || item.tickets.includes(number)),
               ),
           )
           .reverse();
         const matches: SaleView[] = [];
         for (let before: number | undefined; ; ) {
-          const page = await searchSales({ ...criteria, limit, ...(before === undefined ? {} : { before }) }, searchDeps(tickets));
+          const page = await searchSales({ ...terms, limit, ...(before === undefined ? {} : { before }) }, searchDeps(tickets));
           matches.push(...page.sales);
           expect(page.sales.length).toBeLessThanOrEqual(limit);
           if (page.next === null) break;

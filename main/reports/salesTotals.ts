@@ -197,7 +197,6 @@ function emptyCell({ hour, event, category, kiosk, clerk, payment }: Omit<Cell, 
   return { hour, event, category, kiosk, clerk, payment, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
 }
 
-/** The sums of the cells that belong to one report. */
 export class Sums {
   readonly totals = zeroFigures();
   readonly events = new Groups<number>();

@@ -61,7 +61,6 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   return toPage(matches, next || null);
 }
 
-/** The sale with this id, request id or ticket code. */
 function findByText(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
   if (saleIdSchema.safeParse(text).success) return tickets.sale(text);
   const requestSale = tickets.findSaleByRequest(text);

@@ -20,7 +20,6 @@ interface ChosenEntry {
   readonly hash: string;
 }
 
-/** What an incarnation has durably on its disk. */
 interface DurableState {
   promised: Ballot;
   readonly acceptedBallots: Map<number, Ballot>;

@@ -20,11 +20,9 @@ export interface Faults {
   readonly cutRate: number;
   readonly pauseRate: number;
   readonly changeRate: number;
-  /** The rate at which clocks jump ahead. */
   readonly jumpRate: number;
   /** The rate at which kiosks lose their data and are readmitted. */
   readonly wipeRate: number;
-  /** The rate of disk failures, each of which stops its kiosk. */
   readonly diskRate: number;
   /** Chance of a request that is not a sale. */
   readonly otherRequestChance: number;

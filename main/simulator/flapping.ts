@@ -81,7 +81,6 @@ function cut(site: Site, pattern: Pattern, id: KioskId): void {
   }
 }
 
-/** Buys one ticket, and waits for its original. */
 class Customer {
   readonly cameAt: number;
   private request: ClientRequest;

@@ -28,9 +28,7 @@ export interface Variant {
   readonly dropsTooMuch?: boolean;
   /** Continues from a disk that is older than what was written to it. */
   readonly trustsCopies?: boolean;
-  /** Corrupts each new instance of the state machine. */
   readonly corrupt?: (tickets: Tickets) => void;
-  /** Reports failed writes as durable. */
   readonly ignoresDiskErrors?: boolean;
   /** Changes what a restart reads from the ledger. @param before the application when the last run ended */
   readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
@@ -75,7 +73,6 @@ interface Disk {
   promised: Ballot;
   snapshot: Snapshot | null;
   firstSlot: Slot;
-  /** Number of records ever written. */
   written: number;
   ledger: readonly LedgerRecord[];
   fences: FencesByKind;
@@ -100,7 +97,6 @@ const FENCE_WRITE_MS = 10;
 
 /** One kiosk: the engine that ships, on a simulated disk that loses unsynced writes. */
 export class SimulatedKiosk {
-  /** Null while the kiosk is not running. */
   engine: Engine | null = null;
   disk: Disk = { ...EMPTY_DISK, records: [] };
   /** The high-water mark: the number of journal records, as stored outside the data folder. */

@@ -378,7 +378,6 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
 ];
 
-/** The application's private tables. */
 interface Tables {
   readonly sales: { findByRequest(id: string): object | null };
   readonly admissions: object;

@@ -21,7 +21,6 @@ export class ReserveChecker {
   /** The offline sales that a client was told about, and those that have reached the log, by sale id. */
   readonly answered = new Map<string, { readonly incarnation: string; readonly requestId: string; readonly result: BuyResult }>();
   readonly reported = new Map<string, ReserveSale>();
-  /** The requests of the reported sales. */
   readonly requests = new Set<string>();
   /** Every `lend` and `settle` so far. */
   readonly commands: Command[] = [];
@@ -48,7 +47,6 @@ export class ReserveChecker {
     if (command.op === 'admit' && command.action !== 'in') this.repeatable.add(`admit ${command.sale}`);
   }
 
-  /** A client gets a result, from the log or from a ledger. */
   onResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult, fromLedger: boolean): void {
     if (!result.ok) return;
     const { requestId } = command;
@@ -184,7 +182,6 @@ export class ReserveChecker {
   }
 }
 
-/** Names each ticket as "event number". */
 function ticketNames(items: readonly Numbers[]): readonly string[] {
   return listTickets(items).map(({ event, number }) => `${event} ${number}`);
 }

@@ -8,7 +8,7 @@ import { demand } from './violation';
 
 // The additional faults and checks of a random run with reserves.
 
-/** Chances per interval of the run. */
+/** The probability of each event in one step of the run. */
 const CHANCE = { isolation: 0.015, flapping: 0.003, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
 const OFFLINE_MS = { min: 1_500, max: 5_000 };
 /** A flapping link is up for this long, which may be too short for a report. */

@@ -22,7 +22,6 @@ import { demand } from './violation';
 const LINK_MS = { min: 1, max: 20 };
 /** A silent link is noticed by the heartbeat after this time. */
 const SILENCE_MS = { min: 2_000, max: 3_000 };
-/** A kiosk dials again this long after a link was refused. */
 const REDIAL_MS = 2_000;
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
@@ -61,7 +60,6 @@ export interface SiteOptions {
   readonly mismatched?: { readonly kiosk: KioskId; readonly capacity: number };
 }
 
-/** A client's request, and its result once there is one. */
 export interface ClientRequest {
   readonly command: Command;
   result: CommandResult | null;
@@ -88,7 +86,6 @@ export class Site implements World {
   readonly messageCounts = new Map<string, number>();
   /** The kiosks whose certificates are revoked in the site files of all other kiosks. */
   readonly revoked = new Set<KioskId>();
-  /** Called after a kiosk has applied an entry. */
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
   /** Returns the timeout of a new client, which then makes only one attempt. If it returns null, the client retries until it has a result. */
   drawTimeout: () => number | null = () => null;
@@ -175,7 +172,6 @@ export class Site implements World {
     this.kiosk(id).failDisk();
   }
 
-  /** Repairs its disk and restarts the kiosk if it ended. */
   repairDisk(id: KioskId): void {
     this.kiosk(id).repairDisk();
     this.start(id);
@@ -187,10 +183,7 @@ export class Site implements World {
     this.checker.recovering(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
     for (const other of this.kiosks.keys()) {
       if (other === id) continue;
-      for (const [self, peer] of [
-        [id, other],
-        [other, id],
-      ] as const)
+      for (const [self, peer] of bothDirections(id, other))
         if (this.links.delete(pair(self, peer))) this.kiosk(self).input({ type: 'disconnected', kiosk: peer });
       this.relink(id, other);
     }
@@ -234,10 +227,7 @@ export class Site implements World {
   cutOneWay(from: KioskId, to: KioskId, loud = false): void {
     this.cuts.add(pair(from, to));
     this.log(from, `is cut off from kiosk ${to}`);
-    for (const [a, b] of [
-      [from, to],
-      [to, from],
-    ] as const) {
+    for (const [a, b] of bothDirections(from, to)) {
       this.unlink(a, b, loud ? this.random.int(LINK_MS.min, LINK_MS.max) : this.random.int(SILENCE_MS.min, SILENCE_MS.max));
     }
   }
@@ -308,7 +298,6 @@ export class Site implements World {
     return this.submit(kiosk, { op: 'void', sale, ...rest }, this.newId('v'));
   }
 
-  /** Claims tickets of a sale for printing. */
   print(kiosk: KioskId, sale: string, numbers: readonly number[], requestId = this.newId('p')): ClientRequest {
     return this.submit(kiosk, { op: 'print', sale, tickets: numbers.map((number) => ({ event: 'demo', number })) }, requestId);
   }
@@ -479,12 +468,11 @@ export class Site implements World {
     });
   }
 
-  /** Records delivered messages from now on, for `replayMessages`. */
   recordMessages(): void {
     this.recorded = [];
   }
 
-  /** Delivers all recorded messages again. @returns how many */
+  /** Delivers all recorded messages again, and returns their number. */
   replayMessages(): number {
     const recorded = this.recorded ?? [];
     this.recorded = null;
@@ -529,10 +517,7 @@ export class Site implements World {
 
   /** Both kiosks notice the link if it works both ways and both are running. */
   private relink(a: KioskId, b: KioskId): void {
-    for (const [self, other] of [
-      [a, b],
-      [b, a],
-    ] as const) {
+    for (const [self, other] of bothDirections(a, b)) {
       this.schedule.after(this.random.int(LINK_MS.min, LINK_MS.max), () => {
         const isIntact = !this.cuts.has(pair(a, b)) && !this.cuts.has(pair(b, a));
         if (!isIntact || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(pair(self, other))) return;
@@ -590,6 +575,13 @@ function serialize(message: Message): { readonly deserialize: () => Message; rea
 function withOtherHash(message: Message): Message {
   if ((message.t !== 'ping' && message.t !== 'pong') || message.status.hash === undefined) return message;
   return { ...message, status: { ...message.status, hash: { ...message.status.hash, hash: 'other' } } };
+}
+
+function bothDirections(a: KioskId, b: KioskId): [KioskId, KioskId][] {
+  return [
+    [a, b],
+    [b, a],
+  ];
 }
 
 function pair(from: KioskId, to: KioskId): string {

@@ -17,7 +17,6 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 const BACKDATED_MS = DAY_MS;
 const SERIAL_BYTES = 16;
 
-/** A private key and its certificate, in PEM. */
 export interface KeyAndCertificate {
   readonly key: string;
   readonly cert: string;

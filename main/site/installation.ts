@@ -22,7 +22,6 @@ const installationSchema = z.object({
   language: settingsSchema.shape.language,
   /** Older programs did not write it. */
   printsAtOnce: z.boolean().default(false),
-  /** Where metrics are served; null for nowhere. */
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
 });
 export type Installation = z.infer<typeof installationSchema>;
@@ -170,7 +169,6 @@ function mergeChoices(before: Installation | null, provisioning: Provisioning, c
   };
 }
 
-/** The arguments for starting the installed kiosk. */
 export function locateKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }

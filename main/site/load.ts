@@ -6,7 +6,6 @@ import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../..
 import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { isInstalled, ownCommand, renewal, replacementRemedy } from './remedies';
 
-/** A value, or a message that says why there is none. */
 export type Result<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string; readonly said: LocalizedMessage };
 

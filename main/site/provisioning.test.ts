@@ -22,7 +22,6 @@ let contents: Provisioning;
 let code: string;
 let sealed: string;
 
-/** All files in a folder and below, as text. */
 async function texts(root: string): Promise<string[]> {
   const files = (await readdir(root, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   return Promise.all(files.map((entry) => readFile(path.join(entry.parentPath, entry.name), 'utf8')));

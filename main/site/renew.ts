@@ -10,7 +10,6 @@ export interface RenewOptions {
   readonly folder: string;
   /** Null for all kiosks. */
   readonly kiosk: KioskId | null;
-  /** Null for KIOSK_DAYS. */
   readonly days: number | null;
 }
 

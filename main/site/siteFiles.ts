@@ -20,7 +20,6 @@ export interface Files {
   readonly ticketKey: Result<TicketKey>;
 }
 
-/** Reads the site file, and the certificate and keys beside it. */
 export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<Files>> {
   const site = await loadSite(sitePath);
   if (!site.ok) return site;

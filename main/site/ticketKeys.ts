@@ -28,7 +28,6 @@ export function ticketPublicFile(siteFolder: string): string {
   return path.join(siteFolder, TICKET_PUBLIC_FILE);
 }
 
-/** All files that a kiosk needs to sign and check tickets. */
 export function ticketKeyFiles(siteFolder: string, kiosk: KioskId): readonly string[] {
   return [path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE), ticketPublicFile(siteFolder)];
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ChosenPrinters } from './chosenPrinters';
 
-/** Kiosk 1, linked with 2 and 3. */
 function createPrinters() {
   const sent: string[] = [];
   let changes = 0;

@@ -6,7 +6,6 @@ export interface ChosenPrintersDeps {
   readonly self: KioskId;
   readonly linked: () => readonly KioskId[];
   readonly send: (to: KioskId, message: Message) => void;
-  /** A kiosk has another printer, or its state changed. */
   readonly onChange: () => void;
 }
 
@@ -16,7 +15,6 @@ export class ChosenPrinters {
 
   constructor(private readonly deps: ChosenPrintersDeps) {}
 
-  /** The printer of a linked kiosk; null if unknown. */
   of(kiosk: KioskId): ChosenPrinter | null {
     return this.printers.get(kiosk) ?? null;
   }

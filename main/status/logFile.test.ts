@@ -13,7 +13,6 @@ afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
 const folder = () => path.join(dataFolder, LOG_FOLDER);
 const read = (name: string) => readFileSync(path.join(folder(), name), 'utf8');
-/** Waits until the file ends with this text. */
 const waitForSuffix = (text: string) => expect.poll(() => read('kiosk.log').endsWith(text), { timeout: 30_000 }).toBe(true);
 
 describe('the log file', () => {

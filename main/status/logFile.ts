@@ -19,9 +19,8 @@ export class LogFile {
   private lineInFlight: string | null = null;
   private isWriting = false;
 
-  /** @param data the kiosk's data folder */
-  constructor(data: string) {
-    this.folder = path.join(data, LOG_FOLDER);
+  constructor(dataFolder: string) {
+    this.folder = path.join(dataFolder, LOG_FOLDER);
   }
 
   write(line: string): void {

@@ -33,7 +33,6 @@ export interface StatusDeps {
 
 /** Collects the state of a kiosk's parts into the view for screens, and writes new warnings to the log file. */
 export class Status {
-  /** The warnings that are already in the log file. */
   private loggedWarnings: readonly string[] = [];
   /** The members that another kiosk reaches and this one does not, and since when. */
   private unlinkedSince = new Map<KioskId, number>();

@@ -16,7 +16,6 @@ const FILE_BYTES = 1024 * 1024;
 const FILE_ENTRIES = 4_096;
 /** The initial size of the buffer that mirrors the open file. It doubles whenever it is full. */
 const INITIAL_BUFFER_BYTES = 64 * 1024;
-/** Error codes that mean a file's data are lost. */
 const DATA_LOSS_CODES: ReadonlySet<string> = new Set(['ENOENT', 'EIO']);
 const CACHED_FILES = 2;
 
@@ -31,7 +30,6 @@ interface SlotRange {
  */
 class OpenFile {
   private length = 0;
-  /** Offset of each slot's line. */
   private readonly lineOffsets: number[] = [];
 
   /** @param bytes buffer for the copy, reused from the previous file: a new one each time would trigger full garbage collections */

@@ -69,7 +69,6 @@ export class DataFile {
     });
   }
 
-  /** Adds or replaces a document. */
   update(document: Document): Promise<void> {
     return this.commit(() => this.store.update({ _id: document._id }, toEntry(document), { upsert: true }));
   }

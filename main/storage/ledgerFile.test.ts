@@ -13,7 +13,6 @@ const RECORDS: readonly LedgerRecord[] = [
 
 let root: string;
 let incarnation: string;
-/** The ledger's bytes after the first record, and after both. */
 let oneRecordBytes: Buffer;
 let twoRecordBytes: Buffer;
 const folder = () => path.join(root, 'data');

@@ -94,7 +94,6 @@ function readHeader(text: string): Header | null {
 }
 
 export interface Scan {
-  /** Payloads of the complete lines, in order. */
   readonly payloads: readonly string[];
   /** End of the last complete line, with its newline if it has one. */
   readonly goodBytes: number;

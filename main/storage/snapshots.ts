@@ -37,7 +37,6 @@ type Manifest = z.infer<typeof manifestSchema>;
  */
 export class SnapshotFolder {
   private readonly folder: string;
-  /** The files of parts that are already on disk. */
   private readonly files = new WeakMap<Uint8Array, Manifest['parts'][number]>();
 
   constructor(dataFolder: string) {

@@ -149,7 +149,6 @@ describe('the journal', () => {
 describe('a damaged journal (S13)', () => {
   const groups = [[accept(1)], [accept(2), accept(3)], [{ t: 'promise' as const, ballot: ballot(9) }, accept(10), accept(11, 'Zoë')]];
 
-  /** Returns 300 records, in groups of one to six. */
   function longGroups(): JournalRecord[][] {
     const records: JournalRecord[] = Array.from({ length: 300 }, (_, index) => {
       const slot = index + 1;

@@ -76,7 +76,6 @@ export async function keptProgram(folder: string): Promise<string> {
   return folder;
 }
 
-/** Unpacks the data folders of a release's kiosks. */
 export async function keptData(folder: string, version = RELEASES[0]!): Promise<Omit<ReleaseData, 'files'>> {
   const { files, ...rest } = JSON.parse(brotliDecompressSync(await readFile(dataFile(version))).toString()) as ReleaseData;
   for (const [name, text] of Object.entries(files)) {

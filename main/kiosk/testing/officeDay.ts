@@ -25,48 +25,46 @@ export async function officeDay(site: Site, kiosk: number, name: string): Promis
     const request = changesState(baseRequest.op) ? { id: `${name}-${count}`, clerk: ann, ...baseRequest } : baseRequest;
     return site.askUntilOk<A>(kiosk, request as Request);
   }
-  function runCommand<A extends OkResponse>(line: string): Promise<A> {
+  function run<A extends OkResponse>(line: string): Promise<A> {
     const parsed = parseLine(line, 'USD');
     if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message}`);
     return send(parsed.request);
   }
-  const buy = (line: string) => runCommand<BuyResponse>(`buy ${line}`);
+  const buy = (line: string) => run<BuyResponse>(`buy ${line}`);
   const ticketsOf = ({ items }: BuyResponse) => items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
   const ticketCodeAt = async ({ sale, requestId, event, tickets }: BuyResponse, ticketIndex: number) =>
     encodeTicket(site, { sale, event, number: tickets[ticketIndex]!, secret: await saleSecret(site, kiosk, requestId) });
 
-  await runCommand(`clerk add ${ann} --pin 4711 --name Ann`);
-  await runCommand(`clerk change ${ann} --pin 4712 --may sell,void,admit --name Ann K.`);
-  await runCommand(`clerk disable ${ann}`);
-  await runCommand(`clerk enable ${ann}`);
+  await run(`clerk add ${ann} --pin 4711 --name Ann`);
+  await run(`clerk change ${ann} --pin 4712 --may sell,void,admit --name Ann K.`);
+  await run(`clerk disable ${ann}`);
+  await run(`clerk enable ${ann}`);
 
   const times = '--starts 2090-11-28T19:00:00-08:00 --ends 2090-11-28T22:00:00-08:00 --sales-end 2090-11-28T20:00:00-08:00';
-  await runCommand(
-    `event create ${gala} --capacity 30 --price adult=30,child=10,guest=0 --quota child=5 ${times} --reentry yes --name Gala`,
-  );
-  await runCommand(`event change ${gala} --capacity 40 --price adult=32.50 --quota child=6 --ends none --name Gala night`);
-  await runCommand(`event change ${gala} --starts 2090-11-28T19:30:00-08:00 --sales-end none --reentry yes`);
-  await runCommand(`event close ${gala}`);
-  await runCommand(`event open ${gala}`);
-  await runCommand(`event create ${cancelledEvent} --capacity 5 --price adult=20`);
+  await run(`event create ${gala} --capacity 30 --price adult=30,child=10,guest=0 --quota child=5 ${times} --reentry yes --name Gala`);
+  await run(`event change ${gala} --capacity 40 --price adult=32.50 --quota child=6 --ends none --name Gala night`);
+  await run(`event change ${gala} --starts 2090-11-28T19:30:00-08:00 --sales-end none --reentry yes`);
+  await run(`event close ${gala}`);
+  await run(`event open ${gala}`);
+  await run(`event create ${cancelledEvent} --capacity 5 --price adult=20`);
 
-  await runCommand('shift open 100');
+  await run('shift open 100');
   const cashSale = await buy(`2 ${gala}/adult --given 70 --expects 65`);
   const cardSale = await buy(`1 ${gala}/adult + 2 ${gala}/child --pay card`);
   const splitSale = await buy(`3 ${gala}/adult --pay cash=20,card`);
   await buy(`1 ${gala}/guest --pay free`);
   const mixedSale = await buy(`1 ${cancelledEvent} + 1 ${gala}`);
   const matchSale = await buy('1 match');
-  await runCommand(`payment ${cardSale.sale} cash`);
-  await runCommand(`payment ${cardSale.sale} card`);
-  await runCommand(`payment ${matchSale.sale} cash=2,card`);
+  await run(`payment ${cardSale.sale} cash`);
+  await run(`payment ${cardSale.sale} card`);
+  await run(`payment ${matchSale.sale} cash=2,card`);
   await send({ op: 'payment', sale: matchSale.sale, payment: { kind: 'cash', given: 2_000 } });
 
   // One ticket of the first hold stays unsold.
-  const { hold } = await runCommand<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
+  const { hold } = await run<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
   await buy(`2 ${gala} --hold ${hold}`);
-  const secondHold = await runCommand<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
-  await runCommand(`hold release ${secondHold.hold}`);
+  const secondHold = await run<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
+  await run(`hold release ${secondHold.hold}`);
 
   await send({ op: 'print', sale: cashSale.sale, tickets: ticketsOf(cashSale) });
   await send({ op: 'confirm', sale: cashSale.sale, tickets: ticketsOf(cashSale) });
@@ -77,23 +75,23 @@ export async function officeDay(site: Site, kiosk: number, name: string): Promis
   await send({ op: 'confirm', sale: splitSale.sale, tickets: ticketsOf(splitSale), missing: [0, 0, 0] });
 
   const code = await ticketCodeAt(cashSale, 0);
-  for (const action of ['', '--undo', '', '--out', '']) await runCommand(`admit ${code} --event ${gala} ${action}`);
-  await runCommand(`admit ${await ticketCodeAt(cardSale, 0)} --event ${gala}`);
-  await runCommand(`admit ${await ticketCodeAt(matchSale, 0)}`);
-  await runCommand(`admit ${await ticketCodeAt(matchSale, 0)} --undo --manager`);
+  for (const action of ['', '--undo', '', '--out', '']) await run(`admit ${code} --event ${gala} ${action}`);
+  await run(`admit ${await ticketCodeAt(cardSale, 0)} --event ${gala}`);
+  await run(`admit ${await ticketCodeAt(matchSale, 0)}`);
+  await run(`admit ${await ticketCodeAt(matchSale, 0)} --undo --manager`);
 
-  await runCommand(`void ${splitSale.sale} --ticket ${gala}/${splitSale.tickets[0]} --reason too many`);
+  await run(`void ${splitSale.sale} --ticket ${gala}/${splitSale.tickets[0]} --reason too many`);
   await send({ op: 'void', sale: cashSale.sale, manager: true, expects: { cash: 6_500, card: 0 }, reason: 'ill' });
   await send({ op: 'void', sale: matchSale.sale, undo: true });
   const mistakenSale = await buy(`2 ${gala}`);
-  await runCommand(`cancel ${mistakenSale.requestId}`);
-  await runCommand(`cancel never-${name}`);
-  await runCommand(`event cancel ${cancelledEvent}`);
-  await runCommand(`void ${mixedSale.sale} --ticket ${cancelledEvent}/1`);
+  await run(`cancel ${mistakenSale.requestId}`);
+  await run(`cancel never-${name}`);
+  await run(`event cancel ${cancelledEvent}`);
+  await run(`void ${mixedSale.sale} --ticket ${cancelledEvent}/1`);
 
-  await runCommand('shift out 20 --reason bank');
-  await runCommand('shift in 5 --reason change');
-  await runCommand('shift close 100');
-  await runCommand('shift open 50');
+  await run('shift out 20 --reason bank');
+  await run('shift in 5 --reason change');
+  await run('shift close 100');
+  await run('shift open 50');
   await buy(`1 ${gala}`);
 }

@@ -5,7 +5,6 @@ import { Site, type SiteOptions } from '../site';
 /** Every scenario runs with several seeds, which change the delays. */
 export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 
-/** Returns a bootstrapped site that has elected a leader. */
 export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site {
   const site = new Site({ seed, initialMembers: 3, ...options });
   site.awaitLeader();

@@ -20,9 +20,7 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     awaitConvergence(site);
     expect(
       awaitResult(site, site.submit(leader, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' })),
-    ).toMatchObject({
-      reason: 'already_used',
-    });
+    ).toMatchObject({ reason: 'already_used' });
   });
 
   it('either counts a sale in the Z report or refuses it', () => {

@@ -405,5 +405,4 @@ syncBuiltinESMExports();
 vi.doMock('../lock', () => ({ lockFolder: async () => ({ add: async () => {}, release: async () => {} }) }));
 
 const { Store } = await import('../store');
-/** Opens the real store on the simulated disk. */
 export const openStore = Store.open;
