@@ -1,6 +1,5 @@
 // This file must not import schemas, because the page loads it at start-up.
 
-/** Kiosk ids are whole numbers from 1 to 255. */
 export const KIOSK_ID_MAX = 255;
 
 /** Checks a kiosk id without zod, for code that runs before the schemas are loaded. */
@@ -24,9 +23,9 @@ export const PROTOCOL_VERSION = 1;
 
 /** The newest version of commands that this program supports. The log says which version may be proposed. */
 export const COMMANDS_VERSION = 3;
-/** The version of commands that brought reserves. */
+/** The command version that introduced reserves. */
 export const RESERVES_VERSION = 2;
-/** The version of commands that brought printing, admitting and opening a shift offline, and reserves that are renewed without a gap. */
+/** The command version that introduced offline printing, admission and shift opening, and renewing a reserve without a gap. */
 export const OFFLINE_VERSION = 3;
 
 /** Warnings about a certificate begin this long before it expires. */
@@ -40,19 +39,16 @@ export const MAX_PRICE_CENTS = 10_000_000;
 export const MAX_KEEP = 500;
 export const MAX_RESERVE = 999;
 
-/** The maximum number of tickets in one buy. */
 export const MAX_TICKETS_PER_BUY = 100;
-/** The maximum number of lines (event and category) in one buy. */
 export const MAX_ITEMS_PER_BUY = 20;
 
 export const REASON_LENGTH_MAX = 200;
 /** The maximum length of the customer's name on a hold. */
 export const HOLDER_LENGTH_MAX = 80;
 
-/** The longest text that can be a ticket code. */
 export const CODE_LENGTH_MAX = 512;
 
-/** What clerks may do. Somebody with `clerks` is a manager, and can give all permissions. */
+/** The permissions of clerks. A clerk with `clerks` is a manager, who can grant any permission. */
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 

@@ -3,7 +3,7 @@ export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** Also checked in production: a kiosk with an internal error must stop. */
+/** Throws an `InvariantError` unless the condition holds. It is active in production too, because a faulty kiosk must stop. */
 export function invariant(condition: unknown, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }

@@ -18,11 +18,11 @@ export const queryClient = new QueryClient({
 notifyManager.setScheduler(queueMicrotask);
 
 /** The main process pushes the changes of these routes. */
-const PUSHED: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
+const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
 /** These are loaded before the first render, and stay cached while no screen uses them. */
 export const PRELOADED = ['view', 'settings', 'windowMode', 'till'] as const;
 
-for (const route of PUSHED) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
+for (const route of PUSHED_ROUTES) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
 for (const route of PRELOADED)
   queryClient.setQueryDefaults([route], { ...queryClient.getQueryDefaults([route]), staleTime: 'static', gcTime: Infinity });
 
@@ -37,7 +37,6 @@ export function routeQuery<N extends RouteName>(route: N, ...argument: Arguments
   return queryOptions<Result<N>>({ queryKey: [route, ...argument], queryFn: () => call(route, ...argument) });
 }
 
-/** Reads a route, and keeps the result up to date. */
 export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N>) {
   return useQuery(routeQuery(route, ...argument));
 }
@@ -52,7 +51,6 @@ export function useCall<N extends Exclude<RouteName, 'execute' | 'approve'>>(rou
   return useMutation({ mutationFn: (argument: Argument<N>) => call(route, ...([argument] as Arguments<N>)) });
 }
 
-/** Returns the last result of a route without an argument. */
 export function cached<N extends RouteName>(route: N): Result<N> | undefined {
   return queryClient.getQueryData([route]);
 }
@@ -68,33 +66,33 @@ export function sessionKey({ session: { state, clerk } }: KioskView): string {
 
 /** Connects the cache with the main process. Call it once, before the first query. */
 export function subscribeToKiosk(): void {
-  const position = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
+  const logPosition = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
   /** The result of each route's last update. The cache can't be patched directly, because responses change it too. */
-  const pushed = new Map<string, object>();
+  const lastResults = new Map<string, object>();
   window.kiosk.onUpdate((route, update) => {
-    const base = pushed.get(route);
+    const base = lastResults.get(route);
     const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;
     // Ignore a patch to a result that the page received before it was reloaded.
     if (result === undefined) return;
-    pushed.set(route, result);
+    lastResults.set(route, result);
     const before = cached('view');
     queryClient.setQueryData([route], result);
     const after = cached('view');
     if (before && after && sessionKey(before) !== sessionKey(after))
       queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
     // Prints of an offline kiosk and the list of open sales also change while the log stands still.
-    if (route === 'printQueue' || route === 'openSales' || position(before) !== position(after))
+    if (route === 'printQueue' || route === 'openSales' || logPosition(before) !== logPosition(after))
       for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
   });
 }
 
-const due = new Set<Query>();
+const queuedRefetches = new Set<Query>();
 
 /** Fetches a query again after the fetch in flight, which may have missed the change. Cancelling that one would starve slow queries. */
 async function refetch(query: Query): Promise<void> {
-  if (query.isStatic() || due.has(query)) return;
-  due.add(query);
+  if (query.isStatic() || queuedRefetches.has(query)) return;
+  queuedRefetches.add(query);
   await query.promise?.catch(() => undefined);
-  due.delete(query);
+  queuedRefetches.delete(query);
   await queryClient.invalidateQueries({ queryKey: query.queryKey, exact: true });
 }

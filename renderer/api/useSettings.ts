@@ -7,14 +7,14 @@ import { cached, queryClient, useRoute } from './queries';
 
 /** Returns the settings of this window, and a function that changes and saves some of them. */
 export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
-  return [useRoute('settings').data ?? DEFAULT_SETTINGS, change];
+  return [useRoute('settings').data ?? DEFAULT_SETTINGS, updateSettings];
 }
 
 export function currentSettings(): Settings {
   return cached('settings') ?? DEFAULT_SETTINGS;
 }
 
-function change(setting: Partial<Settings>): void {
+function updateSettings(setting: Partial<Settings>): void {
   queryClient.setQueryData(['settings'], { ...currentSettings(), ...setting });
   applySettings();
   notify('setSetting', setting);

@@ -11,7 +11,6 @@ import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { Checkbox, Segmented } from '../ui/fields';
 
-/** Interval for checking for USB sticks and printers. */
 const POLL_MS = 2_000;
 
 const STEPS = ['file', 'code', 'options'] as const;
@@ -23,7 +22,7 @@ export function Assistant() {
   const [file, setFile] = useState<FoundFile | null>(null);
   const [opened, setOpened] = useState<OpenedFile | null>(null);
   const step = opened !== null ? 'options' : file !== null ? 'code' : 'file';
-  const at = STEPS.indexOf(step) + 1;
+  const stepNumber = STEPS.indexOf(step) + 1;
   return (
     <main className="assistant flex-column">
       <header className="assistant-head">
@@ -32,10 +31,10 @@ export function Assistant() {
           label={messages.language.label}
           value={language}
           options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
-          onChange={choose}
+          onChange={selectLanguage}
         />
       </header>
-      <p className="assistant-step">{messages.assistant.stepOf(at, STEPS.length, messages.assistant.steps[step])}</p>
+      <p className="assistant-step">{messages.assistant.stepOf(stepNumber, STEPS.length, messages.assistant.steps[step])}</p>
       {step === 'file' && <FileStep state={state} onFile={setFile} />}
       {file !== null && opened === null && <CodeStep file={file} onOpened={setOpened} onBack={() => setFile(null)} />}
       {opened !== null && (
@@ -52,7 +51,7 @@ export function Assistant() {
   );
 }
 
-function choose(next: Language): void {
+function selectLanguage(next: Language): void {
   document.documentElement.lang = next;
   setLanguage(next);
 }
@@ -63,7 +62,7 @@ interface CodeStepProps {
   readonly onBack: () => void;
 }
 
-/** Asks for the code that opens the file. */
+/** Asks for the code that decrypts the provisioning file. */
 function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
   const [code, setCode] = useState('');
   const { mutate, isPending: busy, error } = useCall('open');
@@ -110,7 +109,7 @@ interface FileStepProps {
 
 /** Asks for the kiosk's provisioning file: from a USB stick, by drag and drop, by a dialog, or as text. */
 function FileStep({ state, onFile }: FileStepProps) {
-  const [over, setOver] = useState(false);
+  const [isDragOver, setDragOver] = useState(false);
   // `load` takes the text of a file, or null to ask for a file in the system's dialog.
   const { mutate: load, error } = useMutation({
     mutationFn: (text: string | null) => (text === null ? call('choose') : call('read', text)),
@@ -118,7 +117,7 @@ function FileStep({ state, onFile }: FileStepProps) {
   });
   const drop = async (event: DragEvent) => {
     event.preventDefault();
-    setOver(false);
+    setDragOver(false);
     const [file] = event.dataTransfer.files;
     if (file !== undefined) load(await file.text());
   };
@@ -147,13 +146,13 @@ function FileStep({ state, onFile }: FileStepProps) {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the button inside */}
       <div
         className="assistant-drop flex-row"
-        data-over={over}
+        data-over={isDragOver}
         data-testid="drop"
         onDragOver={(event) => {
           event.preventDefault();
-          setOver(true);
+          setDragOver(true);
         }}
-        onDragLeave={() => setOver(false)}
+        onDragLeave={() => setDragOver(false)}
         onDrop={drop}
       >
         <p>{messages.assistant.drop}</p>
@@ -177,7 +176,7 @@ function FileStep({ state, onFile }: FileStepProps) {
 }
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
-const FOLDER = '';
+const PDF_FOLDER_OPTION = '';
 
 interface OptionsStepProps {
   readonly opened: OpenedFile;
@@ -185,21 +184,20 @@ interface OptionsStepProps {
   readonly onBack: () => void;
 }
 
-/** Asks for the printer and the options of this kiosk. */
 function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
-  const [chosen, setChosen] = useState<string | null>(null);
+  const [selectedPrinter, setSelectedPrinter] = useState<string | null>(null);
   const [kioskMode, setKioskMode] = useState(true);
   const [printsAtOnce, setPrintsAtOnce] = useState(true);
   const [startAtLogin, setStartAtLogin] = useState(true);
-  const test = useCall('testPrint');
+  const testPrint = useCall('testPrint');
   const install = useCall('finish');
   const busy = install.isPending || install.isSuccess;
-  const named = printers.flatMap(({ name, label }) => (name === null ? [] : [{ name, label }]));
-  const printer = chosen ?? printers.find(({ isDefault }) => isDefault)?.name ?? FOLDER;
+  const systemPrinters = printers.flatMap(({ name, label }) => (name === null ? [] : [{ name, label }]));
+  const printer = selectedPrinter ?? printers.find(({ isDefault }) => isDefault)?.name ?? PDF_FOLDER_OPTION;
   const language = useLanguage();
   const finish = (event: FormEvent) => {
     event.preventDefault();
-    const choices = { kioskMode, printsAtOnce, startAtLogin, language, printer: printer === FOLDER ? null : printer };
+    const choices = { kioskMode, printsAtOnce, startAtLogin, language, printer: printer === PDF_FOLDER_OPTION ? null : printer };
     install.mutate(choices);
   };
   return (
@@ -210,30 +208,30 @@ function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
         <select
           value={printer}
           onChange={(event) => {
-            setChosen(event.target.value);
-            test.reset();
+            setSelectedPrinter(event.target.value);
+            testPrint.reset();
           }}
         >
-          <option value={FOLDER}>{messages.print.folder}</option>
-          {named.map(({ name, label }) => (
+          <option value={PDF_FOLDER_OPTION}>{messages.print.folder}</option>
+          {systemPrinters.map(({ name, label }) => (
             <option key={name} value={name}>
               {label}
             </option>
           ))}
         </select>
       </label>
-      {printer !== FOLDER && (
+      {printer !== PDF_FOLDER_OPTION && (
         <div className="assistant-test flex-row">
-          <Button disabled={test.isPending} onClick={() => test.mutate(printer)}>
-            {test.isPending ? messages.assistant.printing : messages.assistant.testPrint}
+          <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate(printer)}>
+            {testPrint.isPending ? messages.assistant.printing : messages.assistant.testPrint}
           </Button>
-          <p role="status">{test.isSuccess ? messages.assistant.tested : ''}</p>
+          <p role="status">{testPrint.isSuccess ? messages.assistant.tested : ''}</p>
         </div>
       )}
       <Checkbox className="assistant-check" label={messages.assistant.printsAtOnce} checked={printsAtOnce} onChecked={setPrintsAtOnce} />
       <Checkbox className="assistant-check" label={messages.assistant.kioskMode} checked={kioskMode} onChecked={setKioskMode} />
       <Checkbox className="assistant-check" label={messages.assistant.startAtLogin} checked={startAtLogin} onChecked={setStartAtLogin} />
-      <ErrorLine error={install.error ?? test.error} className="assistant-error" />
+      <ErrorLine error={install.error ?? testPrint.error} className="assistant-error" />
       <div className="assistant-actions">
         <Button disabled={busy} onClick={onBack}>
           {messages.assistant.back}

@@ -15,14 +15,13 @@ import { ErrorLine } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
 import { EmptyState, PageHead } from '../ui/layout';
 
-/** The clerks of the site and their permissions. */
 export function ClerksScreen({ view }: { view: KioskView }) {
-  /** The open dialog. A new clerk has no id. */
-  const [editing, setEditing] = useState<{ readonly id?: string } | null>(null);
+  /** The clerk whose dialog is open, or null. A new clerk has no id. */
+  const [editedClerk, setEditedClerk] = useState<{ readonly id?: string } | null>(null);
   return (
     <div className="page clerks">
       <PageHead title={messages.nav.clerks}>
-        <Button kind="primary" icon={UserPlus} onClick={() => setEditing({})}>
+        <Button kind="primary" icon={UserPlus} onClick={() => setEditedClerk({})}>
           {messages.clerks.add}
         </Button>
       </PageHead>
@@ -40,14 +39,18 @@ export function ClerksScreen({ view }: { view: KioskView }) {
               <h3>{clerk.name}</h3>
               <p>{clerk.active ? permissionsText(clerk) : messages.clerks.inactive}</p>
             </div>
-            <Button icon={KeyRound} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditing({ id: clerk.id })}>
+            <Button icon={KeyRound} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
               {messages.common.edit}
             </Button>
           </li>
         ))}
       </ul>
-      {editing !== null && (
-        <ClerkDialog clerk={view.session.clerks.find(({ id }) => id === editing.id) ?? null} view={view} onClose={() => setEditing(null)} />
+      {editedClerk !== null && (
+        <ClerkDialog
+          clerk={view.session.clerks.find(({ id }) => id === editedClerk.id) ?? null}
+          view={view}
+          onClose={() => setEditedClerk(null)}
+        />
       )}
     </div>
   );
@@ -65,13 +68,12 @@ interface ClerkDialogProps {
   readonly onClose: () => void;
 }
 
-/** A clerk's name, permissions and PIN. */
 function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
-  // The state holds only what was edited. Everything else follows the log.
+  // The state holds only the edited fields, so that the others keep showing the latest values from the log.
   const [name = clerk?.name ?? '', setName] = useState<string>();
-  const [touched, setTouched] = useState<Partial<Record<Permission, boolean>>>({});
-  const current = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
-  const permissions = PERMISSIONS.filter((permission) => touched[permission] ?? current.includes(permission));
+  const [permissionEdits, setPermissionEdits] = useState<Partial<Record<Permission, boolean>>>({});
+  const savedPermissions = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
+  const permissions = PERMISSIONS.filter((permission) => permissionEdits[permission] ?? savedPermissions.includes(permission));
   const [pin, setPin] = useState('');
   const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, error, dialog } = useAction(onClose);
@@ -80,23 +82,23 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
 
   const submit = async () => {
     if (!ready) return;
-    const title = name.trim();
-    const taken = [...view.session.clerks.map(({ id }) => id), 'operator'];
+    const trimmedName = name.trim();
+    const takenIds = [...view.session.clerks.map(({ id }) => id), 'operator'];
     const action: ClerkRequest['action'] =
       clerk === null
-        ? { kind: 'add', target: makeSlug(title, taken, 'clerk'), name: title, permissions, pin }
+        ? { kind: 'add', target: makeSlug(trimmedName, takenIds, 'clerk'), name: trimmedName, permissions, pin }
         : {
             kind: 'change',
             target: clerk.id,
-            // Only what was edited, because another manager may have changed the rest meanwhile.
-            ...(title === clerk.name ? {} : { name: title }),
-            ...(Object.keys(touched).length === 0 ? {} : { permissions }),
+            // Send only the edited fields, because another manager may have changed the others meanwhile.
+            ...(trimmedName === clerk.name ? {} : { name: trimmedName }),
+            ...(Object.keys(permissionEdits).length === 0 ? {} : { permissions }),
             ...(active === clerk.active ? {} : { active }),
             ...(pin === '' ? {} : { pin }),
           };
     if (!(await run({ op: 'clerk', action }))?.ok) return;
     onClose();
-    toast(messages.common.saved(title));
+    toast(messages.common.saved(trimmedName));
   };
 
   return (
@@ -110,7 +112,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
               key={permission}
               label={messages.clerks.permissions[permission]}
               checked={permissions.includes(permission)}
-              onChecked={(checked) => setTouched({ ...touched, [permission]: checked })}
+              onChecked={(checked) => setPermissionEdits({ ...permissionEdits, [permission]: checked })}
             />
           ))}
         </fieldset>

@@ -8,14 +8,12 @@ import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import type { ConsoleLog } from './useConsole';
 
-/** Takes the commands of the command-line client and shows the same answers. */
+/** A console that accepts the commands of the command-line client and prints the same output. */
 export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog; view: KioskView }) {
   const [line, setLine] = useState(EMPTY_LINE);
-  /** Suggested words for the line. */
   const [choices, setChoices] = useState<readonly string[]>([]);
   const output = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
-  // Focus the input when the screen opens.
   useEffect(() => {
     input.current?.focus();
   }, []);
@@ -32,7 +30,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
     setChoices([]);
   };
 
-  const recall = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     // On an empty line, Tab moves to the next control as usual.
     if (event.key === 'Tab' && !event.shiftKey && line.text.trim() !== '') {
       event.preventDefault();
@@ -79,11 +77,11 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
-          onChange={(change) => {
-            setLine(editLine(line, change.target.value));
+          onChange={(event) => {
+            setLine(editLine(line, event.target.value));
             setChoices([]);
           }}
-          onKeyDown={recall}
+          onKeyDown={onKeyDown}
         />
         <Button type="submit" kind="primary" disabled={line.text.trim() === ''}>
           {messages.commandConsole.run}
@@ -109,7 +107,7 @@ function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
       clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
       shift: ['open', 'close', 'in', 'out'],
     },
-    // Only the command-line client can do this.
+    // `status --watch` works only in the command-line client.
     options: { ...COMMAND_OPTIONS, status: [] },
   };
 }

@@ -1,24 +1,23 @@
-/** The current console line: a new command or an earlier one. */
 export interface ConsoleLine {
   readonly text: string;
-  /** Index of the earlier command, from the oldest; null for a new one. */
+  /** The index of the recalled command in the history, or null while a new command is being typed. */
   readonly past: number | null;
-  /** The unfinished new command, to return to. */
+  /** The new command as typed so far. It is restored when the user moves past the end of the history. */
   readonly draft: string;
 }
 
 export const EMPTY_LINE: ConsoleLine = { text: '', past: null, draft: '' };
 
-/** The line after typing. Changing an earlier command does not change the history. */
+/** Returns the line with new text. Editing a recalled command changes neither the history nor the draft. */
 export function editLine(line: ConsoleLine, text: string): ConsoleLine {
   return { ...line, text, draft: line.past === null ? text : line.draft };
 }
 
 /** Moves to an earlier or later command. After the last one comes the unfinished new command. */
-export function recallLine(line: ConsoleLine, earlier: readonly string[], step: 'back' | 'on'): ConsoleLine {
-  const at = line.past ?? earlier.length;
-  const next = step === 'back' ? at - 1 : at + 1;
-  if (next < 0 || next > earlier.length) return line;
-  if (next === earlier.length) return { text: line.draft, past: null, draft: line.draft };
-  return { ...line, text: earlier[next]!, past: next };
+export function recallLine(line: ConsoleLine, history: readonly string[], direction: 'back' | 'on'): ConsoleLine {
+  const index = line.past ?? history.length;
+  const next = direction === 'back' ? index - 1 : index + 1;
+  if (next < 0 || next > history.length) return line;
+  if (next === history.length) return { text: line.draft, past: null, draft: line.draft };
+  return { ...line, text: history[next]!, past: next };
 }

@@ -4,8 +4,7 @@ import { acknowledge } from '../features/useAction';
 import { useEffect } from '../ui/effects';
 import { toDisplayError } from '../ui/errors';
 
-/** Most outputs on the screen. */
-const OUTPUTS_MAX = 200;
+const ENTRIES_MAX = 200;
 
 /** A command line and its output. The text is null while the command is running. */
 export interface ConsoleEntry {
@@ -27,20 +26,20 @@ export function useConsole(visible: boolean) {
     };
   }, [visible]);
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
-  const counter = useRef(0);
+  const lastKey = useRef(0);
   const run = async (line: string) => {
-    counter.current += 1;
-    const key = counter.current;
-    const end = (text: string, ok: boolean) =>
+    lastKey.current += 1;
+    const key = lastKey.current;
+    const setOutput = (text: string, ok: boolean) =>
       setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, text, ok } : entry)));
-    setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-OUTPUTS_MAX));
+    setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-ENTRIES_MAX));
     try {
       const { text, ok, requestId } = await call('console', line);
-      end(text, ok);
+      setOutput(text, ok);
       // If another screen is open, the outcome appears under Messages instead.
       if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
     } catch (error) {
-      end(toDisplayError(error).format(), false);
+      setOutput(toDisplayError(error).format(), false);
     }
   };
   return { entries, run };

@@ -19,34 +19,34 @@ interface EventDialogProps {
   /** Null for a new event. The caller keeps it up to date. */
   readonly event: EventState | null;
   readonly view: KioskView;
-  /** The event is to be cancelled. */
+  /** Called when the manager asks to cancel the event. */
   readonly onCancel: (event: EventState) => void;
   readonly onClose: () => void;
 }
 
-/** Name, time, capacity and prices of an event. All changes are saved as one log entry. */
+/** Edits an event. All changes are saved as one log entry. */
 export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
-  /** The fields that were edited. All others follow the log. */
+  /** The edited fields. The others keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() =>
     event === null ? newFormLike(toEventForm(sortByDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
   );
-  const saved = toEventForm(event, view.site, usesDecimalComma());
-  const form = { ...saved, ...edits };
-  const prices = JSON.stringify(saved.categories);
+  const savedForm = toEventForm(event, view.site, usesDecimalComma());
+  const form = { ...savedForm, ...edits };
+  const prices = JSON.stringify(savedForm.categories);
   /** The saved prices at the time when the manager began to edit them. */
-  const [knownPrices, setKnownPrices] = useState(prices);
+  const [basePrices, setBasePrices] = useState(prices);
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  const set = (part: Partial<EventForm>) => {
-    if (edits.categories === undefined) setKnownPrices(prices);
-    setEdits((old) => ({ ...old, ...part }));
+  const update = (patch: Partial<EventForm>) => {
+    if (edits.categories === undefined) setBasePrices(prices);
+    setEdits((old) => ({ ...old, ...patch }));
     setError(null);
   };
-  const setCategory = (key: number, part: Partial<CategoryForm>) =>
-    set({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...part } : category)) });
+  const setCategory = (key: number, patch: Partial<CategoryForm>) =>
+    update({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
 
   const timeField = (time: (typeof TIMES)[number]) => (
-    <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => set({ [time]: value })} />
+    <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => update({ [time]: value })} />
   );
 
   const submit = async () => {
@@ -62,7 +62,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
     }
     if (result.action === null) return onClose();
     // The prices are saved as one list, which would undo what another manager has changed meanwhile.
-    if ('categories' in result.action && prices !== knownPrices) {
+    if ('categories' in result.action && prices !== basePrices) {
       setEdits(({ categories: _, ...others }) => others);
       return setError(inputError(() => messages.events.pricesChanged));
     }
@@ -79,7 +79,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           autoCapitalize="words"
           maxLength={120}
           value={form.name}
-          onValue={(value) => set({ name: value })}
+          onValue={(value) => update({ name: value })}
         />
         <div className="form-pair">
           {timeField('starts')}
@@ -87,7 +87,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             label={messages.events.capacity}
             inputMode="numeric"
             value={form.capacity}
-            onValue={(value) => set({ capacity: value })}
+            onValue={(value) => update({ capacity: value })}
           />
         </div>
         {event !== null && event.sold > 0 && <p className="hint">{messages.events.soldHint(event.sold)}</p>}
@@ -102,7 +102,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 maxLength={80}
                 autoCapitalize="words"
                 value={category.name}
-                onChange={(typed) => setCategory(category.key, { name: typed.target.value })}
+                onChange={(change) => setCategory(category.key, { name: change.target.value })}
               />
               <input
                 aria-label={messages.events.categoryPrice(index + 1)}
@@ -111,7 +111,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 inputMode="decimal"
                 autoComplete="off"
                 value={category.price}
-                onChange={(typed) => setCategory(category.key, { price: typed.target.value })}
+                onChange={(change) => setCategory(category.key, { price: change.target.value })}
               />
               <input
                 aria-label={messages.events.categoryQuota(index + 1)}
@@ -120,14 +120,14 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 inputMode="numeric"
                 autoComplete="off"
                 value={category.quota}
-                onChange={(typed) => setCategory(category.key, { quota: typed.target.value })}
+                onChange={(change) => setCategory(category.key, { quota: change.target.value })}
               />
               <IconButton
                 icon={X}
                 kind="quiet"
                 disabled={form.categories.length === 1}
                 label={messages.events.removeCategory(index + 1)}
-                onClick={() => set({ categories: form.categories.filter(({ key }) => key !== category.key) })}
+                onClick={() => update({ categories: form.categories.filter(({ key }) => key !== category.key) })}
               />
             </div>
           ))}
@@ -135,7 +135,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             <Button
               icon={Plus}
               onClick={() =>
-                set({
+                update({
                   categories: [
                     ...form.categories,
                     { id: null, key: Math.max(...form.categories.map(({ key }) => key)) + 1, name: '', price: '', quota: '' },
@@ -152,7 +152,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           {timeField('salesEnd')}
         </div>
         <p className="hint">{messages.events.timesHint(timeZone)}</p>
-        <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(checked) => set({ reentry: checked })} />
+        <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(checked) => update({ reentry: checked })} />
         <label className="event-keep">
           <span>{messages.reserve.keep.before}</span>
           <input
@@ -160,7 +160,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             autoComplete="off"
             placeholder="0"
             value={form.keep}
-            onChange={(typed) => set({ keep: typed.target.value })}
+            onChange={(change) => update({ keep: change.target.value })}
           />
           <span>
             {messages.reserve.keep.after}

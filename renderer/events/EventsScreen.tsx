@@ -19,67 +19,66 @@ import { EventDialog } from './EventDialog';
 
 const MS_PER_MINUTE = 60_000;
 
-/** Managers create, change, open and close events here. */
 export function EventsScreen({ view }: { view: KioskView }) {
-  const [editing, setEditing] = useState<EventState | 'new' | null>(null);
-  const [ending, setEnding] = useState<Ending | null>(null);
+  const [editedEvent, setEditedEvent] = useState<EventState | 'new' | null>(null);
+  const [prompt, setPrompt] = useState<Prompt | null>(null);
   const change = useAction();
   const now = useNow(MS_PER_MINUTE);
-  const run = async (action: EventAction, done: string) => {
+  const run = async (action: EventAction, successText: string) => {
     const response = await change.run({ op: 'event', action });
-    if (response !== null) toast(response.ok ? done : refusalError(response));
+    if (response !== null) toast(response.ok ? successText : refusalError(response));
   };
   const events = sortByDate(view.events, now);
-  const current = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
-  const coming = events.filter((event) => !isOver(event, now));
-  const past = events.filter((event) => isOver(event, now));
-  const cards = (some: readonly EventState[]) =>
-    some.map((event) => (
+  const latestVersion = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
+  const upcomingEvents = events.filter((event) => !isOver(event, now));
+  const pastEvents = events.filter((event) => isOver(event, now));
+  const renderCards = (list: readonly EventState[]) =>
+    list.map((event) => (
       <EventCard
         key={event.id}
         event={event}
         phase={eventPhase(event, now)}
         view={view}
-        onEdit={() => setEditing(event)}
-        onClose={() => setEnding({ kind: 'close', event })}
+        onEdit={() => setEditedEvent(event)}
+        onClose={() => setPrompt({ kind: 'close', event })}
         onOpen={() => void run({ kind: 'open', event: event.id }, messages.events.opened(event.name))}
       />
     ));
   return (
     <div className="page events-page">
       <PageHead title={messages.events.title}>
-        <Button kind="primary" icon={CalendarPlus} onClick={() => setEditing('new')}>
+        <Button kind="primary" icon={CalendarPlus} onClick={() => setEditedEvent('new')}>
           {messages.events.create}
         </Button>
       </PageHead>
       {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={messages.events.noneHint} />}
-      <ul className="event-cards">{cards(coming)}</ul>
-      {past.length > 0 && (
+      <ul className="event-cards">{renderCards(upcomingEvents)}</ul>
+      {pastEvents.length > 0 && (
         <details className="past-events">
-          <summary>{messages.events.past(past.length)}</summary>
-          <ul className="event-cards">{cards(past)}</ul>
+          <summary>{messages.events.past(pastEvents.length)}</summary>
+          <ul className="event-cards">{renderCards(pastEvents)}</ul>
         </details>
       )}
-      {editing !== null && (
+      {editedEvent !== null && (
         <EventDialog
-          event={editing === 'new' ? null : current(editing)}
+          event={editedEvent === 'new' ? null : latestVersion(editedEvent)}
           view={view}
           onCancel={(event) => {
-            setEditing(null);
-            setEnding({ kind: 'cancel', event });
+            setEditedEvent(null);
+            setPrompt({ kind: 'cancel', event });
           }}
-          onClose={() => setEditing(null)}
+          onClose={() => setEditedEvent(null)}
         />
       )}
-      {ending !== null && (
-        <EndingDialog
-          ending={{ ...ending, event: current(ending.event) }}
-          onClose={() => setEnding(null)}
-          onEnd={() => {
-            const { kind, event } = ending;
-            setEnding(null);
-            const done = kind === 'close' ? messages.events.closed(event.name) : messages.events.cancelled(event.name);
-            void run({ kind, event: event.id }, done);
+      {prompt !== null && (
+        <ConfirmDialog
+          prompt={{ ...prompt, event: latestVersion(prompt.event) }}
+          onClose={() => setPrompt(null)}
+          onConfirm={() => {
+            const { kind, event } = prompt;
+            setPrompt(null);
+            const successText = kind === 'close' ? messages.events.closed(event.name) : messages.events.cancelled(event.name);
+            void run({ kind, event: event.id }, successText);
           }}
         />
       )}
@@ -88,22 +87,21 @@ export function EventsScreen({ view }: { view: KioskView }) {
   );
 }
 
-interface Ending {
+interface Prompt {
   readonly kind: 'close' | 'cancel';
   readonly event: EventState;
 }
 
-/** Asks before an event is closed or cancelled. */
-function EndingDialog({ ending: { kind, event }, onEnd, onClose }: { ending: Ending; onEnd: () => void; onClose: () => void }) {
-  const closes = kind === 'close';
+function ConfirmDialog({ prompt: { kind, event }, onConfirm, onClose }: { prompt: Prompt; onConfirm: () => void; onClose: () => void }) {
+  const isClose = kind === 'close';
   return (
-    <Dialog title={closes ? messages.events.closeTitle(event.name) : messages.events.cancelTitle(event.name)} onClose={onClose}>
-      <p>{closes ? messages.events.closeText : messages.events.cancelText(event.sold)}</p>
+    <Dialog title={isClose ? messages.events.closeTitle(event.name) : messages.events.cancelTitle(event.name)} onClose={onClose}>
+      <p>{isClose ? messages.events.closeText : messages.events.cancelText(event.sold)}</p>
       <DialogActions
-        close={closes ? messages.common.cancel : messages.events.keep}
-        confirm={closes ? messages.events.close : messages.events.cancelEvent}
+        close={isClose ? messages.common.cancel : messages.events.keep}
+        confirm={isClose ? messages.events.close : messages.events.cancelEvent}
         danger
-        onConfirm={onEnd}
+        onConfirm={onConfirm}
       />
     </Dialog>
   );

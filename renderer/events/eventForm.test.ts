@@ -18,47 +18,47 @@ const event: EventState = {
   ],
 };
 const form = toEventForm(event, SITE, false);
-const change = (part: Partial<EventForm>) => toEventAction({ ...form, ...part }, event, ['match'], SITE);
+const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...patch }, event, ['match'], SITE);
 
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
     const price = (currency: string, comma: boolean) => toEventForm(event, { ...SITE, currency }, comma).categories[0]!.price;
     expect([price('USD', false), price('EUR', true), price('JPY', false), price('KWD', true)]).toEqual(['12.00', '12,00', '1200', '1,200']);
-    const typed = (text: string, currency: string) =>
+    const submitPrice = (text: string, currency: string) =>
       toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });
-    expect(typed('1500', 'JPY')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
-    expect(typed('1.5', 'KWD')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
+    expect(submitPrice('1500', 'JPY')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
+    expect(submitPrice('1.5', 'KWD')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
     for (const [text, currency] of [
       ['12.5', 'JPY'],
       ['1.234', 'USD'],
       ['999999', 'USD'],
     ] as const)
-      expect(typed(text, currency)).toEqual({ ok: false, mistake: 'price' });
+      expect(submitPrice(text, currency)).toEqual({ ok: false, mistake: 'price' });
   });
 
   it('names the number to keep only if it changes, because older kiosks don’t know it', () => {
-    expect(change({ keep: '0' })).toEqual({ ok: true, action: null });
-    expect(change({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
+    expect(submitChange({ keep: '0' })).toEqual({ ok: true, action: null });
+    expect(submitChange({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
     expect(toEventAction(form, { ...event, keep: 10 }, [], SITE)).toMatchObject({ action: { keep: 0 } });
     expect(toEventAction({ ...form, keep: '0' }, null, [], SITE)).not.toHaveProperty('action.event.keep');
-    for (const keep of ['-1', '1.5', 'ten', '501']) expect(change({ keep })).toEqual({ ok: false, mistake: 'keep' });
+    for (const keep of ['-1', '1.5', 'ten', '501']) expect(submitChange({ keep })).toEqual({ ok: false, mistake: 'keep' });
   });
 
   it('has a quota for each category, or none', () => {
     const child = { ...form.categories[1]!, quota: ' 20 ' };
-    expect(change({ categories: [form.categories[0]!, child] })).toMatchObject({
+    expect(submitChange({ categories: [form.categories[0]!, child] })).toMatchObject({
       action: { categories: [{ id: 'adult' }, { quota: 20 }] },
     });
-    expect(change({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, mistake: 'quota' });
-    const limited = { ...event, categories: [{ ...event.categories[0]!, quota: 5, left: 1 }] };
-    expect(toEventAction(toEventForm(limited, SITE, false), limited, [], SITE)).toEqual({ ok: true, action: null });
+    expect(submitChange({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, mistake: 'quota' });
+    const eventWithQuota = { ...event, categories: [{ ...event.categories[0]!, quota: 5, left: 1 }] };
+    expect(toEventAction(toEventForm(eventWithQuota, SITE, false), eventWithQuota, [], SITE)).toEqual({ ok: true, action: null });
   });
 
   it('only sends what was changed', () => {
-    expect(change({})).toEqual({ ok: true, action: null });
-    expect(change({ capacity: '120' })).toEqual({ ok: true, action: { kind: 'change', event: 'match', capacity: 120 } });
-    expect(change({ starts: '' })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts: null } });
-    expect(change({ starts: '2026-11-29T14:00', name: 'Cup ' })).toEqual({
+    expect(submitChange({})).toEqual({ ok: true, action: null });
+    expect(submitChange({ capacity: '120' })).toEqual({ ok: true, action: { kind: 'change', event: 'match', capacity: 120 } });
+    expect(submitChange({ starts: '' })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts: null } });
+    expect(submitChange({ starts: '2026-11-29T14:00', name: 'Cup ' })).toEqual({
       ok: true,
       action: { kind: 'change', event: 'match', name: 'Cup', starts: '2026-11-29T14:00:00-08:00' },
     });
@@ -70,7 +70,7 @@ describe('the form of an event', () => {
       { id: null, key: 9, name: 'Adult', price: '15,00', quota: '' },
       { id: null, key: 10, name: 'Child!', price: '1', quota: '' },
     ];
-    expect(change({ categories })).toMatchObject({
+    expect(submitChange({ categories })).toMatchObject({
       action: {
         categories: [
           { id: 'child', name: 'Child', price: 0 },
@@ -82,14 +82,16 @@ describe('the form of an event', () => {
   });
 
   it('creates a valid new event', () => {
-    const made = toEventAction(
+    const result = toEventAction(
       { ...form, name: 'Grand Final', categories: [{ id: null, key: 0, name: 'Everybody', price: '0', quota: '' }] },
       null,
       ['grand-final'],
       SITE,
     );
-    expect(made).toMatchObject({ action: { kind: 'create', event: { id: 'grand-final-2', categories: [{ id: 'everybody', price: 0 }] } } });
-    expect(made.ok && eventActionSchema.safeParse(made.action).success).toBe(true);
+    expect(result).toMatchObject({
+      action: { kind: 'create', event: { id: 'grand-final-2', categories: [{ id: 'everybody', price: 0 }] } },
+    });
+    expect(result.ok && eventActionSchema.safeParse(result.action).success).toBe(true);
   });
 
   it.each([
@@ -100,7 +102,7 @@ describe('the form of an event', () => {
     [{ categories: [{ id: null, key: 0, name: '', price: '1', quota: '' }] }, 'category_name'],
     [{ categories: [{ id: null, key: 0, name: 'A', price: 'dear', quota: '' }] }, 'price'],
     [{ categories: [0, 1].map((key) => ({ id: null, key, name: 'A', price: '1', quota: '' })) }, 'category_twice'],
-  ] as const)('names what is wrong with %j', (part, mistake) => {
-    expect(change(part)).toEqual({ ok: false, mistake });
+  ] as const)('names what is wrong with %j', (patch, mistake) => {
+    expect(submitChange(patch)).toEqual({ ok: false, mistake });
   });
 });

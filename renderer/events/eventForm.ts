@@ -7,15 +7,14 @@ import { parseMoney, plainMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../features/slug';
 
-/** The fields of the form, as typed. */
 export interface EventForm {
   readonly name: string;
-  /** For example `2026-11-28T19:00` in the site's time zone; empty for no date, or for the usual time. */
+  /** A local time such as `2026-11-28T19:00`. An empty string means no date or, for `ends` and `salesEnd`, the default. */
   readonly starts: string;
   readonly ends: string;
   readonly salesEnd: string;
   readonly capacity: string;
-  /** People may leave and come back. */
+  /** Whether ticket holders may leave and re-enter. */
   readonly reentry: boolean;
   /** Tickets in each kiosk's reserve; empty for none. */
   readonly keep: string;
@@ -30,7 +29,7 @@ export interface CategoryForm {
   readonly name: string;
   /** As typed, for example 12.50 or 12,50. */
   readonly price: string;
-  /** Empty for none. */
+  /** Empty if the category has no quota. */
   readonly quota: string;
 }
 
@@ -38,16 +37,15 @@ export type FormError =
   'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
 
-/** What the form needs to know of the site. */
 type FormSite = Pick<SiteFile, 'timeZone' | 'currency'>;
 
-/** A price as the field shows it: 1250 is 12.50, or 12,50 in some languages. */
-function priceText(cents: number, currency: string, comma: boolean): string {
+/** Formats a price for its input field: 1250 becomes "12.50", or "12,50" with a decimal comma. */
+function priceText(cents: number, currency: string, decimalComma: boolean): string {
   const text = plainMoney(cents, currency);
-  return comma ? text.replace('.', ',') : text;
+  return decimalComma ? text.replace('.', ',') : text;
 }
 
-export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite, comma: boolean): EventForm {
+export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite, decimalComma: boolean): EventForm {
   const time = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
   const times = { starts: time(event?.starts), ends: time(event?.ends), salesEnd: time(event?.salesEnd) };
   if (event === null)
@@ -69,31 +67,31 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
       id,
       key,
       name,
-      price: priceText(price, currency, comma),
+      price: priceText(price, currency, decimalComma),
       quota: quota === undefined ? '' : String(quota),
     })),
   };
 }
 
-/** The form for a new event with the capacity and the prices of another: they rarely change within a season. */
-export function newFormLike(other: EventForm): EventForm {
+/** Returns a form for a new event that copies the capacity and prices of another, because they rarely change within a season. */
+export function newFormLike(template: EventForm): EventForm {
   return {
-    ...other,
+    ...template,
     name: '',
     starts: '',
     ends: '',
     salesEnd: '',
-    categories: other.categories.map((category) => ({ ...category, id: null })),
+    categories: template.categories.map((category) => ({ ...category, id: null })),
   };
 }
 
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly mistake: FormError };
 
-/** The command for the log; null if nothing was changed. */
+/** Validates the form and converts it to an action. The action is null if nothing was changed. */
 export function toEventAction(
   form: EventForm,
   event: EventState | null,
-  taken: readonly string[],
+  takenIds: readonly string[],
   { timeZone, currency }: FormSite,
 ): FormResult {
   const name = form.name.trim();
@@ -108,18 +106,18 @@ export function toEventAction(
   const categories: CategorySpec[] = [];
   for (const category of form.categories) {
     const price = parseMoney(category.price, currency);
-    const title = category.name.trim();
-    if (title === '') return { ok: false, mistake: 'category_name' };
-    if (categories.some((other) => other.name === title)) return { ok: false, mistake: 'category_twice' };
+    const categoryName = category.name.trim();
+    if (categoryName === '') return { ok: false, mistake: 'category_name' };
+    if (categories.some((other) => other.name === categoryName)) return { ok: false, mistake: 'category_twice' };
     if (price === null || price > MAX_PRICE_CENTS) return { ok: false, mistake: 'price' };
     const quota = category.quota.trim();
     if (quota !== '' && !(/^\d+$/.test(quota) && Number(quota) >= 1 && Number(quota) <= MAX_CAPACITY))
       return { ok: false, mistake: 'quota' };
-    // An old id would bring back a retired category under another name.
+    // A new category must not take the id of another category in the form.
     const ids = [...categories.map(({ id }) => id), ...form.categories.flatMap(({ id }) => id ?? [])];
     categories.push({
-      id: category.id ?? makeSlug(title, ids, 'category'),
-      name: title,
+      id: category.id ?? makeSlug(categoryName, ids, 'category'),
+      name: categoryName,
       price,
       ...(quota === '' ? {} : { quota: Number(quota) }),
     });
@@ -127,8 +125,8 @@ export function toEventAction(
   const changedTimes = TIMES.filter((time) => form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)));
   const times = Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : fromDateTimeInput(form[time], timeZone)]));
   if (event === null) {
-    const made = {
-      id: makeSlug(name, taken, 'event'),
+    const newEvent = {
+      id: makeSlug(name, takenIds, 'event'),
       name,
       capacity,
       categories,
@@ -136,14 +134,12 @@ export function toEventAction(
       ...(form.reentry ? { reentry: true } : {}),
       ...(keep === 0 ? {} : { keep }),
     };
-    return { ok: true, action: { kind: 'create', event: made } };
+    return { ok: true, action: { kind: 'create', event: newEvent } };
   }
   const sameCategories =
     JSON.stringify(categories) ===
-    JSON.stringify(
-      event.categories.map(({ id, name: title, price, quota }) => ({ id, name: title, price, ...(quota === undefined ? {} : { quota }) })),
-    );
-  const changed = {
+    JSON.stringify(event.categories.map(({ id, name, price, quota }) => ({ id, name, price, ...(quota === undefined ? {} : { quota }) })));
+  const changes = {
     ...(name === event.name ? {} : { name }),
     ...times,
     ...(capacity === event.capacity ? {} : { capacity }),
@@ -151,5 +147,5 @@ export function toEventAction(
     ...(keep === (event.keep ?? 0) ? {} : { keep }),
     ...(sameCategories ? {} : { categories }),
   };
-  return { ok: true, action: Object.keys(changed).length === 0 ? null : { kind: 'change', event: event.id, ...changed } };
+  return { ok: true, action: Object.keys(changes).length === 0 ? null : { kind: 'change', event: event.id, ...changes } };
 }

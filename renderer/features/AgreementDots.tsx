@@ -6,7 +6,7 @@ import { isMember, replicationState } from './members';
 interface AgreementDotsProps {
   readonly kiosks: readonly KioskSummary[];
   readonly slot: Slot;
-  /** Kiosks that had the entry earlier. Their dots stay lit. */
+  /** Kiosks that have already reported the entry. Their dots stay lit even if they go offline. */
   readonly agreed?: readonly KioskId[];
 }
 

@@ -23,15 +23,15 @@ interface ApprovalDialogProps {
 /** Asks somebody with permission for a PIN, for this one request. It signs nobody in. */
 export function ApprovalDialog({ request, needs, texts = messages.approval, onEnd }: ApprovalDialogProps) {
   const approvers = useRoute('view').data!.session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
-  const [chosen, setChosen] = useState('');
-  const clerk = (approvers.find(({ id }) => id === chosen) ?? approvers[0])?.id ?? '';
+  const [selectedId, setSelectedId] = useState('');
+  const clerk = (approvers.find(({ id }) => id === selectedId) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<DisplayError | null>(null);
   /** The dialog was closed while the request was in flight. That can't stop the request, so its response still counts. */
-  const closed = useRef(false);
+  const wasClosed = useRef(false);
   const close = () => {
-    closed.current = true;
+    wasClosed.current = true;
     if (!busy) onEnd(null);
   };
   const submit = async () => {
@@ -40,7 +40,7 @@ export function ApprovalDialog({ request, needs, texts = messages.approval, onEn
     const response = await send(request, { clerk, pin });
     setBusy(false);
     setPin('');
-    if (!closed.current && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
+    if (!wasClosed.current && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
       setError(refusalError(response));
     else onEnd(response);
   };
@@ -57,7 +57,7 @@ export function ApprovalDialog({ request, needs, texts = messages.approval, onEn
                 label={messages.approval.who}
                 value={clerk}
                 options={approvers.map(({ id, name }) => ({ value: id, label: name }))}
-                onChange={setChosen}
+                onChange={setSelectedId}
               />
               <ErrorLine error={error} />
             </div>

@@ -20,27 +20,27 @@ interface DrawerDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks for an amount of cash. */
+/** Asks for the opening float of a shift, or for an amount of cash to pay in or out. */
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
   const [cents, setCents] = useState(0);
   const [reason, setReason] = useState('');
   const { run, busy, error, dialog } = useAction(onClose);
-  const moves = step !== 'open';
-  const ready = !busy && (!moves || (cents > 0 && reason.trim() !== ''));
+  const isCashMovement = step !== 'open';
+  const ready = !busy && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
   const texts = messages.shift.steps[step];
   const submit = async () => {
     if (!ready) return;
     const action = step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() };
     if (!(await run({ op: 'shift', action }))?.ok) return;
     onDone();
-    if (moves) toast(messages.shift.moved[step](formatMoney(cents, view.site.currency)));
+    if (isCashMovement) toast(messages.shift.moved[step](formatMoney(cents, view.site.currency)));
   };
-  if (moves && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
+  if (isCashMovement && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p>{texts.text}</p>
       <DialogForm className="form-beside" onSubmit={submit}>
-        {moves && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
+        {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
         <AmountPad label={texts.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
         <ErrorLine error={error} />
       </DialogForm>

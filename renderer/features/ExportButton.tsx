@@ -6,16 +6,14 @@ import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';
 import { toast } from './Toast';
 
-/** Writes a CSV file to the export folder. */
-export function CsvButton({ what }: { what: ExportQuery }) {
+export function CsvButton({ query }: { query: ExportQuery }) {
   const save = async () => {
-    const { file, rows } = await call('exportCsv', what);
+    const { file, rows } = await call('exportCsv', query);
     toast(messages.exports.savedRows(file, rows), file);
   };
   return <ExportButton icon={FileSpreadsheet} label={messages.exports.csv} save={save} />;
 }
 
-/** Writes the printable part of the page as a PDF to the export folder. */
 export function PdfButton({ name }: { name: string }) {
   const save = async () => {
     const file = await call('exportPdf', name);

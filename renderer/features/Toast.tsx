@@ -13,11 +13,11 @@ interface Outcome {
   readonly file: string | undefined;
 }
 
-let show: ((outcome: Outcome) => void) | null = null;
+let showToast: ((outcome: Outcome) => void) | null = null;
 
 /** Shows the outcome of an action until the next tap. `file` is a saved file, for which an Open button is added. */
 export function toast(content: string | DisplayError, file?: string): void {
-  show?.({ content, file });
+  showToast?.({ content, file });
 }
 
 /** Renders the text of `toast`. It floats above the screen, so nothing moves, and taps pass through it. */
@@ -25,7 +25,7 @@ export function Toast() {
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const popover = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    show = setOutcome;
+    showToast = setOutcome;
     popover.current?.togglePopover(outcome !== null);
     const hide = (click: MouseEvent) => {
       // Ignore the second tap of a double tap, which would hide the toast before anybody has read it.
@@ -34,7 +34,7 @@ export function Toast() {
     document.addEventListener('click', hide, true);
     return () => {
       document.removeEventListener('click', hide, true);
-      show = null;
+      showToast = null;
     };
   }, [outcome]);
   const { content = '', file } = outcome ?? {};

@@ -9,7 +9,7 @@ import { saleText, soldText } from './orderText';
 interface UnprintedRowProps {
   readonly id: string;
   readonly view: KioskView;
-  /** Its kiosk can't be reached. */
+  /** True if the kiosk that made the sale is unreachable. */
   readonly away?: boolean;
   readonly onPrint: (sale: string) => void;
 }
@@ -21,9 +21,9 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
   const items = sale.items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
     .filter((item) => item.tickets.length > 0);
-  const total = sale.reversals.reduce((left, refund) => left - refund.total, sale.total);
+  const total = sale.reversals.reduce((sum, refund) => sum - refund.total, sale.total);
   const tickets = items.flatMap((item) => item.tickets);
-  const claimed = sale.items.some((item) => item.printed.some((claims) => claims > 0));
+  const hasPrintClaims = sale.items.some((item) => item.printed.some((claims) => claims > 0));
   return (
     <li className="open-row" data-testid="unprinted-sale">
       <div className="open-text">
@@ -32,7 +32,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
           {saleText(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
         {away && <span className="open-warning">{messages.print.away}</span>}
-        {claimed && <span className="open-warning">{messages.openSales.unfinished}</span>}
+        {hasPrintClaims && <span className="open-warning">{messages.openSales.unfinished}</span>}
         <span className="quiet">
           {formatTimestamp(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.common.kiosk(sale.kiosk)}
         </span>

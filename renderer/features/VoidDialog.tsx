@@ -21,9 +21,9 @@ interface VoidDialogProps {
   /** The sale to refund. The caller keeps it up to date. */
   readonly sale: SaleView;
   readonly view: KioskView;
-  /** A reason to start with, if it is known. */
+  /** The initial value of the reason field. */
   readonly reason?: string;
-  /** Only tickets of this event are chosen at first. */
+  /** If set, only this event's tickets are selected initially. */
   readonly event?: string;
   readonly onClose: () => void;
 }
@@ -43,33 +43,34 @@ export function refundedText(cash: number, card: number, currency: string): stri
 }
 
 /** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk lacks the permission. */
-export function VoidDialog({ sale, view, reason: given = '', event: only, onClose }: VoidDialogProps) {
-  const [reason, setReason] = useState(given);
-  const tickets = ticketsLeft(sale);
-  const [kept, setKept] = useState<ReadonlySet<string>>(
-    () => new Set(only === undefined ? [] : tickets.filter(({ event }) => event !== only).map(({ key }) => key)),
+export function VoidDialog({ sale, view, reason: initialReason = '', event: initialEvent, onClose }: VoidDialogProps) {
+  const [reason, setReason] = useState(initialReason);
+  const tickets = refundableTickets(sale);
+  const [excludedKeys, setExcludedKeys] = useState<ReadonlySet<string>>(
+    () => new Set(initialEvent === undefined ? [] : tickets.filter(({ event }) => event !== initialEvent).map(({ key }) => key)),
   );
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  const chosen = tickets.filter(({ key }) => !kept.has(key));
-  const total = chosen.reduce((sum, { price }) => sum + price, 0);
-  const left = tickets.reduce((sum, { price }) => sum + price, 0);
-  const { cash, card } = computeRefund(sale.payment, left, left - total, view.site.currency);
-  const used = chosen.filter((ticket) => ticket.used).length;
-  const ready = reason.trim() !== '' && chosen.length > 0;
-  const terms = `${sale.payment.kind} ${left}`;
-  const [knownTerms, setKnownTerms] = useState(terms);
+  const selection = tickets.filter(({ key }) => !excludedKeys.has(key));
+  const total = selection.reduce((sum, { price }) => sum + price, 0);
+  const refundable = tickets.reduce((sum, { price }) => sum + price, 0);
+  const { cash, card } = computeRefund(sale.payment, refundable, refundable - total, view.site.currency);
+  const usedCount = selection.filter((ticket) => ticket.used).length;
+  const ready = reason.trim() !== '' && selection.length > 0;
+  const refundBasis = `${sale.payment.kind} ${refundable}`;
+  const [confirmedBasis, setConfirmedBasis] = useState(refundBasis);
   const submit = async () => {
     if (!ready || busy) return;
-    setKnownTerms(terms);
-    // The dialog follows the log, but the clerk may have counted out the old amount already.
-    if (terms !== knownTerms && error?.code !== 'refund_changed') return setError(messageError(localized('refund_changed', sale.sale)));
+    setConfirmedBasis(refundBasis);
+    // If the sale changed while the dialog was open, warn once: the clerk may have counted out the old amount already.
+    if (refundBasis !== confirmedBasis && error?.code !== 'refund_changed')
+      return setError(messageError(localized('refund_changed', sale.sale)));
     const response = await run({
       op: 'void',
       sale: sale.sale,
       reason: reason.trim(),
       // List each ticket, so that the request is refused if somebody else has refunded one of them meanwhile.
-      tickets: chosen.map(({ event: id, number }) => ({ event: id, number })),
-      ...(used > 0 ? { manager: true } : {}),
+      tickets: selection.map(({ event: id, number }) => ({ event: id, number })),
+      ...(usedCount > 0 ? { manager: true } : {}),
       expects: { cash, card },
     });
     if (!response?.ok) return;
@@ -82,11 +83,11 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
       <p>
         {total > 0 &&
           `${messages.voiding.refund(formatMoney(cash + card, view.site.currency), refundMethodText(cash, card, view.site.currency))} `}
-        {used === 0 && messages.voiding.text}
+        {usedCount === 0 && messages.voiding.text}
       </p>
-      {used > 0 && <p className="dialog-warning">{messages.voiding.used(used)}</p>}
+      {usedCount > 0 && <p className="dialog-warning">{messages.voiding.used(usedCount)}</p>}
       <DialogForm onSubmit={submit}>
-        {tickets.length > 1 && <TicketChoice tickets={tickets} kept={kept} onKept={setKept} />}
+        {tickets.length > 1 && <TicketChoice tickets={tickets} excludedKeys={excludedKeys} onChange={setExcludedKeys} />}
         <fieldset className="options">
           <legend className="label">{messages.common.reason}</legend>
           {REASONS.map((key) => {
@@ -103,7 +104,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
       </DialogForm>
       <DialogActions
         close={messages.voiding.keep}
-        confirm={chosen.length === tickets.length ? messages.voiding.do : messages.voiding.some(chosen.length)}
+        confirm={selection.length === tickets.length ? messages.voiding.do : messages.voiding.some(selection.length)}
         danger
         disabled={busy || !ready}
       />
@@ -112,7 +113,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
   );
 }
 
-interface TicketLeft {
+interface RefundableTicket {
   readonly key: string;
   readonly event: string;
   readonly number: number;
@@ -122,36 +123,36 @@ interface TicketLeft {
   readonly text: string;
 }
 
-/** The tickets that were not refunded yet. */
-function ticketsLeft({ items }: SaleView): readonly TicketLeft[] {
+function refundableTickets({ items }: SaleView): readonly RefundableTicket[] {
   return items.flatMap(({ event, eventName, categoryName, price, tickets, states }) =>
-    tickets.flatMap((number, place) => {
-      if (states[place] === 'void') return [];
+    tickets.flatMap((number, index) => {
+      if (states[index] === 'void') return [];
       const text = [number, ...(spansSeveralEvents(items) ? [eventName] : []), categoryName].join(' · ');
-      return [{ key: `${event} ${number}`, event, number, price, used: states[place] === 'used', text }];
+      return [{ key: `${event} ${number}`, event, number, price, used: states[index] === 'used', text }];
     }),
   );
 }
 
 interface TicketChoiceProps {
-  readonly tickets: readonly TicketLeft[];
-  /** Keys of the tickets that are not refunded. */
-  readonly kept: ReadonlySet<string>;
-  readonly onKept: (kept: ReadonlySet<string>) => void;
+  readonly tickets: readonly RefundableTicket[];
+  /** The keys of the tickets that the clerk has left out of the refund. */
+  readonly excludedKeys: ReadonlySet<string>;
+  readonly onChange: (excludedKeys: ReadonlySet<string>) => void;
 }
 
-function TicketChoice({ tickets, kept, onKept }: TicketChoiceProps) {
+function TicketChoice({ tickets, excludedKeys, onChange }: TicketChoiceProps) {
   // While "all" is chosen, tapping a ticket selects only that ticket.
-  const others = kept.size === 0 ? tickets.map(({ key }) => key) : [...kept];
-  const toggle = (key: string) => onKept(new Set(others.includes(key) ? others.filter((other) => other !== key) : [...others, key]));
+  const baseKeys = excludedKeys.size === 0 ? tickets.map(({ key }) => key) : [...excludedKeys];
+  const toggle = (key: string) =>
+    onChange(new Set(baseKeys.includes(key) ? baseKeys.filter((other) => other !== key) : [...baseKeys, key]));
   return (
     <fieldset className="options" data-testid="void-tickets">
       <legend className="label">{messages.voiding.tickets}</legend>
-      <Choice on={kept.size === 0} onClick={() => onKept(new Set(kept.size === 0 ? tickets.map(({ key }) => key) : []))}>
+      <Choice on={excludedKeys.size === 0} onClick={() => onChange(new Set(excludedKeys.size === 0 ? tickets.map(({ key }) => key) : []))}>
         {messages.voiding.all(tickets.length)}
       </Choice>
       {tickets.map(({ key, text, used }) => (
-        <Choice key={key} on={kept.size > 0 && !kept.has(key)} onClick={() => toggle(key)}>
+        <Choice key={key} on={excludedKeys.size > 0 && !excludedKeys.has(key)} onClick={() => toggle(key)}>
           {used ? `${text} · ${messages.voiding.wasUsed}` : text}
         </Choice>
       ))}

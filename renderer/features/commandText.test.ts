@@ -4,9 +4,9 @@ import { setLanguage } from '../messages';
 import { COMMAND_TEXTS, describeCommand, describeResult } from './commandText';
 
 const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
-const LOGGED = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
+const COMMON_FIELDS = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
 type LoggedAction = Extract<CommandView, { action: unknown }>['action'];
-const MADE: LoggedAction = {
+const CREATE_EVENT: LoggedAction = {
   op: 'event',
   action: {
     kind: 'create',
@@ -28,9 +28,9 @@ const ACTIONS: readonly LoggedAction[] = [
   { op: 'shift', action: { kind: 'close', shift: 7008, counted: 0 } },
   { op: 'hold', action: { kind: 'make', event: 'e7003', n: 7008, for: 'Smith', until: '2026-12-18T09:30:00Z' } },
 ];
-/** The fields of all commands and all results, each with a number of its own. */
-const FULL = {
-  ...LOGGED,
+/** Has the fields of every command. Each value contains a unique number, so that it can be found in the text. */
+const FULL_COMMAND = {
+  ...COMMON_FIELDS,
   n: 7001,
   sale: '7002',
   event: 'e7003',
@@ -55,7 +55,7 @@ const FULL_RESULT = {
 };
 
 /** The numbers in a text, in ascending order: the languages may order them differently. */
-function valuesIn(text: string): readonly string[] {
+function extractNumbers(text: string): readonly string[] {
   return (text.match(/\d+/g) ?? []).sort();
 }
 
@@ -63,8 +63,8 @@ describe('the words for a command in the log', () => {
   afterEach(() => setLanguage('en'));
 
   it.each([
-    ['en', MADE, 'Event gala created: 1 ticket; Adult €12.50, Child Free'],
-    ['de', MADE, 'Veranstaltung gala angelegt: 1 Ticket; Adult 12,50 €, Child Gratis'],
+    ['en', CREATE_EVENT, 'Event gala created: 1 ticket; Adult €12.50, Child Free'],
+    ['de', CREATE_EVENT, 'Veranstaltung gala angelegt: 1 Ticket; Adult 12,50 €, Child Gratis'],
     [
       'de',
       { op: 'event', action: { kind: 'change', event: 'gala', starts: null, capacity: 3 } },
@@ -88,11 +88,11 @@ describe('the words for a command in the log', () => {
     ],
     ['de', { op: 'shift', action: { kind: 'open', float: 10_000 } }, 'Schicht mit 100,00 € geöffnet'],
     ['de', { op: 'shift', action: { kind: 'out', shift: 1, cents: 5_000, reason: 'Tresor' } }, '50,00 € entnommen (Tresor)'],
-  ] as const)('in %s', (language, action, words) => {
+  ] as const)('in %s', (language, action, expected) => {
     setLanguage(language);
     // Intl puts a no-break space between the currency and the amount.
-    const asked = describeCommand({ ...LOGGED, op: action.op, action } as CommandView, TERMS);
-    expect(asked.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(words);
+    const description = describeCommand({ ...COMMON_FIELDS, op: action.op, action } as CommandView, TERMS);
+    expect(description.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(expected);
   });
 
   it.each([
@@ -104,25 +104,25 @@ describe('the words for a command in the log', () => {
     [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 originals, 1 copies'],
     [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2'],
     [{ op: 'confirm', result: { ok: true } }, 'done'],
-  ] as const)('say what came of it: %o', (command, words) => {
-    expect(describeResult({ ...FULL, ...command } as CommandView, command.result, TERMS)).toBe(words);
+  ] as const)('say what came of it: %o', (command, expected) => {
+    expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, TERMS)).toBe(expected);
   });
 
   it('name a receipt that did not come out', () => {
-    const command = { ...LOGGED, op: 'confirm', sale: '7.1', n: 0, receipt: true, missing: true } as const;
+    const command = { ...COMMON_FIELDS, op: 'confirm', sale: '7.1', n: 0, receipt: true, missing: true } as const;
     expect(describeCommand(command, TERMS)).toBe('Receipt of sale 7.1 not printed');
   });
 
   it.each(Object.keys(COMMAND_TEXTS) as CommandView['op'][])('of %s are translated, with the same values', (op) => {
     const action = ACTIONS.find((other) => other.op === op);
-    const command = { ...FULL, op, action, ...(op === 'admit' && { change: 'in' }) } as CommandView;
+    const command = { ...FULL_COMMAND, op, action, ...(op === 'admit' && { change: 'in' }) } as CommandView;
     const [english, german] = (['en', 'de'] as const).map((language) => {
       setLanguage(language);
       return [describeCommand(command, TERMS), describeResult(command, FULL_RESULT as ResultView<typeof op>, TERMS)];
     });
     for (const [index, text] of english!.entries()) {
       expect(german![index]).not.toBe(text);
-      expect(valuesIn(german![index]!)).toEqual(valuesIn(text));
+      expect(extractNumbers(german![index]!)).toEqual(extractNumbers(text));
     }
   });
 });

@@ -11,9 +11,8 @@ import { describeNote } from '../../shared/i18n/reserveText';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
-import { orderText } from './orderText';
+import { findName, orderText } from './orderText';
 
-/** The site's data that is needed to format money, dates and names. */
 export interface SiteTerms {
   readonly currency: string;
   readonly timeZone: string;
@@ -29,7 +28,7 @@ interface CommandText<O extends Op> {
   readonly done: (result: ResultView<O>, terms: SiteTerms, command: CommandView<O>) => string;
 }
 
-const done = () => messages.commands.done;
+const doneText = () => messages.commands.done;
 
 /** A new command needs an entry here, and its phrases in `log.ts` of each language in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
@@ -60,24 +59,24 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   confirm: {
     request: ({ n, sale, receipt, missing }) => {
-      const what = receipt ? messages.print.receipt : messages.commands.tickets(n);
-      return missing ? messages.commands.notPrinted(what, sale) : messages.commands.printed(what, sale);
+      const subject = receipt ? messages.print.receipt : messages.commands.tickets(n);
+      return missing ? messages.commands.notPrinted(subject, sale) : messages.commands.printed(subject, sale);
     },
-    done,
+    done: doneText,
   },
   admit: {
     request: ({ change, number, event, sale }, terms) =>
       messages.commands.scan(messages.commands.scanKinds[change], number, eventName(event, terms), sale),
-    done,
+    done: doneText,
   },
-  event: { request: ({ action }, terms) => eventText(action.action, terms), done },
-  clerk: { request: ({ action }) => clerkText(action.action), done },
-  shift: { request: ({ action }, terms) => shiftText(action.action, terms), done },
+  event: { request: ({ action }, terms) => eventText(action.action, terms), done: doneText },
+  clerk: { request: ({ action }) => clerkText(action.action), done: doneText },
+  shift: { request: ({ action }, terms) => shiftText(action.action, terms), done: doneText },
   hold: {
     request: ({ action }, terms) => holdText(action.action, terms),
     done: ({ hold }) => messages.commands.held(hold),
   },
-  change: { request: ({ change }) => messages.log.change(change), done },
+  change: { request: ({ change }) => messages.log.change(change), done: doneText },
   lend: {
     request: () => messages.commands.lend,
     done: ({ reserve, lent }, terms) =>
@@ -88,23 +87,21 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   'write-off': {
     request: ({ reserve, change }) =>
       change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    done: ({ freed, heldBack }, terms) => restText(freed, heldBack, terms) || done(),
+    done: ({ freed, heldBack }, terms) => leftoverText(freed, heldBack, terms) || doneText(),
   },
 };
 
-/** Describes what a command asked for. */
 export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteTerms): string {
   const text = COMMAND_TEXTS[command.op].request(command, terms);
   return command.offline === undefined ? text : `${text} (${messages.reserve.offline})`;
 }
 
-/** Describes the result of a command that succeeded. */
 export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, terms: SiteTerms): string {
   return COMMAND_TEXTS[command.op].done(result, terms, command);
 }
 
 export function eventName(id: string, { events }: SiteTerms): string {
-  return events.find((event) => event.id === id)?.name ?? id;
+  return findName(events, id);
 }
 
 /** For example "tickets 4-5". */
@@ -117,18 +114,18 @@ function reserveText(items: readonly Numbers[], terms: SiteTerms): string {
   return items.map(({ event, tickets }) => `${eventName(event, terms)} ${ticketRanges(tickets)}`).join(', ');
 }
 
-/** Describes what became of the numbers that a reserve still had. */
-function restText(freed: readonly Numbers[], heldBack: readonly Numbers[], terms: SiteTerms): string {
-  return join(
+/** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
+function leftoverText(freed: readonly Numbers[], heldBack: readonly Numbers[], terms: SiteTerms): string {
+  return joinParts(
     freed.length > 0 && messages.commands.freed(reserveText(freed, terms)),
     heldBack.length > 0 && messages.commands.heldBack(reserveText(heldBack, terms)),
   );
 }
 
 function reportText({ sales, notes, freed = [] }: Report & { readonly freed?: readonly Numbers[] }, terms: SiteTerms): string {
-  return join(
+  return joinParts(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
-    restText(freed, [], terms),
+    leftoverText(freed, [], terms),
     ...notes.map((note) => messages.formatMessage(describeNote(note))),
   );
 }
@@ -145,9 +142,9 @@ function eventText(action: EventAction, terms: SiteTerms): string {
   const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
   const date = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
-  const priced = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
+  const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
-    categories.map(({ name, price, quota }) => priced(name, price) + (quota === undefined ? '' : ` (${texts.quota(quota)})`)).join(', ');
+    categories.map(({ name, price, quota }) => priceText(name, price) + (quota === undefined ? '' : ` (${texts.quota(quota)})`)).join(', ');
   switch (action.kind) {
     case 'open':
       return texts.eventOpened(event);
@@ -157,11 +154,11 @@ function eventText(action: EventAction, terms: SiteTerms): string {
       return texts.eventCancelled(event);
     case 'create': {
       const { capacity, categories, keep = 0 } = action.event;
-      return texts.eventCreated(event, join(texts.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)));
+      return texts.eventCreated(event, joinParts(texts.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)));
     }
     case 'change': {
       const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [] } = action;
-      const details = join(
+      const details = joinParts(
         name !== undefined && texts.name(name),
         starts !== undefined && texts.starts(date(starts)),
         ends !== undefined && texts.ends(date(ends)),
@@ -170,7 +167,7 @@ function eventText(action: EventAction, terms: SiteTerms): string {
         reentry !== undefined && texts.reentry(reentry),
         keep !== undefined && texts.keep(keep),
         categoriesText(categories),
-        prices.map(({ category, price }) => priced(category, price)).join(', '),
+        prices.map(({ category, price }) => priceText(category, price)).join(', '),
         quotas.map(({ category, quota }) => `${category} ${texts.quota(quota)}`).join(', '),
       );
       return texts.eventChanged(event, details);
@@ -180,7 +177,7 @@ function eventText(action: EventAction, terms: SiteTerms): string {
 
 function clerkText({ kind, target, name, permissions, active, newPin }: ClerkActionView): string {
   const texts = messages.commands;
-  const details = join(
+  const details = joinParts(
     name !== undefined && texts.name(name),
     permissions !== undefined && texts.permissions(permissions.map((permission) => messages.clerks.permissions[permission]).join(', ')),
     newPin && texts.newPin,
@@ -204,11 +201,10 @@ function shiftText(action: ShiftAction, { currency }: SiteTerms): string {
 
 function holdText(action: HoldAction, terms: SiteTerms): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
-  const what = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
-  return messages.commands.hold(what, action.for, formatFullDate(action.until, terms.timeZone));
+  const subject = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
+  return messages.commands.hold(subject, action.for, formatFullDate(action.until, terms.timeZone));
 }
 
-/** Joins the parts that are present with semicolons. */
-function join(...parts: readonly (string | false)[]): string {
+function joinParts(...parts: readonly (string | false)[]): string {
   return parts.filter(Boolean).join('; ');
 }

@@ -7,12 +7,12 @@ const NOW = Date.parse('2026-11-29T03:30:00Z');
 
 describe('the selected period', () => {
   it('is a day at the site, or all time', () => {
-    const of = (span: Parameters<typeof createPeriod>[0]) => resolvePeriod(createPeriod(span, NOW, ZONE), NOW, ZONE);
-    expect(of('today')).toEqual(dayRange(NOW, ZONE, 0));
-    expect(of('yesterday')).toEqual(dayRange(NOW, ZONE, 1));
-    expect(of('all')).toEqual({});
-    // Begins with today, by the calendar of the site.
-    expect(of('day')).toEqual(dayRange(NOW, ZONE, 0));
+    const rangeFor = (span: Parameters<typeof createPeriod>[0]) => resolvePeriod(createPeriod(span, NOW, ZONE), NOW, ZONE);
+    expect(rangeFor('today')).toEqual(dayRange(NOW, ZONE, 0));
+    expect(rangeFor('yesterday')).toEqual(dayRange(NOW, ZONE, 1));
+    expect(rangeFor('all')).toEqual({});
+    // The date defaults to today in the site's time zone.
+    expect(rangeFor('day')).toEqual(dayRange(NOW, ZONE, 0));
     expect(resolvePeriod({ span: 'day', date: '2026-11-01' }, NOW, ZONE)).toEqual(dayRange(Date.parse('2026-11-01T20:00:00Z'), ZONE, 0));
   });
 

@@ -14,16 +14,13 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
   return <SelectField className="picker" options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
-/** Events as options, the next one first. */
 export function eventOptions(events: readonly EventState[]): readonly Option[] {
   return sortByDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }
 
-/** The periods by which sales and reports can be filtered. */
 export const PERIOD_KINDS = ['today', 'yesterday', 'day', 'all'] as const;
 export type PeriodKind = (typeof PERIOD_KINDS)[number];
 
-/** A period, with the date for `day`. */
 export interface Period {
   readonly span: PeriodKind;
   readonly date: string;
@@ -41,9 +38,16 @@ export function resolvePeriod({ span, date }: Period, now: number, timeZone: str
   return dayRange(now, timeZone, span === 'today' ? 0 : 1);
 }
 
-/** The input for the date of the period `day`. */
-export function DayField({ time, timeZone, onTime }: { time: Period; timeZone: string; onTime: (time: Period) => void }) {
+export function DayField({
+  period: { span, date },
+  timeZone,
+  onPeriod,
+}: {
+  period: Period;
+  timeZone: string;
+  onPeriod: (period: Period) => void;
+}) {
   return (
-    <DateField type="date" label={messages.sales.day} timeZone={timeZone} value={time.date} onValue={(date) => onTime({ ...time, date })} />
+    <DateField type="date" label={messages.sales.day} timeZone={timeZone} value={date} onValue={(next) => onPeriod({ span, date: next })} />
   );
 }

@@ -1,7 +1,7 @@
 import type { Note } from '../../shared/domain/reserves';
 
-/** The kinds of notes by importance; the most important has the lowest number. */
-const RANK: Readonly<Record<Note['kind'], number>> = {
+/** A lower number is more important. */
+const PRIORITY: Readonly<Record<Note['kind'], number>> = {
   sold_twice: 0,
   admitted_twice: 0,
   admitted_invalid: 0,
@@ -17,9 +17,8 @@ const RANK: Readonly<Record<Note['kind'], number>> = {
   replaced: 10,
 };
 
-/** Whether a manager has to act on a note. */
 export function isAlarm({ kind }: Note): boolean {
-  return RANK[kind] <= RANK.request_cancelled;
+  return PRIORITY[kind] <= PRIORITY.request_cancelled;
 }
 
 /**
@@ -27,6 +26,6 @@ export function isAlarm({ kind }: Note): boolean {
  * kind.
  */
 export function notesToShow(notes: readonly Note[]): readonly Note[] {
-  const others = notes.filter(({ kind }) => kind !== 'replaced');
-  return others.length === 0 ? notes : others.sort((a, b) => RANK[a.kind] - RANK[b.kind]);
+  const actionableNotes = notes.filter(({ kind }) => kind !== 'replaced');
+  return actionableNotes.length === 0 ? notes : actionableNotes.sort((a, b) => PRIORITY[a.kind] - PRIORITY[b.kind]);
 }

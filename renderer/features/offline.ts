@@ -17,13 +17,13 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
 export function localEvents(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
-    const remaining = view.reserve?.left.find((left) => left.event === event.id)?.n ?? 0;
+    const remaining = view.reserve?.left.find((stock) => stock.event === event.id)?.n ?? 0;
     const end = event.reopened ? null : salesEndTime(event);
     return { ...event, remaining, capacity: Math.max(remaining, event.keep ?? 0), open: event.open && (end === null || now < end) };
   });
 }
 
-/** How many tickets this kiosk can sell, of all events. */
+/** Returns how many tickets this kiosk can sell, summed over all events. */
 export function localTicketsLeft(view: View): number {
   return localEvents(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
 }
@@ -31,8 +31,8 @@ export function localTicketsLeft(view: View): number {
 /** Whether a kiosk may be selling from its reserve, as seen from this one. */
 export function mightBeOffline(view: KioskView, kiosk: number): boolean {
   if (kiosk === view.kiosk.id) return isOffline(view);
-  const holds = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
-  return holds && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
+  const hasOpenReserve = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
+  return hasOpenReserve && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
 }
 
 /** Counts the unsold tickets of an event that are in the reserves of lost or unreachable kiosks, and lists those kiosks. */

@@ -2,7 +2,6 @@ import type { EventState } from '../../shared/domain/events';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 
-/** Characters of right-to-left scripts. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /** Isolates a right-to-left name, so that it does not reverse the numbers next to it. */
@@ -10,12 +9,12 @@ function isolateBidi(name: string): string {
   return RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name;
 }
 
-/** One line of an order: "2 × Match, Adult". */
+/** Formats one order line, for example "2 × Match, Adult". */
 export function lineText(n: number, event: string, category: string): string {
   return messages.openSales.line(n, isolateBidi(event), isolateBidi(category));
 }
 
-/** Several lines: "2 × Match, Adult + 1 × Match, Child". */
+/** Formats an order, for example "2 × Match, Adult + 1 × Match, Child". */
 export function orderText(
   items: readonly { readonly event: string; readonly category: string; readonly n: number }[],
   events: readonly EventState[],
@@ -35,16 +34,13 @@ export function soldText(
   return messages.openSales.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
 }
 
-/**
- * Describes a sale with its ticket numbers. Numbers are only unique within an event, so a sale for several events shows a count instead.
- */
+/** Describes a sale with its ticket numbers, or with a count if it spans several events, whose numbers may overlap. */
 export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
   return spansSeveralEvents(items)
     ? messages.print.sale(sale, tickets.length)
     : messages.openSales.sale(sale, ticketRanges(tickets), tickets.length);
 }
 
-/** Reports whether the items are for more than one event. */
 export function spansSeveralEvents(items: readonly { readonly event: string }[]): boolean {
   return items.some(({ event }) => event !== items[0]?.event);
 }

@@ -18,8 +18,8 @@ describe('the common state of print jobs', () => {
     ['some are with a printer that tells nothing, and others wait', [job('unknown', 'not_told'), job('queued')], 2, 'under_way'],
     ['all that is left is with such a printer', [job('done'), job('unknown', 'not_told')], 2, 'look'],
     ['one failed, the others are with such a printer', [job('failed', 'not_taken'), job('unknown', 'not_told')], 2, 'trouble'],
-  ] as const)('%s', (_, jobs, ordered, stage) => {
-    expect(printStage(jobs, ordered)).toBe(stage);
+  ] as const)('%s', (_, jobs, jobCount, stage) => {
+    expect(printStage(jobs, jobCount)).toBe(stage);
   });
 });
 
@@ -33,8 +33,8 @@ describe('a page that may have been printed', () => {
     ['failed', 'not_taken', false],
     ['failed', 'refused', false],
     ['printing', null, false],
-  ] as const)('%s, %s: %s', (state, reason, may) => {
-    expect(mayHavePrinted(job(state, reason))).toBe(may);
+  ] as const)('%s, %s: %s', (state, reason, expected) => {
+    expect(mayHavePrinted(job(state, reason))).toBe(expected);
   });
 });
 

@@ -5,14 +5,14 @@ export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 
 /**
  * Summarizes the jobs of a print request. A job that has left the queue counts as finished: a clerk has resolved it, or its sale was undone.
- * @param ordered how many jobs the request created
+ * @param jobCount how many jobs the request created
  */
-export function printStage(jobs: readonly PrintJobView[], ordered: number): PrintStage {
-  if (ordered === 0) return 'ready';
-  const asking = jobs.filter(needsClerk);
-  if (asking.some(({ reason }) => reason !== 'not_told')) return 'trouble';
+export function printStage(jobs: readonly PrintJobView[], jobCount: number): PrintStage {
+  if (jobCount === 0) return 'ready';
+  const blockedJobs = jobs.filter(needsClerk);
+  if (blockedJobs.some(({ reason }) => reason !== 'not_told')) return 'trouble';
   if (jobs.some(isInProgress)) return 'under_way';
-  return asking.length > 0 ? 'look' : 'printed';
+  return blockedJobs.length > 0 ? 'look' : 'printed';
 }
 
 /** The reasons for which it is unknown whether a job that reached the printer came out. */
@@ -25,9 +25,9 @@ export function mayHavePrinted(job: PrintJobView): boolean {
 
 export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
 
-/** Print progress of a sale of `n` tickets. It comes from the local jobs, because the log lags without a majority. */
-export function printProgress(jobs: readonly PrintJobView[], n: number, underWay: boolean): PrintProgress {
-  const printed = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
-  if (new Set(printed.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';
-  return underWay && !jobs.some(needsClerk) ? 'printing' : 'notPrinted';
+/** Returns the print progress of a sale of `n` tickets. It uses the local jobs, because the log does not advance without a majority. */
+export function printProgress(jobs: readonly PrintJobView[], n: number, inProgress: boolean): PrintProgress {
+  const printedTickets = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
+  if (new Set(printedTickets.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';
+  return inProgress && !jobs.some(needsClerk) ? 'printing' : 'notPrinted';
 }

@@ -14,7 +14,7 @@ import { ApprovalDialog } from './ApprovalDialog';
 /** A request for which a component is waiting, in order to show its outcome. */
 interface Watch {
   readonly id: string;
-  /** The hook that waits for it; null once the outcome is shown. */
+  /** The id of the hook that is waiting, or null once the outcome has been shown. */
   readonly owner: string | null;
   readonly fingerprint: string;
 }
@@ -22,9 +22,8 @@ interface Watch {
 let watches: readonly Watch[] = [];
 const listeners = new Set<() => void>();
 
-/** Removes some watches, and adds others. */
-function updateWatches(isOver: (watch: Watch) => boolean, ...added: Watch[]): void {
-  watches = [...watches.filter((watch) => !isOver(watch)), ...added];
+function updateWatches(shouldRemove: (watch: Watch) => boolean, ...added: Watch[]): void {
+  watches = [...watches.filter((watch) => !shouldRemove(watch)), ...added];
   for (const listener of listeners) listener();
 }
 
@@ -43,20 +42,20 @@ export function checkingText(): string {
   return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
 }
 
-function useDelayed(): readonly ActionView[] {
+function useDelayedActions(): readonly ActionView[] {
   return useRoute('actions').data?.actions ?? [];
 }
 
 /** The delayed actions that no screen waits for: their dialog was closed, the page was reloaded, or the kiosk restarted. */
 export function useUnwatchedActions(): readonly ActionView[] {
-  const all = useSyncExternalStore(subscribe, () => watches);
-  return useDelayed().filter(({ command }) => !all.some(({ id }) => id === command.requestId));
+  const currentWatches = useSyncExternalStore(subscribe, () => watches);
+  return useDelayedActions().filter(({ command }) => !currentWatches.some(({ id }) => id === command.requestId));
 }
 
 /** Tells the main process that the clerk has seen an outcome. If the screen is locked by now, it is shown again after the PIN. */
-export async function acknowledge(id: string, seen?: Promise<unknown>): Promise<void> {
+export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
-  await seen;
+  await whenSeen;
   const remaining = await call('acknowledge', id).catch(() => null);
   if (remaining !== null) queryClient.setQueryData(['actions'], remaining);
   updateWatches((watch) => watch.id === id);
@@ -64,12 +63,12 @@ export async function acknowledge(id: string, seen?: Promise<unknown>): Promise<
 
 /** Resolves at the next tap or key press. The clerk may have walked away from a delayed action, so its outcome counts as seen only then. */
 async function nextInput(): Promise<void> {
-  const listening = new AbortController();
+  const controller = new AbortController();
   await new Promise<void>((resolve) => {
     for (const type of ['pointerdown', 'keydown'])
-      window.addEventListener(type, () => resolve(), { capture: true, signal: listening.signal });
+      window.addEventListener(type, () => resolve(), { capture: true, signal: controller.signal });
   });
-  listening.abort();
+  controller.abort();
 }
 
 export function newRequestId(): string {
@@ -87,7 +86,6 @@ export interface Action {
   readonly busy: boolean;
   /** The request in flight, once it takes longer than usual. */
   readonly delayed: ActionView | null;
-  /** Why the last request was refused. */
   readonly error: DisplayError | null;
   setError(error: DisplayError | null): void;
   /** The dialog that asks for a PIN or shows "Checking". Render it outside any form. */
@@ -102,66 +100,67 @@ export interface Action {
  */
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
-  const newest = useRef('');
+  const latestRequestId = useRef('');
   /** The ids of this hook's requests in flight, including detached ones, by fingerprint. */
   const inFlight = useRef(new Map<string, string>()).current;
   const [error, setError] = useState<DisplayError | null>(null);
-  const [asking, setAsking] = useState<{
+  const [approvalPrompt, setApprovalPrompt] = useState<{
     request: PageRequest & { id: string };
     needs: Permission;
     onEnd: (response: Response | null) => void;
   } | null>(null);
-  const own = useSyncExternalStore(subscribe, () => watches).filter((watch) => watch.owner === owner);
-  const late = useDelayed().filter(({ command }) => own.some(({ id }) => id === command.requestId));
+  const ownWatches = useSyncExternalStore(subscribe, () => watches).filter((watch) => watch.owner === owner);
+  const delayedActions = useDelayedActions().filter(({ command }) => ownWatches.some(({ id }) => id === command.requestId));
   useEffect(() => () => updateWatches((watch) => watch.owner === owner), [owner]);
   // A late outcome would be mistaken for that of the next request, such as the next guest's scan. So it goes to Messages.
-  const superseded = late.find(({ command }) => command.requestId !== newest.current)?.command.requestId;
+  const supersededId = delayedActions.find(({ command }) => command.requestId !== latestRequestId.current)?.command.requestId;
   useEffect(() => {
-    if (superseded !== undefined) updateWatches(({ id }) => id === superseded);
-  }, [superseded]);
+    if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
+  }, [supersededId]);
 
-  const run = async (wanted: ChangingRequest) => {
-    const fingerprint = JSON.stringify(wanted);
+  const run = async (input: ChangingRequest) => {
+    const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // A repeat of a detached request, such as a guest's second scan, keeps its id and so waits for the same outcome.
-    const request = { ...wanted, id: wanted.id ?? inFlight.get(fingerprint) ?? newRequestId() };
+    const request = { ...input, id: input.id ?? inFlight.get(fingerprint) ?? newRequestId() };
     const watch = { id: request.id, owner, fingerprint };
-    newest.current = watch.id;
+    latestRequestId.current = watch.id;
     updateWatches(({ id }) => id === watch.id, watch);
     setError(null);
-    const began = performance.now();
+    const startedAt = performance.now();
     inFlight.set(fingerprint, request.id);
-    const first = await send(request);
+    const firstResponse = await send(request);
     inFlight.delete(fingerprint);
-    const needs = first.ok ? undefined : first.needs;
-    const response = needs === undefined ? first : await new Promise<Response | null>((onEnd) => setAsking({ request, needs, onEnd }));
-    setAsking((old) => (old?.request === request ? null : old));
+    const needs = firstResponse.ok ? undefined : firstResponse.needs;
+    const response =
+      needs === undefined ? firstResponse : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, needs, onEnd }));
+    setApprovalPrompt((old) => (old?.request === request ? null : old));
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
-    const wasDelayed = performance.now() - began > DELAYED_MS && isListed(watch.id);
+    const wasDelayed = performance.now() - startedAt > DELAYED_MS && isListed(watch.id);
     // A stray touch must not remove the amount to give back, so a delayed refund also stays under Messages.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
     else void acknowledge(watch.id, wasDelayed ? nextInput() : undefined);
     return response;
   };
-  const isLate = (id: string) => late.some(({ command }) => command.requestId === id);
-  const detach = () => updateWatches(({ id }) => isLate(id));
-  const leave = () => {
+  const isDelayed = (id: string) => delayedActions.some(({ command }) => command.requestId === id);
+  const detach = () => updateWatches(({ id }) => isDelayed(id));
+  const detachAndClose = () => {
     detach();
     onDetach?.();
   };
 
-  const isAsking = asking !== null && own.some(({ id }) => id === asking.request.id && !isLate(id));
-  const approval = isAsking && <ApprovalDialog {...asking} />;
+  const needsApproval = approvalPrompt !== null && ownWatches.some(({ id }) => id === approvalPrompt.request.id && !isDelayed(id));
+  const approval = needsApproval && <ApprovalDialog {...approvalPrompt} />;
   const dialog =
-    late.length === 0 ? (
+    delayedActions.length === 0 ? (
       approval
     ) : (
-      <Dialog title={messages.actions.checking} onClose={leave}>
+      <Dialog title={messages.actions.checking} onClose={detachAndClose}>
         <p role="status">{checkingText()}</p>
         <DialogActions close={messages.actions.detach} />
       </Dialog>
     );
-  return { run, detach, busy: own.length > 0, delayed: late[0] ?? null, error, setError, dialog, approval };
+  return { run, detach, busy: ownWatches.length > 0, delayed: delayedActions[0] ?? null, error, setError, dialog, approval };
 }

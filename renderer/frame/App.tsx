@@ -41,7 +41,7 @@ const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except Sell. They are loaded later, so that the window opens faster. */
 const OtherScreen = lazy(async () => ({ default: (await loadOtherScreens()).OtherScreen }));
 
-/** How often the page asks why the kiosk can't start. */
+/** While the kiosk can't start, the page requests the view again at this interval. */
 const RETRY_MS = 1_000;
 
 export function App() {
@@ -84,7 +84,7 @@ function Kiosk({ view }: { view: KioskView }) {
           <Counter
             key={sessionKey(view)}
             view={view}
-            wanted={screen}
+            requestedScreen={screen}
             news={news}
             reports={reports}
             setScreen={setScreen}
@@ -108,7 +108,7 @@ function SignedOut({ view }: { view: KioskView }) {
   const notices = stateNotices(view, useFreshness(isDisconnected(view)), null);
   return (
     <div className="stage flex-column">
-      <Header view={view} left={localTicketsLeft(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
+      <Header view={view} ticketsLeft={localTicketsLeft(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
       <main className="screen flex-column">
         <SignInScreen view={view} />
       </main>
@@ -124,7 +124,7 @@ function SignedOut({ view }: { view: KioskView }) {
 interface CounterProps {
   readonly view: KioskView;
   /** The screen to show, if this clerk may use it. */
-  readonly wanted: Screen;
+  readonly requestedScreen: Screen;
   readonly news: readonly News[];
   readonly reports: readonly NoticeItem[];
   readonly setScreen: (screen: Screen) => void;
@@ -135,12 +135,12 @@ interface CounterProps {
  * The window for a signed-in clerk. It holds the state of the current sale and of membership changes, so that it survives a change of
  * screen.
  */
-function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterProps) {
+function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: CounterProps) {
   const screens = screensFor(view.session);
-  const screen = screens.includes(wanted) ? wanted : screens[0];
+  const screen = screens.includes(requestedScreen) ? requestedScreen : screens[0];
   const mayPrint = allows(view.session, PRINT_ACCESS);
-  const [printing, setPrinting] = useState<string | null>(null);
-  const onPrint = mayPrint ? setPrinting : () => toast(messageError(localized('no_permission')));
+  const [saleToPrint, setSaleToPrint] = useState<string | null>(null);
+  const onPrint = mayPrint ? setSaleToPrint : () => toast(messageError(localized('no_permission')));
   const [{ printsAtOnce }] = useSettings();
   const order = useOrder(localEvents(view));
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
@@ -150,15 +150,14 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   useEffect(() => {
     if (isRefused) setScreen('sell');
   }, [isRefused, setScreen]);
-  const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
-  /** The last sale for which automatic printing was attempted. */
-  const [queued, setQueued] = useState<string | null>(null);
-  const jobs = queue?.jobs.filter((job) => job.sale === soldNow) ?? [];
-  const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isInProgress);
-  const open = useOpenSales(mayPrint, printing ?? (underWay ? soldNow : null));
+  const newSaleId = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
+  const [autoPrintedSale, setAutoPrintedSale] = useState<string | null>(null);
+  const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
+  const isPrinting = (printsAtOnce && newSaleId !== null && newSaleId !== autoPrintedSale) || jobs.some(isInProgress);
+  const openSales = useOpenSales(mayPrint, saleToPrint ?? (isPrinting ? newSaleId : null));
   // The gate lists its delayed scans itself, because a dialog would stop the scanner.
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
-    open.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
+    openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );
   const change = useChange(screen === 'kiosks');
   const consoleLog = useConsole(screen === 'console');
@@ -167,13 +166,13 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   printer.current = printsAtOnce ? queue?.choice : undefined;
   // Wait for the next frame, so that the result is shown before the tickets are drawn.
   useEffect(() => {
-    if (soldNow === null) return undefined;
+    if (newSaleId === null) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const print = () => {
       const { current } = printer;
-      const asked = current === undefined ? Promise.reject() : call('print', { sale: soldNow, ...current });
+      const printRequest = current === undefined ? Promise.reject() : call('print', { sale: newSaleId, ...current });
       // Without a printer, or if that fails, the dialog shows the tickets.
-      asked.catch(() => setPrinting(soldNow)).finally(() => setQueued(soldNow));
+      printRequest.catch(() => setSaleToPrint(newSaleId)).finally(() => setAutoPrintedSale(newSaleId));
     };
     const frame = requestAnimationFrame(() => {
       timer = setTimeout(print);
@@ -182,26 +181,26 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
       cancelAnimationFrame(frame);
       clearTimeout(timer);
     };
-  }, [soldNow]);
+  }, [newSaleId]);
 
-  const selling = view.connection === 'selling';
-  // Load the other screens when the kiosk sells and has nothing to do.
+  const isSelling = view.connection === 'selling';
+  // Preload the other screens in idle time, once the kiosk is able to sell.
   useEffect(() => {
-    if (!selling) return undefined;
-    const idle = requestIdleCallback(() => void loadOtherScreens());
-    return () => cancelIdleCallback(idle);
-  }, [selling]);
+    if (!isSelling) return undefined;
+    const idleHandle = requestIdleCallback(() => void loadOtherScreens());
+    return () => cancelIdleCallback(idleHandle);
+  }, [isSelling]);
 
-  const fresh = useFreshness(screen === 'log' || isDisconnected(view));
+  const freshness = useFreshness(screen === 'log' || isDisconnected(view));
   const readmit = (kiosk: number) => {
     setScreen('kiosks');
     change.run({ op: 'change', change: 'readmit', kiosk });
   };
   const notices: readonly NoticeItem[] = [
-    ...stateNotices(view, fresh, screens.includes('kiosks') && findBlockedReason(view, change) === null ? readmit : null),
+    ...stateNotices(view, freshness, screens.includes('kiosks') && findBlockedReason(view, change) === null ? readmit : null),
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
-    ...openNotices(open),
+    ...openNotices(openSales),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (
@@ -212,7 +211,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
       <div className="stage flex-column">
         <Header
           view={view}
-          left={order.event?.open ? order.event.remaining : 0}
+          ticketsLeft={order.event?.open ? order.event.remaining : 0}
           notices={notices}
           onOpenMessages={() => setMessagesOpen(true)}
           onSetUp={onSetUp}
@@ -226,16 +225,16 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
                   view={view}
                   order={order}
                   sale={sale}
-                  printing={sale.state.kind === 'sold' ? printProgress(jobs, sale.state.sold.tickets.length, underWay) : 'notPrinted'}
+                  printing={sale.state.kind === 'sold' ? printProgress(jobs, sale.state.sold.tickets.length, isPrinting) : 'notPrinted'}
                   onPrint={onPrint}
                 />
               ) : (
                 <OtherScreen
                   screen={screen}
                   view={view}
-                  fresh={fresh}
+                  freshness={freshness}
                   queue={queue}
-                  open={open}
+                  open={openSales}
                   onPrint={onPrint}
                   change={change}
                   news={news}
@@ -258,12 +257,12 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
       </div>
       {sale.dialog}
       {messagesOpen && (
-        <OpenSalesDialog open={open} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
+        <OpenSalesDialog open={openSales} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
           <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />
         </OpenSalesDialog>
       )}
-      {printing !== null && queue !== null && (
-        <PrintDialog key={printing} sale={printing} queue={queue} onClose={() => setPrinting(null)} />
+      {saleToPrint !== null && queue !== null && (
+        <PrintDialog key={saleToPrint} sale={saleToPrint} queue={queue} onClose={() => setSaleToPrint(null)} />
       )}
     </>
   );

@@ -10,24 +10,22 @@ import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import type { Screen } from './screens';
 
-/** The assignment's commands, and the screens that they are on. */
+/** The screens that demonstrate the basic commands: buy, show and add_kiosk. */
 const STEPS = [
   { screen: 'sell', icon: Ticket },
   { screen: 'log', icon: ScrollText },
   { screen: 'kiosks', icon: CirclePlus },
 ] as const;
 
-/**
- * Returns the first screen. Each of the demo's three windows opens on another one, so a sale in the first appears in the log of the second.
- */
+/** Returns the initial screen. The demo's windows open on different ones, so that a sale in one is seen in the log of another. */
 export function firstScreen(kiosk: number): Screen {
   return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
 /** The demo's bar of things to try: buy, show, add a kiosk, unplug or crash one, and bring it back. */
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
-  const [crashing, setCrashing] = useState(false);
-  const down = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked);
+  const [confirmingCrash, setConfirmingCrash] = useState(false);
+  const stoppedKiosk = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked);
   const { demo } = messages;
   return (
     <aside className="demo-bar not-printed" aria-label={demo.title}>
@@ -47,17 +45,17 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
           onClick={singleTap(() => notify('setCable', view.unplugged ? 'in' : 'out'))}
         />
       )}
-      <Step icon={Zap} {...demo.crash} onClick={() => setCrashing(true)} />
+      <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
       {windowMode() === 'demo' && (
         <Step
           icon={RotateCw}
           name={demo.restart}
-          hint={down === undefined ? demo.allRunning : demo.kiosk(down.id)}
-          onClick={down && (() => notify('startKiosk', down.id))}
+          hint={stoppedKiosk === undefined ? demo.allRunning : demo.kiosk(stoppedKiosk.id)}
+          onClick={stoppedKiosk && (() => notify('startKiosk', stoppedKiosk.id))}
         />
       )}
-      {crashing && (
-        <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setCrashing(false)}>
+      {confirmingCrash && (
+        <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setConfirmingCrash(false)}>
           <p>{demo.crashText}</p>
           <DialogActions confirm={demo.crash.name} danger onConfirm={() => notify('execute', { op: 'exit' })} />
         </Dialog>

@@ -19,25 +19,24 @@ import { ClerkMenu } from './ClerkMenu';
 import { NoticeLines } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
 
-/** How often the clock in the header is updated. */
-const CLOCK_MS = 5_000;
+const CLOCK_INTERVAL_MS = 5_000;
 
 interface HeaderProps {
   readonly view: KioskView;
   /** Tickets left of the event that is selected on Sell. */
-  readonly left: number;
+  readonly ticketsLeft: number;
   readonly notices: readonly NoticeItem[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
   readonly onShift?: () => void;
 }
 
-/** Always visible: the kiosk, its messages, the clerk, and whether the kiosk can sell. */
-export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }: HeaderProps) {
-  const [open, setOpen] = useState<'clerk' | 'settings' | null>(null);
+/** The bar at the top of every screen. It shows the kiosk, its notices, the clerk, and whether the kiosk can sell. */
+export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, onShift }: HeaderProps) {
+  const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
-  const close = () => setOpen(null);
-  const inside = state === 'signed_in' && clerk !== null;
+  const close = () => setOpenDialog(null);
+  const isSignedIn = state === 'signed_in' && clerk !== null;
   return (
     <header className="header flex-row">
       <div className="identity">
@@ -48,7 +47,7 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
         <p className="identity-place note truncate">{view.site.place || view.site.id}</p>
       </div>
       <NoticeLines notices={notices} onOpenMessages={onOpenMessages} />
-      <MajorityBar view={view} left={left} />
+      <MajorityBar view={view} ticketsLeft={ticketsLeft} />
       <Clock timeZone={view.site.timeZone} />
       {hasNoClerks(view) && (
         <button
@@ -62,12 +61,12 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
           <strong className="clerk-chip-text flex-column">{messages.setUp.open}</strong>
         </button>
       )}
-      {inside ? (
+      {isSignedIn ? (
         <button
           type="button"
           className="clerk-chip flex-row"
           aria-label={messages.clerkMenu.open(clerk.name)}
-          onClick={() => setOpen('clerk')}
+          onClick={() => setOpenDialog('clerk')}
         >
           <UserRound aria-hidden="true" />
           <span className="clerk-chip-text flex-column">
@@ -82,18 +81,18 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
           </span>
         </button>
       ) : (
-        <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpen('settings')} />
+        <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
-      {open === 'clerk' && inside && onShift && (
-        <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpen('settings')} onClose={close} />
+      {openDialog === 'clerk' && isSignedIn && onShift && (
+        <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpenDialog('settings')} onClose={close} />
       )}
-      {open === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
+      {openDialog === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
     </header>
   );
 }
 
 function Clock({ timeZone }: { timeZone: string }) {
-  const now = new Date(useNow(CLOCK_MS));
+  const now = new Date(useNow(CLOCK_INTERVAL_MS));
   return (
     <time className="clock numeric" dateTime={now.toISOString()}>
       {formatTime(now, timeZone)}
@@ -112,7 +111,7 @@ const ICONS = {
 } as const;
 
 /** Whether this kiosk can sell, who leads, and how many kiosks it reaches. With each sale, a dot per kiosk lights up as it agrees. */
-function MajorityBar({ view, left }: { view: KioskView; left: number }) {
+function MajorityBar({ view, ticketsLeft }: { view: KioskView; ticketsLeft: number }) {
   const status = sellingStatus(view);
   const Icon = ICONS[status];
   return (
@@ -120,7 +119,7 @@ function MajorityBar({ view, left }: { view: KioskView; left: number }) {
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
         <strong className="majority-title flex-row">
-          {status === 'offline' ? messages.reserve.cutOff(left) : messages.majority[status]}
+          {status === 'offline' ? messages.reserve.cutOff(ticketsLeft) : messages.majority[status]}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail numeric">{detailText(view)}</span>
@@ -142,7 +141,7 @@ function detailText(view: KioskView): string {
 const LOCK_MINUTES = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
-/** Language and theme. A clerk also sets the sounds, and a manager the automatic lock. */
+/** Anyone may set the language and theme. Sounds need a signed-in clerk, and the automatic lock needs a manager. */
 function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, change] = useSettings();
   const language = useLanguage();

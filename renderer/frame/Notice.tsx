@@ -30,12 +30,8 @@ export function Notice({ kind, title, text = null, children }: NoticeProps) {
   );
 }
 
-interface CrashScreenProps {
-  readonly children: ReactNode;
-}
-
 /** Shown after an error in the page. After a reload, a sale in progress is found again. */
-export class CrashScreen extends Component<CrashScreenProps, { readonly crashed: boolean }> {
+export class CrashScreen extends Component<{ readonly children: ReactNode }, { readonly crashed: boolean }> {
   override state = { crashed: false };
 
   static getDerivedStateFromError(): { readonly crashed: boolean } {

@@ -32,7 +32,6 @@ export function NoticeLines({ notices, onOpenMessages }: { notices: readonly Not
   );
 }
 
-/** Shows the notices in full, with their buttons. */
 export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]; onDone: () => void }) {
   return notices.map((notice) => {
     const { id, kind, code, action } = notice;

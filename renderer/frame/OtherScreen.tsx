@@ -24,7 +24,7 @@ const ConsoleScreen = lazy(async () => ({ default: (await import('../console/Con
 interface OtherScreenProps {
   readonly screen: Exclude<Screen, 'sell'>;
   readonly view: KioskView;
-  readonly fresh: Freshness | null;
+  readonly freshness: Freshness | null;
   readonly queue: PrintQueueView | null;
   readonly open: OpenSales;
   readonly change: ChangeController;
@@ -34,7 +34,7 @@ interface OtherScreenProps {
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
-export function OtherScreen({ screen, view, fresh, queue, open, change, news, consoleLog, onPrint, onSell }: OtherScreenProps) {
+export function OtherScreen({ screen, view, freshness, queue, open, change, news, consoleLog, onPrint, onSell }: OtherScreenProps) {
   switch (screen) {
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
@@ -57,7 +57,7 @@ export function OtherScreen({ screen, view, fresh, queue, open, change, news, co
     case 'kiosks':
       return <KiosksScreen view={view} change={change} news={news} />;
     case 'log':
-      return <LogScreen view={view} fresh={fresh} onPrint={onPrint} />;
+      return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
     case 'console':
       return <ConsoleScreen log={consoleLog} view={view} />;
   }

@@ -37,11 +37,9 @@ interface RailProps {
   readonly screens: readonly Screen[];
   readonly screen: Screen | undefined;
   readonly onScreen: (screen: Screen) => void;
-  /** Shown below the tabs. */
   readonly children: ReactNode;
 }
 
-/** Buttons for all screens. */
 export function Rail({ kiosk, screens, screen, onScreen, children }: RailProps) {
   const tabs = useRef<HTMLElement>(null);
   // In a short window the list scrolls, so keep the current tab visible.

@@ -39,7 +39,6 @@ const LOADING_AFTER_MS = 400;
 async function start(): Promise<void> {
   applySettings();
   const root = createRoot(document.getElementById('root')!);
-  // Without the preload script the page can't do anything.
   if (!('kiosk' in window)) return root.render(<Notice kind="problem" title={messages.state.noBridge} />);
   const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
   // Load the font before the first render, so that the layout does not shift.

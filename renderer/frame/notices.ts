@@ -10,7 +10,7 @@ import type { OpenSales } from '../open-sales/useOpenSales';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
 
-/** A message in its fixed place at the top of the window. */
+/** A notice for the header of the window. */
 export interface NoticeItem {
   readonly id: string;
   /** Tells messages with the same id apart. */
@@ -23,32 +23,32 @@ export interface NoticeItem {
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean };
 }
 
-/** The site has no clerks yet. */
 export function hasNoClerks({ session, applied }: KioskView): boolean {
   return session.state === 'set_up' && applied > 0;
 }
 
-/**
- * Returns notices that explain why this kiosk does not sell or vote, the most important first. `onReadmit` is null if readmitting is not
- * possible now.
- */
-export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit: ((kiosk: number) => void) | null): readonly NoticeItem[] {
-  const why = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
+/** Returns notices on why this kiosk does not sell or vote, most important first. A null `onReadmit` disables readmitting. */
+export function stateNotices(
+  view: KioskView,
+  freshness: Freshness | null,
+  onReadmit: ((kiosk: number) => void) | null,
+): readonly NoticeItem[] {
+  const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const starting = view.connection === 'starting';
   if (view.problem !== null) {
     const code = view.why?.kind === 'problem' ? { code: view.why.said.code } : {};
-    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: why, ...code }];
+    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...code }];
   }
-  if (view.role === 'founding' && !starting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: why }];
-  if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: why }];
+  if (view.role === 'founding' && !starting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason }];
+  if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason }];
   const notices: NoticeItem[] = [];
   if (isOffline(view)) notices.push(offlineNotice(view));
-  else if (why !== null && !starting)
+  else if (reason !== null && !starting)
     notices.push({
       id: 'why',
       kind: 'waiting',
       title: view.role === 'learner' && !view.lostData ? messages.state.learner : messages.majority[view.connection],
-      text: fresh?.confirmed === false ? `${why}. ${messages.state.lastKnown(fresh.ageSeconds)}` : why,
+      text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
     });
   else if (view.role === 'learner' && !view.lostData && !starting)
     notices.push({ id: 'learner', kind: 'note', title: messages.state.learner });
@@ -95,62 +95,59 @@ export function unprintableNotices(view: KioskView, sales: number): readonly Not
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(sales), text: messages.reserve.unprintableText }];
 }
 
-/** The notes of a report as sentences. Those with one cause, such as a new price, share a sentence. */
+/** Formats a report's notes as sentences. Notes with the same cause, such as a price change, are merged into one. */
 export function notesText(notes: readonly Note[]): string {
   const groups = new Map<string, Note[]>();
   for (const note of notesToShow(notes)) {
     const cause = JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null });
     groups.set(cause, [...(groups.get(cause) ?? []), note]);
   }
-  const sentences = [...groups.values()].map(([first, ...more]) => {
+  const sentences = [...groups.values()].map(([first, ...rest]) => {
     const text = capitalize(messages.formatMessage(describeNote(first!)));
-    return more.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(more.length)}`;
+    return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(rest.length)}`;
   });
   return sentences.join(' ');
 }
 
-/** How many actions and sales are not finished, in one line. */
+/** Returns one notice that counts the delayed actions and unprinted sales, or none if there are none. */
 export function openNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
-  const checking = actions.filter(({ response }) => response === null).length;
+  const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
-    [checking, messages.openSales.checking],
-    [actions.length - checking, messages.openSales.answered],
+    [pendingCount, messages.openSales.checking],
+    [actions.length - pendingCount, messages.openSales.answered],
     [unprinted.length, messages.openSales.unprinted],
     [elsewhere.filter((sale) => sale.away).length, messages.openSales.elsewhere],
   ] as const;
   const title = counts.flatMap(([n, format]) => (n === 0 ? [] : [format(n)])).join(' · ');
-  return title === '' ? [] : [{ id: 'open-sales', kind: checking > 0 ? 'waiting' : 'note', title }];
+  return title === '' ? [] : [{ id: 'open-sales', kind: pendingCount > 0 ? 'waiting' : 'note', title }];
 }
 
-/** The title and the text as sentences. */
 export function noticeText({ title, text }: NoticeItem): string {
   return text == null ? title : `${title}. ${capitalize(text)}`;
 }
 
 /** A report without notes disappears after this time. */
-const SHOWN_MS = 30_000;
+const REPORT_NOTICE_MS = 30_000;
 
 type Report = NonNullable<OwnReserve['reported']>;
 
 /** The key that marks a report as dismissed in the session storage, which survives a reload. It changes when the report grows. */
-const seenKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
+const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
 
-/**
- * Returns notices such as "8 sales reported", for offline sales that have reached the log. One with notes stays until a clerk dismisses it.
- */
-export function useReportNotices(last: Report | null): readonly NoticeItem[] {
+/** Returns notices for offline sales that have reached the log. A notice with notes stays until a clerk dismisses it. */
+export function useReportNotices(latest: Report | null): readonly NoticeItem[] {
   const [reports, setReports] = useState<readonly Report[]>([]);
   const dismiss = (report: Report) => {
-    sessionStorage.setItem(seenKey(report), 'seen');
+    sessionStorage.setItem(dismissalKey(report), 'seen');
     setReports((old) => old.filter((other) => other !== report));
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: each view has a new object, and a long report grows in parts
   useEffect(() => {
-    if (last === null || sessionStorage.getItem(seenKey(last)) !== null) return undefined;
-    setReports((old) => [last, ...old.filter(({ reserve, notes }) => reserve !== last.reserve && notes.length > 0)]);
-    const timer = last.notes.length === 0 ? setTimeout(() => dismiss(last), SHOWN_MS) : undefined;
+    if (latest === null || sessionStorage.getItem(dismissalKey(latest)) !== null) return undefined;
+    setReports((old) => [latest, ...old.filter(({ reserve, notes }) => reserve !== latest.reserve && notes.length > 0)]);
+    const timer = latest.notes.length === 0 ? setTimeout(() => dismiss(latest), REPORT_NOTICE_MS) : undefined;
     return () => clearTimeout(timer);
-  }, [last?.reserve, last?.sales, last?.notes.length]);
+  }, [latest?.reserve, latest?.sales, latest?.notes.length]);
   return reports.map((report) => ({
     id: 'reported',
     key: report.reserve,

@@ -1,7 +1,7 @@
 import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 
-/** The screens in their order, and who sees each. The main process checks every call nevertheless. */
+/** The screens in navigation order, with the access that each requires. The main process checks every call independently. */
 const ACCESS = {
   sell: ['sell'],
   holds: ['sell'],
@@ -20,7 +20,6 @@ const ACCESS = {
 export type Screen = keyof typeof ACCESS;
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 
-/** The screens that the clerk at the window may use. */
 export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
   return SCREENS.filter((screen) => allows(session, ACCESS[screen]));
 }

@@ -7,21 +7,19 @@ import { ALL, eventOptions, Picker } from '../features/filters';
 import { messages } from '../messages';
 import { formatFullDate, formatNumber } from '../ui/format';
 
-/** How often the current day is checked. */
-const POLL_MS = 60_000;
+const DAY_CHECK_INTERVAL_MS = 60_000;
 
-/** The events that a gate lets in. */
+/** Returns the events that this gate admits: the selected one, or all of today's if `gate` is null. */
 export function useGateEvents({ events, site }: KioskView, gate: string | null): readonly EventState[] {
-  const now = useNow(POLL_MS);
+  const now = useNow(DAY_CHECK_INTERVAL_MS);
   const today = dayRange(now, site.timeZone, 0);
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
 }
 
 interface GateEventsProps {
   readonly view: KioskView;
-  /** The events that the gate admits to. */
   readonly events: readonly EventState[];
-  /** An event; null for those of today. */
+  /** The id of the selected event, or null for all of today's events. */
   readonly gate: string | null;
   readonly onGate: (gate: string | null) => void;
 }
@@ -50,7 +48,6 @@ export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
   );
 }
 
-/** An event with its date. */
 export function EventLine({ event: { name, starts }, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
   return (
     <span className="event-line">

@@ -19,9 +19,7 @@ import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
-/** Number of earlier scans in the list. */
-const HISTORY = 8;
-/** What a scan does. */
+const HISTORY_LENGTH = 8;
 const MODES = ['in', 'out', 'verify'] as const;
 type Mode = (typeof MODES)[number];
 
@@ -41,11 +39,11 @@ export function GateScreen({ view }: { view: KioskView }) {
   const events = useGateEvents(view, settings.gate);
   const action = useAction();
   const field = useRef<HTMLInputElement>(null);
-  const counter = useRef({ begun: 0, shown: 0 });
+  const scanSequence = useRef({ begun: 0, shown: 0 });
   useScannerField(field);
 
-  const mayLeave = events.some(({ reentry }) => reentry);
-  if (mode === 'out' && !mayLeave) setMode('in');
+  const allowsReentry = events.some(({ reentry }) => reentry);
+  if (mode === 'out' && !allowsReentry) setMode('in');
   const gate = settings.gate === null ? {} : { gate: settings.gate };
 
   const submit = (event: FormEvent) => {
@@ -55,33 +53,35 @@ export function GateScreen({ view }: { view: KioskView }) {
     if (code.trim() !== '') void scan(code.trim());
   };
   /** Scans are shown in the order in which they were made. A slow "Checked in" must not cover the next guest's refusal. */
-  const show = async (read: string, outcome: Promise<Response | null>) => {
-    const order = counter.current;
-    order.begun += 1;
-    const key = order.begun;
+  const showOutcome = async (ticketCode: string, outcome: Promise<Response | null>) => {
+    const sequence = scanSequence.current;
+    sequence.begun += 1;
+    const key = sequence.begun;
     const response = await outcome;
     if (response === null) return;
-    order.shown = Math.max(order.shown, key);
+    sequence.shown = Math.max(sequence.shown, key);
     const tone = verdictTone(response);
-    if (tone !== 'wait' && key === order.shown) play(SOUNDS[tone]);
-    setScans((old) => [{ key, at: siteTime(), code: read, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY + 1));
+    if (tone !== 'wait' && key === sequence.shown) play(SOUNDS[tone]);
+    setScans((old) =>
+      [{ key, at: siteTime(), code: ticketCode, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH + 1),
+    );
   };
-  const scan = async (read: string) => {
+  const scan = async (ticketCode: string) => {
     if (mode === 'verify') action.detach();
-    const ticket = { code: read, ...gate };
-    await show(read, mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
+    const ticket = { code: ticketCode, ...gate };
+    await showOutcome(ticketCode, mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
   };
-  useScan((read) => void scan(read));
-  const [last, ...earlier] = scans;
+  useScan((ticketCode) => void scan(ticketCode));
+  const [last, ...earlierScans] = scans;
   /** Undoes a scan. A check-out is undone by checking in again. */
-  const undo = async ({ code: read, response: done }: Scan) => {
-    const isOut = done.ok && done.op === 'admit' && done.action === 'out';
-    const request: AdmitRequest = { op: 'admit', action: isOut ? 'in' : 'undo', code: read, ...gate };
+  const undo = async ({ code: ticketCode, response }: Scan) => {
+    const wasCheckOut = response.ok && response.op === 'admit' && response.action === 'out';
+    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', code: ticketCode, ...gate };
     const runAsClerkOrManager = async () => {
-      const first = await action.run(request);
-      return first?.ok === false && first.reason === 'too_late' ? action.run({ ...request, manager: true }) : first;
+      const firstResponse = await action.run(request);
+      return firstResponse?.ok === false && firstResponse.reason === 'too_late' ? action.run({ ...request, manager: true }) : firstResponse;
     };
-    await show(read, runAsClerkOrManager());
+    await showOutcome(ticketCode, runAsClerkOrManager());
   };
 
   return (
@@ -98,7 +98,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               spellCheck={false}
               maxLength={CODE_LENGTH_MAX}
               value={code}
-              onChange={(typed) => setCode(typed.target.value)}
+              onChange={(change) => setCode(change.target.value)}
             />
           </span>
         </label>
@@ -108,7 +108,7 @@ export function GateScreen({ view }: { view: KioskView }) {
         <Segmented
           label={messages.gate.mode}
           value={mode}
-          options={MODES.filter((value) => value !== 'out' || mayLeave).map((value) => ({ value, label: messages.gate.modes[value] }))}
+          options={MODES.filter((value) => value !== 'out' || allowsReentry).map((value) => ({ value, label: messages.gate.modes[value] }))}
           onChange={(next) => {
             setMode(next);
             field.current?.focus();
@@ -137,9 +137,9 @@ export function GateScreen({ view }: { view: KioskView }) {
           <DelayedScans />
           <OfflineScans view={view} />
           <h3>{messages.gate.earlier}</h3>
-          {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
+          {earlierScans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
-            {earlier.map(({ key, at, response }) => (
+            {earlierScans.map(({ key, at, response }) => (
               <li key={key} className={`gate-row gate-row-${verdictTone(response)}`}>
                 <span>
                   {verdictTitle(response)}
@@ -156,10 +156,10 @@ export function GateScreen({ view }: { view: KioskView }) {
   );
 }
 
-/** How many scans this gate has not reported, and the tickets that offline gates should not have admitted. */
+/** Shows the number of unreported scans, and the tickets that an offline gate admitted in error. */
 function OfflineScans({ view }: { view: KioskView }) {
   const scans = view.reserve?.scans ?? 0;
-  const conflicts = view.warnings.filter(({ code }) => code.startsWith('note_admitted_')).map((one) => messages.formatMessage(one));
+  const conflicts = view.warnings.filter(({ code }) => code.startsWith('note_admitted_')).map((warning) => messages.formatMessage(warning));
   return (
     <>
       {scans > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(scans)}</p>}
@@ -173,7 +173,7 @@ function OfflineScans({ view }: { view: KioskView }) {
   );
 }
 
-/** Scans whose outcome came, or will come, after the next guest's scan. */
+/** Lists the scans that were still unanswered when the next guest was scanned. */
 function DelayedScans() {
   const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
   if (scans.length === 0) return null;

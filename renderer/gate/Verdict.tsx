@@ -15,7 +15,7 @@ interface VerdictProps {
   readonly tone: Tone;
   readonly title: string;
   readonly text: ReactNode;
-  /** What staff has to check, in large letters. */
+  /** A prompt to check the guest's ID, which is shown in large type. */
   readonly check?: string;
   readonly detail?: string;
 }
@@ -80,26 +80,26 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
   if (response.ok) {
     if (response.op !== 'admit' && response.op !== 'verify') return null;
     const event = findName(view.events, response.event);
-    const unknown = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
-    const offline = response.op === 'admit' && response.offline ? { detail: messages.reserve.gateOffline } : unknown;
-    const detail = response.unreported ? { detail: messages.reserve.atGate } : offline;
+    const signatureDetail = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
+    const offlineDetail = response.op === 'admit' && response.offline ? { detail: messages.reserve.gateOffline } : signatureDetail;
+    const detail = response.unreported ? { detail: messages.reserve.atGate } : offlineDetail;
     const check = response.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(response.check) };
     return <Verdict tone={tone} title={title} text={messages.gate.ticket(response.number, event, response.sale)} {...check} {...detail} />;
   }
-  const other = view.events.find(({ id }) => id === response.event);
-  if (other !== undefined)
+  const ticketEvent = view.events.find(({ id }) => id === response.event);
+  if (ticketEvent !== undefined)
     return (
       <Verdict
         tone={tone}
         title={title}
-        text={<EventLine event={other} timeZone={view.site.timeZone} />}
+        text={<EventLine event={ticketEvent} timeZone={view.site.timeZone} />}
         detail={messages.gate.notUsedUp}
       />
     );
   const error = refusalError(response);
-  const earlier = response.first ?? response.undone;
-  if (earlier === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
-  const { at, kiosk, clerk } = earlier;
+  const stamp = response.first ?? response.undone;
+  if (stamp === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
+  const { at, kiosk, clerk } = stamp;
   const name = findName(view.session.clerks, clerk);
   const describe = response.first === undefined ? messages.gate.undone : messages.gate.first;
   const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, name);

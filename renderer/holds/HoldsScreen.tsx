@@ -26,22 +26,22 @@ interface HoldsScreenProps {
 
 /** Lists the holds in the order in which they expire. The buttons ignore a double tap, whose second tap would hit the next row. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
-  const [making, setMaking] = useState(false);
+  const [dialogOpen, setDialogOpen] = useState(false);
   const { run, error, dialog } = useAction();
-  const held = view.events
+  const holds = view.events
     .flatMap((event) => (event.holds ?? []).map((hold) => ({ event, hold })))
     .sort((a, b) => parseTime(a.hold.until) - parseTime(b.hold.until));
   return (
     <div className="page">
       <PageHead title={messages.holds.title}>
-        <Button kind="primary" icon={BookmarkPlus} onClick={() => setMaking(true)}>
+        <Button kind="primary" icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
           {messages.holds.make}
         </Button>
       </PageHead>
       <ErrorLine error={error} />
-      {held.length === 0 && <EmptyState title={messages.holds.none} hint={messages.holds.noneHint} />}
+      {holds.length === 0 && <EmptyState title={messages.holds.none} hint={messages.holds.noneHint} />}
       <ul>
-        {held.map(({ event, hold }) => (
+        {holds.map(({ event, hold }) => (
           <li key={hold.id} className="open-row" data-testid={`hold-${hold.id}`}>
             <div className="open-text">
               <strong>{hold.for}</strong>
@@ -71,25 +71,24 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
         ))}
       </ul>
       {dialog}
-      {making && <HoldDialog view={view} onClose={() => setMaking(false)} />}
+      {dialogOpen && <HoldDialog view={view} onClose={() => setDialogOpen(false)} />}
     </div>
   );
 }
 
-/** Asks how many tickets to hold, for whom and until when. */
 function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const { timeZone } = view.site;
   const [name, setName] = useState('');
-  const [n, setN] = useState('2');
+  const [quantity, setQuantity] = useState('2');
   const [event, setEvent] = useState('');
-  // The chosen event stays in the list, so that the choice does not change under the clerk's finger.
+  // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
   const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
   if (event === '' && events[0] !== undefined) setEvent(events[0].id);
   // The end of the hold follows the event's times until the clerk edits it.
-  const usual = toDateTimeInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
-  const [until = usual, setUntil] = useState<string>();
+  const defaultUntil = toDateTimeInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
+  const [until = defaultUntil, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
-  const count = /^\d+$/.test(n) ? Number(n) : 0;
+  const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
   const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
   const submit = async () => {
     if (!ready) return;
@@ -102,7 +101,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
       <DialogForm onSubmit={submit}>
         <div className="form-pair">
           <TextField label={messages.common.name} autoCapitalize="words" maxLength={HOLDER_LENGTH_MAX} value={name} onValue={setName} />
-          <TextField label={messages.sell.quantity} inputMode="numeric" value={n} onValue={setN} />
+          <TextField label={messages.sell.quantity} inputMode="numeric" value={quantity} onValue={setQuantity} />
           <SelectField
             label={messages.sales.event}
             value={event}
@@ -129,8 +128,8 @@ const MS_PER_HOUR = 60 * 60 * 1_000;
  * not after sales end.
  */
 export function defaultHoldEnd(event: EventTimes, now: number): string {
-  const usual = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
-  const wanted = Math.max(usual, now + MS_PER_HOUR);
+  const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
+  const end = Math.max(beforeStart, now + MS_PER_HOUR);
   const salesEnd = salesEndTime(event) ?? 0;
-  return new Date(salesEnd > now ? Math.min(wanted, salesEnd) : wanted).toISOString();
+  return new Date(salesEnd > now ? Math.min(end, salesEnd) : end).toISOString();
 }

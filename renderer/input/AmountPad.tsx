@@ -4,7 +4,7 @@ import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { Keypad } from './Keypad';
 
-/** Most digits of an amount in cents: 9,999,999.99. */
+/** Limits amounts to 9,999,999.99. */
 const DIGITS_MAX = 9;
 const BASE = 10;
 
@@ -21,23 +21,22 @@ export function eraseCents(cents: number): number {
 interface NumberFieldProps {
   readonly label: string;
   readonly value: number;
-  /** The value as it is shown. */
   readonly text: string;
   readonly className: string;
   /** `restored` is true if a scanner had typed into the field and the previous value is being put back. */
   readonly onValue: (value: number, restored: boolean) => void;
   /** Receives all keys except digits and Backspace. */
-  readonly onKey: (key: KeyboardEvent<HTMLElement>) => void;
+  readonly onKey: (event: KeyboardEvent<HTMLElement>) => void;
   readonly onFocus?: () => void;
   readonly children: ReactNode;
 }
 
 /** A field for a whole number. As on a cash register, digits are only appended or erased at the end. */
 export function NumberField({ label, value, text, className, onValue, onKey, onFocus, children }: NumberFieldProps) {
-  const type = (key: KeyboardEvent<HTMLElement>) => {
-    if (/^\d$/.test(key.key)) onValue(typeCents(value, Number(key.key)), false);
-    else if (key.key === 'Backspace') onValue(eraseCents(value), false);
-    else onKey(key);
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    if (/^\d$/.test(event.key)) onValue(typeCents(value, Number(event.key)), false);
+    else if (event.key === 'Backspace') onValue(eraseCents(value), false);
+    else onKey(event);
   };
   return (
     <div
@@ -49,7 +48,7 @@ export function NumberField({ label, value, text, className, onValue, onKey, onF
       aria-valuetext={text}
       tabIndex={0}
       onFocus={onFocus}
-      onKeyDown={type}
+      onKeyDown={onKeyDown}
       onInput={({ nativeEvent }) => onValue(Number((nativeEvent as InputEvent).data), true)}
     >
       {children}
@@ -71,11 +70,10 @@ export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
     field.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
   const text = formatMoney(cents, currency);
-  /** Enter submits what was typed, as in any form. */
-  const onKey = (key: KeyboardEvent<HTMLElement>) => {
-    if (key.key !== 'Enter') return;
-    key.preventDefault();
-    if (cents > 0) key.currentTarget.closest('form')?.requestSubmit();
+  const onKey = (event: KeyboardEvent<HTMLElement>) => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    if (cents > 0) event.currentTarget.closest('form')?.requestSubmit();
   };
   return (
     <div className="amount flex-column">

@@ -16,7 +16,6 @@ interface PinFieldProps {
   readonly focused?: boolean;
 }
 
-/** A hidden PIN, typed by touch or keyboard. */
 export function PinField({ label, pin, onPin, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   // A dialog focuses the element that has this attribute, or else its first field.
@@ -27,7 +26,7 @@ export function PinField({ label, pin, onPin, disabled = false, keypad = true, o
   useEffect(() => {
     if (focused && !disabled) input.current?.focus();
   }, [focused, disabled]);
-  const take = (typed: string) => onPin(typed.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
+  const setDigits = (text: string) => onPin(text.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
   return (
     <div className="pin flex-column">
       <label className="field">
@@ -41,10 +40,10 @@ export function PinField({ label, pin, onPin, disabled = false, keypad = true, o
           value={pin}
           disabled={disabled}
           onFocus={onFocus}
-          onChange={(change) => take(change.target.value)}
+          onChange={(change) => setDigits(change.target.value)}
         />
       </label>
-      {keypad && <Keypad onDigit={(digit) => take(`${pin}${digit}`)} onErase={() => onPin(pin.slice(0, -1))} />}
+      {keypad && <Keypad onDigit={(digit) => setDigits(`${pin}${digit}`)} onErase={() => onPin(pin.slice(0, -1))} />}
     </div>
   );
 }

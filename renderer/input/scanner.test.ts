@@ -11,7 +11,6 @@ const LAYOUTS = {
   'Turkish F': 'FGĞIODRNHPUİEAÜTKMLJÖVCÇZS1234567890',
 } as const;
 
-/** Presses a key of a US keyboard. */
 function press(character: string, timeStamp: number, layout: string = US) {
   const kind = /\d/.test(character) ? 'Digit' : 'Key';
   return character.length > 1
@@ -19,31 +18,31 @@ function press(character: string, timeStamp: number, layout: string = US) {
     : { key: layout[US.indexOf(character)]!, code: kind + character, timeStamp };
 }
 
-/** For each key, typed at these intervals in ms, whether it counts as a scanner's. */
-function byScanner(keys: readonly string[], apartMs: number, layout?: string): boolean[] {
+/** Types the keys at a fixed interval, and returns for each whether it is attributed to a scanner. */
+function classifyKeys(keys: readonly string[], intervalMs: number, layout?: string): boolean[] {
   let typing: Typing = NO_TYPING;
   return keys.map((key, index) => {
-    typing = trackTyping(typing, press(key, index * apartMs, layout));
+    typing = trackTyping(typing, press(key, index * intervalMs, layout));
     return typing.scanner;
   });
 }
 
-function scan(text: string, apartMs: number, layout?: string): Scan {
+function scan(text: string, intervalMs: number, layout?: string): Scan {
   return [...text].reduce(
-    (before, key, index) => trackScan(trackScan(before, press('Shift', index * apartMs)), press(key, index * apartMs, layout)),
+    (state, key, index) => trackScan(trackScan(state, press('Shift', index * intervalMs)), press(key, index * intervalMs, layout)),
     NO_SCAN,
   );
 }
 
 describe('a scanner', () => {
   it('is recognised by the first letter, until a pause', () => {
-    expect(byScanner([...'QK21A4', 'Enter'], 5)).toEqual(Array(7).fill(true));
-    expect(byScanner(['Q', '2', 'Enter'], 300)).toEqual([true, false, false]);
+    expect(classifyKeys([...'QK21A4', 'Enter'], 5)).toEqual(Array(7).fill(true));
+    expect(classifyKeys(['Q', '2', 'Enter'], 300)).toEqual([true, false, false]);
   });
 
   it.each(Object.entries(LAYOUTS))('is recognised by more digits than an order has, so that its Enter does not sell: %s', (_, layout) => {
-    expect(byScanner([...'0012345678905', 'Enter'], 5, layout)).toEqual([false, false, false, ...Array(11).fill(true)]);
-    expect(byScanner([...'00123457', 'Enter'], 100, layout).at(-1)).toBe(true);
+    expect(classifyKeys([...'0012345678905', 'Enter'], 5, layout)).toEqual([false, false, false, ...Array(11).fill(true)]);
+    expect(classifyKeys([...'00123457', 'Enter'], 100, layout).at(-1)).toBe(true);
   });
 
   it('also typed the digits before a letter, which are then removed', () => {
@@ -52,9 +51,9 @@ describe('a scanner', () => {
   });
 
   it('is not confused with a person who types an order', () => {
-    expect(byScanner(['1', '0', '0', 'Enter'], 60)).toEqual([false, false, false, false]);
-    expect(byScanner(['1', '2', 'Backspace', '0', 'ArrowDown', '1', '0', '0', 'Enter'], 60)).toEqual(Array(9).fill(false));
-    expect(byScanner([...'1234', 'Enter'], 300)).toEqual(Array(5).fill(false));
+    expect(classifyKeys(['1', '0', '0', 'Enter'], 60)).toEqual([false, false, false, false]);
+    expect(classifyKeys(['1', '2', 'Backspace', '0', 'ArrowDown', '1', '0', '0', 'Enter'], 60)).toEqual(Array(9).fill(false));
+    expect(classifyKeys([...'1234', 'Enter'], 300)).toEqual(Array(5).fill(false));
   });
 });
 
@@ -65,21 +64,21 @@ describe('a barcode', () => {
     ['012345', 5, true],
     ['120000', 80, false],
     ['12000', 5, false],
-  ])('is told from what a person types by its speed: %s, every %i ms', (text, apartMs, fast) => {
-    const read = scan(text, apartMs);
-    expect(read.fast).toBe(fast);
-    expect(trackScan(read, press('Enter', read.at + 90)).fast).toBe(fast);
-    expect(trackScan(read, press('1', read.at + 1_000)).fast).toBe(false);
+  ])('is told from what a person types by its speed: %s, every %i ms', (text, intervalMs, fast) => {
+    const result = scan(text, intervalMs);
+    expect(result.fast).toBe(fast);
+    expect(trackScan(result, press('Enter', result.at + 90)).fast).toBe(fast);
+    expect(trackScan(result, press('1', result.at + 1_000)).fast).toBe(false);
   });
 
   it('is also recognised right after a person has typed', () => {
-    const read = [...'40063813'].reduce((before, digit, index) => trackScan(before, press(digit, 500 + index * 15)), scan('500', 150));
-    expect(read.fast).toBe(true);
+    const result = [...'40063813'].reduce((state, digit, index) => trackScan(state, press(digit, 500 + index * 15)), scan('500', 150));
+    expect(result.fast).toBe(true);
   });
 
   it('is recognised from its first digit if a busy machine held it up', () => {
-    const late = [...'6381333931'].reduce((before, digit, index) => trackScan(before, press(digit, 250 + index * 5)), scan('400', 5));
-    expect(late).toMatchObject({ fast: true, text: '4006381333931' });
+    const delayedScan = [...'6381333931'].reduce((state, digit, index) => trackScan(state, press(digit, 250 + index * 5)), scan('400', 5));
+    expect(delayedScan).toMatchObject({ fast: true, text: '4006381333931' });
   });
 });
 
@@ -96,11 +95,11 @@ describe('the code of a ticket', () => {
     const typedFrench = trackScan(scan('A', 5, LAYOUTS.French), press('K', 5));
     const shifted = trackScan(typedFrench, { key: '2', code: 'Digit2', timeStamp: 10 });
     expect(shifted).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });
-    expect(isTicket([...'BCD'].reduce((before, key, index) => trackScan(before, press(key, 15 + index * 5)), shifted))).toBe(true);
+    expect(isTicket([...'BCD'].reduce((state, key, index) => trackScan(state, press(key, 15 + index * 5)), shifted))).toBe(true);
   });
 
   it('is not taken from a person who types it, although the first letters are typed fast', () => {
     expect(isTicket(scan(code, 150))).toBe(false);
-    expect([...'0123'].reduce((before, key, index) => trackScan(before, press(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
+    expect([...'0123'].reduce((state, key, index) => trackScan(state, press(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
   });
 });

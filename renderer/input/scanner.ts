@@ -2,16 +2,16 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { CODE_PREFIX } from '../../shared/domain/codes';
 
 /** A scanner types a key every few milliseconds. A person is slower. */
-const PAUSE_MS = 300;
+const HUMAN_PAUSE_MS = 300;
 /** A quantity never has more digits than this, so a longer number must come from a scanner. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 /** The longest average pause between the keys of a ticket code that still counts as a scan. */
 const PREFIX_PAUSE_MS = 100;
 /** The shortest product barcodes have six digits. That many keys with a shorter average pause than `BARCODE_PAUSE_MS` count as a scan. */
-const BARCODE_MIN = 6;
+const BARCODE_LENGTH_MIN = 6;
 const BARCODE_PAUSE_MS = 35;
-/** A busy machine may hold up the rest of a scan. */
-const CODE_PAUSE_MS = 1_000;
+/** A scan ends after this long without a key. It is generous, because a busy machine may delay key events. */
+const SCAN_TIMEOUT_MS = 1_000;
 
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'>;
 
@@ -30,24 +30,23 @@ export interface Typing {
 
 export const NO_TYPING: Typing = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
 
-/** Adds a key. A letter, or more digits than an order has, means a scanner, and so do all keys after it without a pause. */
-export function trackTyping(before: Typing, key: Key): Typing {
+/** Records a key press. A letter, or more digits than a quantity can have, marks the input as a scanner's until the next pause. */
+export function trackTyping(state: Typing, key: Key): Typing {
   const at = key.timeStamp;
-  const continues = at - before.at < PAUSE_MS;
+  const isSameBurst = at - state.at < HUMAN_PAUSE_MS;
   const character = usKeyLabel(key);
   const isDigit = /\d/.test(character);
-  const digits = character === '' ? 0 : (continues ? before.digits : 0) + Number(isDigit);
-  return { at, digits, scanner: (continues && before.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
+  const digits = character === '' ? 0 : (isSameBurst ? state.digits : 0) + Number(isDigit);
+  return { at, digits, scanner: (isSameBurst && state.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
 }
 
 /**
- * What was typed without a pause. Most scanners press the keys of a US keyboard, so a German layout swaps Y and Z. Some are set to the
- * machine's layout instead.
+ * A burst of key presses, decoded in two ways. Most scanners emulate a US keyboard, so that a German layout swaps Y and Z, but some are set
+ * to the machine's layout.
  */
 export interface Scan {
-  /** When the last key was pressed. */
   readonly at: number;
-  /** When the last characters were typed, as many as the shortest barcode has. */
+  /** The timestamps of the last `BARCODE_LENGTH_MIN` characters. */
   readonly times: readonly number[];
   /** True if the keys came faster than a person can type. */
   readonly fast: boolean;
@@ -59,19 +58,18 @@ export interface Scan {
 
 export const NO_SCAN: Scan = { at: Number.NEGATIVE_INFINITY, times: [], fast: false, keys: '', text: '' };
 
-export function trackScan(before: Scan, key: Key): Scan {
+export function trackScan(state: Scan, key: Key): Scan {
   const at = key.timeStamp;
-  const continues = at - before.at < (before.fast ? CODE_PAUSE_MS : PAUSE_MS);
-  const { fast, ...previous } = continues ? before : NO_SCAN;
+  const isSameBurst = at - state.at < (state.fast ? SCAN_TIMEOUT_MS : HUMAN_PAUSE_MS);
+  const { fast, ...previous } = isSameBurst ? state : NO_SCAN;
   const keys = previous.keys + usKeyLabel(key);
   const text = previous.text + (key.key.length === 1 ? key.key.toUpperCase() : '');
-  const times = key.key.length === 1 ? [...previous.times, at].slice(-BARCODE_MIN) : previous.times;
-  const pause = hasPrefix(keys, text) ? PREFIX_PAUSE_MS : BARCODE_PAUSE_MS;
-  const isFast = times.length === BARCODE_MIN && times.at(-1)! - times[0]! < pause * (BARCODE_MIN - 1);
+  const times = key.key.length === 1 ? [...previous.times, at].slice(-BARCODE_LENGTH_MIN) : previous.times;
+  const maxPauseMs = hasPrefix(keys, text) ? PREFIX_PAUSE_MS : BARCODE_PAUSE_MS;
+  const isFast = times.length === BARCODE_LENGTH_MIN && times.at(-1)! - times[0]! < maxPauseMs * (BARCODE_LENGTH_MIN - 1);
   return { at, times, fast: fast || isFast, keys, text };
 }
 
-/** Reports whether a scan begins like a ticket code. */
 export function isTicket({ fast, keys, text }: Scan): boolean {
   return fast && hasPrefix(keys, text);
 }

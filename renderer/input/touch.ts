@@ -1,6 +1,5 @@
 import { useLayoutEffect } from '../ui/effects';
 
-/** Whether a click is the second (or a later) tap of a double tap. */
 export function isRepeatedTap({ detail }: { readonly detail: number }): boolean {
   return detail > 1;
 }
@@ -29,14 +28,14 @@ export function useTouchInput(): void {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.key === 'Enter' && event.repeat) event.preventDefault();
     };
-    let tappedIn: Element | undefined;
+    let previousDialog: Element | undefined;
     const onClick = (event: MouseEvent) => {
       const dialog = [...document.querySelectorAll('dialog[open]')].at(-1);
-      if (event.detail === 2 && dialog !== tappedIn) {
+      if (event.detail === 2 && dialog !== previousDialog) {
         event.preventDefault();
         event.stopPropagation();
       }
-      tappedIn = dialog;
+      previousDialog = dialog;
     };
     document.addEventListener('click', onClick, true);
     document.addEventListener('mousedown', onMouseDown, true);

@@ -27,24 +27,24 @@ export function interceptScans(): void {
   let field: { readonly element: Element; readonly value: string | null } | null = null;
   document.addEventListener(
     'keydown',
-    (key) => {
-      if (key.ctrlKey || key.metaKey || key.altKey || key.repeat) return;
+    (event) => {
+      if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
       const { activeElement: element } = document;
-      const isScan = () => isTicket(scan) || (scan.fast && element?.hasAttribute(TAKES_SCANS) !== true);
-      const known = isScan();
-      scan = trackScan(scan, key);
+      const isScan = () => isTicket(scan) || (scan.fast && element?.hasAttribute(SCAN_TARGET_ATTRIBUTE) !== true);
+      const wasScan = isScan();
+      scan = trackScan(scan, event);
       // Only keys on a button are tracked: a person who types into a field may press a button right afterwards.
-      typing = element instanceof HTMLButtonElement ? trackTyping(typing, key) : NO_TYPING;
-      if (scan.text.length === 1 && key.key.length === 1) field = element === null ? null : { element, value: textIn(element) };
+      typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
+      if (scan.text.length === 1 && event.key.length === 1) field = element === null ? null : { element, value: readField(element) };
       if (!isScan()) {
-        if (typing.scanner && (key.key === 'Enter' || key.key === ' ')) key.preventDefault();
+        if (typing.scanner && (event.key === 'Enter' || event.key === ' ')) event.preventDefault();
         return;
       }
-      key.preventDefault();
-      key.stopPropagation();
+      event.preventDefault();
+      event.stopPropagation();
       // The first characters have already reached the field, so restore its value.
-      if (!known && field !== null && field.value !== null) writeField(field.element, field.value);
-      if (key.key !== 'Enter') return;
+      if (!wasScan && field !== null && field.value !== null) writeField(field.element, field.value);
+      if (event.key !== 'Enter') return;
       if (isTicket(scan)) void deliver(scan);
       scan = NO_SCAN;
     },
@@ -55,17 +55,17 @@ export function interceptScans(): void {
 async function deliver({ keys, text }: Scan): Promise<void> {
   if (handler === null || document.querySelector('dialog[open]') !== null) return;
   // The keyboard layout is unknown, so the code's signature decides which of the two readings is right.
-  const byText = keys === text ? null : await send({ op: 'verify', code: text });
-  handler?.(byText === null || (!byText.ok && byText.reason === 'bad_code') ? keys : text);
+  const verification = keys === text ? null : await send({ op: 'verify', code: text });
+  handler?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? keys : text);
 }
 
-/** What is in a field; null for other elements. */
-function textIn(element: Element): string | null {
+/** Returns the value of a field, or null if the element is not a field. */
+function readField(element: Element): string | null {
   return 'value' in element ? String(element.value) : element.getAttribute('aria-valuenow');
 }
 
-/** Marks a field that takes any barcode. */
-const TAKES_SCANS = 'data-takes-scans';
+/** Marks a field that accepts any barcode, not only tickets. */
+const SCAN_TARGET_ATTRIBUTE = 'data-takes-scans';
 
 /**
  * Sends a scanner's text to this field, unless somebody is typing into another one. A scanner types wherever the focus is. Without this,
@@ -74,10 +74,10 @@ const TAKES_SCANS = 'data-takes-scans';
 export function useScannerField(field: RefObject<HTMLInputElement | null>): void {
   useLayoutEffect(() => {
     field.current?.focus();
-    field.current?.setAttribute(TAKES_SCANS, '');
-    const onKey = (key: KeyboardEvent) => {
-      if (key.key.length !== 1 || key.key === ' ' || key.ctrlKey || key.metaKey || key.altKey) return;
-      if (document.querySelector('dialog[open]') !== null || isTextField(key.target)) return;
+    field.current?.setAttribute(SCAN_TARGET_ATTRIBUTE, '');
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key.length !== 1 || event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (document.querySelector('dialog[open]') !== null || isTextField(event.target)) return;
       // Move the focus now, so that this character already goes into the field.
       field.current?.focus();
     };
@@ -86,9 +86,8 @@ export function useScannerField(field: RefObject<HTMLInputElement | null>): void
   }, [field]);
 }
 
-const NO_TEXT = new Set(['radio', 'checkbox', 'button']);
+const NON_TEXT_INPUT_TYPES = new Set(['radio', 'checkbox', 'button']);
 
-/** Whether the element accepts typed text. */
 function isTextField(target: EventTarget | null): boolean {
-  return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && !NO_TEXT.has(target.type));
+  return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && !NON_TEXT_INPUT_TYPES.has(target.type));
 }

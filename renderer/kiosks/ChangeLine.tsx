@@ -10,11 +10,9 @@ import { StatusLine } from '../ui/layout';
 import type { ChangeController } from './useChange';
 import { type ChangeRequest, changeKind, listSteps } from './useChange';
 
-const STAGES = { done: 'step-done', now: 'step-now', later: '' } as const;
-/** Pending changes from elsewhere are shown after this time. */
-const SLOW_MS = 2_000;
+const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
+const SHOW_AFTER_MS = 2_000;
 
-/** Progress or result of the last membership change. */
 export function ChangeLine({ change }: { change: ChangeController }) {
   const { state } = change;
   switch (state.kind) {
@@ -23,7 +21,7 @@ export function ChangeLine({ change }: { change: ChangeController }) {
     case 'working':
       return (
         <StatusLine data-testid="change-result" data-state="working">
-          <Working request={state.request} progress={state.progress} />
+          <ChangeProgress request={state.request} progress={state.progress} />
           {state.withdrawing ? (
             <span>{messages.kiosks.withdrawing}</span>
           ) : (
@@ -57,15 +55,15 @@ export function ChangeLine({ change }: { change: ChangeController }) {
 /** Pending changes that were requested on the console or before a reload. */
 export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeController }) {
   const { state } = change;
-  const own = state.kind === 'working' ? state.id : undefined;
-  const now = useNow(SLOW_MS);
-  const given = new Set(pending.flatMap(({ target }) => target ?? []));
+  const ownRequestId = state.kind === 'working' ? state.id : undefined;
+  const now = useNow(SHOW_AFTER_MS);
+  const withdrawnIds = new Set(pending.flatMap(({ target }) => target ?? []));
   return pending
-    .filter(({ op, requestId, at }) => op === 'change' && requestId !== own && (now < at || now - at >= SLOW_MS))
+    .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= SHOW_AFTER_MS))
     .map(({ requestId }) => (
       <StatusLine key={requestId} icon={Hourglass} data-testid="other-change">
         <span>{messages.kiosks.underWay}</span>
-        {given.has(requestId) ? (
+        {withdrawnIds.has(requestId) ? (
           messages.kiosks.withdrawing
         ) : (
           <Button onClick={singleTap(() => change.withdraw(requestId))}>{messages.kiosks.withdraw}</Button>
@@ -74,7 +72,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
     ));
 }
 
-function Working({ request, progress }: { request: ChangeRequest; progress: ProgressResponse | null }) {
+function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: ProgressResponse | null }) {
   const kind = changeKind(request);
   const title = <strong className="job-title">{messages.kiosks.working[kind](request.kiosk)}</strong>;
   if (kind === 'remove' && progress?.progress === 'catching_up')
@@ -90,7 +88,7 @@ function Working({ request, progress }: { request: ChangeRequest; progress: Prog
       {title}
       <ol className="steps">
         {listSteps(progress).map(({ step, stage, percent }) => (
-          <li key={step} className={STAGES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
+          <li key={step} className={STAGE_CLASSES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
             {messages.kiosks.steps[step]}
             {percent !== null && ` ${messages.kiosks.percent(percent)}`}
           </li>

@@ -18,17 +18,16 @@ interface KioskCardProps {
   readonly onRemove: () => void;
 }
 
-/** One kiosk: its role, its vote, and its connection to this one. */
 export function KioskCard(props: KioskCardProps) {
   const { kiosk } = props;
-  const outside = !isMember(kiosk);
+  const isNonMember = !isMember(kiosk);
   return (
     <li
-      className={`card kiosk-card ${outside ? 'card-quiet kiosk-card-outside' : ''}`}
+      className={`card kiosk-card ${isNonMember ? 'card-quiet kiosk-card-outside' : ''}`}
       data-testid={`kiosk-${kiosk.id}`}
       data-standing={kiosk.standing}
     >
-      <strong className="kiosk-card-id" aria-hidden="true" data-lit={!outside && isOnline(kiosk)}>
+      <strong className="kiosk-card-id" aria-hidden="true" data-lit={!isNonMember && isOnline(kiosk)}>
         {kiosk.id}
       </strong>
       <div className="kiosk-card-head flex-row">
@@ -51,7 +50,6 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-/** The actions that are possible for this kiosk. */
 function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onReadmit, onLead, onRemove }: KioskCardProps) {
   const changeProps = (label: string, onClick: () => void) => ({
     disabled: blocked,
@@ -101,7 +99,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
 function Facts({ kiosk }: { kiosk: KioskSummary }) {
   const online = isOnline(kiosk);
   const Link = online ? Link2 : Link2Off;
-  const heard = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
+  const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
   return (
     <ul className="kiosk-card-facts note">
       {kiosk.self ? (
@@ -109,7 +107,7 @@ function Facts({ kiosk }: { kiosk: KioskSummary }) {
       ) : (
         <li className={online || kiosk.standing === 'none' ? '' : 'kiosk-card-away'}>
           <Link aria-hidden="true" />
-          {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${heard}`}
+          {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
       )}
       {online && kiosk.lag !== null && (
@@ -126,9 +124,9 @@ function Facts({ kiosk }: { kiosk: KioskSummary }) {
 
 function PrinterFact({ kiosk: { printer, linked } }: { kiosk: KioskSummary }) {
   if (!linked) return null;
-  const good = printer === null || printer.state === 'ready' || printer.state === 'untold';
+  const isHealthy = printer === null || printer.state === 'ready' || printer.state === 'untold';
   return (
-    <li className={good ? '' : 'kiosk-card-trouble'} data-testid="kiosk-printer" data-state={printer?.state}>
+    <li className={isHealthy ? '' : 'kiosk-card-trouble'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />
       <span>{printer === null ? messages.kiosks.noPrinter : printerText(printer)}</span>
     </li>

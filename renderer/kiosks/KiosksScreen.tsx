@@ -27,18 +27,17 @@ interface KiosksScreenProps {
   readonly news: readonly News[];
 }
 
-/** All kiosks of the site. Managers add and remove them here. */
 export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
-  const [removing, setRemoving] = useState<number | null>(null);
-  const blocked = findBlockedReason(view, change);
+  const [kioskToRemove, setKioskToRemove] = useState<number | null>(null);
+  const blockedReason = findBlockedReason(view, change);
   return (
     <div className="page kiosks">
       <div className="kiosks-head flex-row">
         <h2>{messages.kiosks.title}</h2>
         {view.generation > 1 && <span className="chip">{messages.kiosks.generation(view.generation)}</span>}
-        {blocked !== null && (
+        {blockedReason !== null && (
           <p className="kiosks-blocked" id="kiosks-blocked">
-            {blocked}
+            {blockedReason}
           </p>
         )}
       </div>
@@ -52,34 +51,34 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
             <KioskCard
               key={kiosk.id}
               kiosk={kiosk}
-              blocked={blocked !== null}
+              blocked={blockedReason !== null}
               onAdd={() => {
                 if (!kiosk.linked) notify('startKiosk', kiosk.id);
                 change.run({ op: 'add_kiosk', kiosk: kiosk.id });
               }}
               onReadmit={() => change.run({ op: 'change', change: 'readmit', kiosk: kiosk.id })}
               onLead={() => change.run({ op: 'change', change: 'leader', kiosk: kiosk.id })}
-              onRemove={() => setRemoving(kiosk.id)}
+              onRemove={() => setKioskToRemove(kiosk.id)}
             />
           ))}
         </ul>
       </div>
       <ReserveList view={view} />
-      <AddForm blocked={blocked !== null} change={change} />
+      <AddForm blocked={blockedReason !== null} change={change} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
         <ChangeLine change={change} />
         <OtherChanges pending={view.pending} change={change} />
       </section>
-      {removing !== null && (
-        <Dialog title={messages.kiosks.removeTitle(removing)} onClose={() => setRemoving(null)}>
+      {kioskToRemove !== null && (
+        <Dialog title={messages.kiosks.removeTitle(kioskToRemove)} onClose={() => setKioskToRemove(null)}>
           <p>{messages.kiosks.removeText}</p>
           <DialogActions
             confirm={messages.kiosks.remove}
             danger
             onConfirm={() => {
-              setRemoving(null);
-              change.run({ op: 'change', change: 'remove', kiosk: removing });
+              setKioskToRemove(null);
+              change.run({ op: 'change', change: 'remove', kiosk: kioskToRemove });
             }}
           />
         </Dialog>
@@ -167,7 +166,7 @@ function describeChange({ kind, change, generation }: MembershipChange): string 
 /** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows. */
 function ReserveList({ view }: { view: KioskView }) {
   if (view.reserves.length === 0) return null;
-  const reserves = view.reserves.map((reserve) => withoutSoldHere(reserve, view));
+  const reserves = view.reserves.map((reserve) => withoutUnreportedSales(reserve, view));
   return (
     <section className="card history" aria-label={messages.reserve.title}>
       <h3>{messages.reserve.title}</h3>
@@ -195,11 +194,11 @@ function ReserveList({ view }: { view: KioskView }) {
   );
 }
 
-/** The log lacks this kiosk's unreported sales. They took the lowest numbers of its reserve. */
-function withoutSoldHere(reserve: ReserveView, { kiosk, reserve: own }: KioskView): ReserveView {
-  if (reserve.kiosk !== kiosk.id || reserve.state !== 'open' || !own?.unreported.length) return reserve;
+/** Removes this kiosk's unreported sales from its reserve. The log does not have them yet, but they always take the lowest numbers. */
+function withoutUnreportedSales(reserve: ReserveView, { kiosk, reserve: ownReserve }: KioskView): ReserveView {
+  if (reserve.kiosk !== kiosk.id || reserve.state !== 'open' || !ownReserve?.unreported.length) return reserve;
   const items = reserve.items.flatMap(({ event, tickets }) => {
-    const n = own.left.find((left) => left.event === event)?.n ?? 0;
+    const n = ownReserve.left.find((stock) => stock.event === event)?.n ?? 0;
     return n === 0 ? [] : [{ event, tickets: tickets.slice(-n) }];
   });
   return { ...reserve, items };

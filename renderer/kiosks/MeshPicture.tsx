@@ -6,14 +6,14 @@ import { layOutKiosks, listLinks } from './mesh';
 const WIDTH = 340;
 const HEIGHT = 220;
 const MARGIN = 38;
-const NODE = 26;
+const NODE_RADIUS = 26;
 
 /** A picture of the connections between kiosks, with a text for screen readers. */
 export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
-  const shown = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
-  const places = layOutKiosks(shown.length, WIDTH, HEIGHT, MARGIN);
-  const links = listLinks(shown);
-  const at = (id: number) => places[shown.findIndex((kiosk) => kiosk.id === id)]!;
+  const nodes = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
+  const positions = layOutKiosks(nodes.length, WIDTH, HEIGHT, MARGIN);
+  const links = listLinks(nodes);
+  const positionOf = (id: number) => positions[nodes.findIndex((kiosk) => kiosk.id === id)]!;
   const descriptions = links
     .filter(({ kind }) => kind !== 'none')
     .map(({ a, b, kind }) => (kind === 'both' ? messages.mesh.both(a, b) : messages.mesh.one(a, b)));
@@ -26,8 +26,8 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
           </marker>
         </defs>
         {links.map(({ a, b, kind }) => {
-          const from = at(a);
-          const to = edge(from, at(b));
+          const from = positionOf(a);
+          const to = linkEnd(from, positionOf(b));
           return (
             <line
               key={`${a}-${b}`}
@@ -40,17 +40,17 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
             />
           );
         })}
-        {shown.map((kiosk, index) => {
-          const { x, y } = places[index]!;
+        {nodes.map((kiosk, index) => {
+          const { x, y } = positions[index]!;
           return (
             <g key={kiosk.id} className={`mesh-node mesh-node-${kiosk.standing}`} data-leader={kiosk.leader} data-online={isOnline(kiosk)}>
-              {kiosk.leader && <circle className="mesh-leader" cx={x} cy={y} r={NODE + 6} />}
-              <circle className="mesh-disc" cx={x} cy={y} r={NODE} />
+              {kiosk.leader && <circle className="mesh-leader" cx={x} cy={y} r={NODE_RADIUS + 6} />}
+              <circle className="mesh-disc" cx={x} cy={y} r={NODE_RADIUS} />
               <text className="mesh-number" x={x} y={y} dominantBaseline="central" textAnchor="middle">
                 {kiosk.id}
               </text>
               {kiosk.lag !== null && kiosk.lag > 0 && (
-                <text className="mesh-lag" x={x + NODE + 6} y={y + NODE} dominantBaseline="central">
+                <text className="mesh-lag" x={x + NODE_RADIUS + 6} y={y + NODE_RADIUS} dominantBaseline="central">
                   −{kiosk.lag}
                 </text>
               )}
@@ -69,8 +69,8 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
 }
 
 /** The point where the line between two circles meets the second one. */
-function edge(from: { readonly x: number; readonly y: number }, to: { readonly x: number; readonly y: number }) {
+function linkEnd(from: { readonly x: number; readonly y: number }, to: { readonly x: number; readonly y: number }) {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const share = (length - NODE - 4) / length;
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+  const ratio = (length - NODE_RADIUS - 4) / length;
+  return { x: from.x + (to.x - from.x) * ratio, y: from.y + (to.y - from.y) * ratio };
 }

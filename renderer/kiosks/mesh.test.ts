@@ -40,15 +40,15 @@ describe('the picture of the mesh', () => {
 
   it('places the kiosks inside the picture without overlap', () => {
     for (const count of [1, 2, 3, 5, 9]) {
-      const places = layOutKiosks(count, 400, 240, 40);
-      expect(places).toHaveLength(count);
-      for (const { x, y } of places) {
+      const positions = layOutKiosks(count, 400, 240, 40);
+      expect(positions).toHaveLength(count);
+      for (const { x, y } of positions) {
         expect(x).toBeGreaterThanOrEqual(39.9);
         expect(x).toBeLessThanOrEqual(360.1);
         expect(y).toBeGreaterThanOrEqual(39.9);
         expect(y).toBeLessThanOrEqual(200.1);
       }
-      expect(new Set(places.map(({ x, y }) => `${Math.round(x)},${Math.round(y)}`)).size).toBe(count);
+      expect(new Set(positions.map(({ x, y }) => `${Math.round(x)},${Math.round(y)}`)).size).toBe(count);
     }
   });
 });

@@ -3,9 +3,9 @@ import type { KioskSummary } from '../../shared/api/service';
 import { replicationState } from '../features/members';
 import { diffKiosks } from './news';
 
-const kiosk = (id: number, rest: Partial<KioskSummary> = {}) =>
-  ({ id, standing: 'member', linked: true, chosen: 7, ...rest }) as KioskSummary;
-const news = (before: KioskSummary[], after: KioskSummary[]) => diffKiosks(before, after, 0).map((one) => `${one.kiosk} ${one.kind}`);
+const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>
+  ({ id, standing: 'member', linked: true, chosen: 7, ...overrides }) as KioskSummary;
+const news = (before: KioskSummary[], after: KioskSummary[]) => diffKiosks(before, after, 0).map((item) => `${item.kiosk} ${item.kind}`);
 
 it('tells of a dead leader, and then of the next one', () => {
   expect(news([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { chosen: null })])).toEqual([
@@ -15,12 +15,12 @@ it('tells of a dead leader, and then of the next one', () => {
 });
 
 it('tells once of a kiosk that joins or leaves, and not of the other members', () => {
-  const learning = [kiosk(1), kiosk(4, { standing: 'learner' })];
-  const joining = [1, 4].map((id) => kiosk(id, { standing: 'joining' }));
-  expect(news([kiosk(1)], learning)).toEqual(['4 online']);
-  expect(news(learning, joining)).toEqual(['4 joined']);
-  expect(news(joining, [kiosk(1), kiosk(4)])).toEqual([]);
-  expect(news([kiosk(1), kiosk(4)], learning)).toEqual(['4 removed']);
+  const withLearner = [kiosk(1), kiosk(4, { standing: 'learner' })];
+  const withJoiner = [1, 4].map((id) => kiosk(id, { standing: 'joining' }));
+  expect(news([kiosk(1)], withLearner)).toEqual(['4 online']);
+  expect(news(withLearner, withJoiner)).toEqual(['4 joined']);
+  expect(news(withJoiner, [kiosk(1), kiosk(4)])).toEqual([]);
+  expect(news([kiosk(1), kiosk(4)], withLearner)).toEqual(['4 removed']);
   expect(news([], [kiosk(1)])).toEqual(['1 online']);
 });
 

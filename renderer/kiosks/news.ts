@@ -18,26 +18,26 @@ export interface News {
 
 /** Lists the changes between two views. Connections come first, because they cause the other changes. */
 export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly News[] {
-  const where = (kind: News['kind'], holds: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
-    to.filter((kiosk) => holds(kiosk) && !from.some((old) => old.id === kiosk.id && holds(old))).map(({ id }) => ({ kind, kiosk: id, at }));
+  const transitions = (kind: News['kind'], test: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
+    to.filter((kiosk) => test(kiosk) && !from.some((old) => old.id === kiosk.id && test(old))).map(({ id }) => ({ kind, kiosk: id, at }));
   return [
-    ...where('offline', isOnline, after, before),
-    ...where('online', isOnline, before, after),
+    ...transitions('offline', isOnline, after, before),
+    ...transitions('online', isOnline, before, after),
     // When a new kiosk first learns the members, do not report that they have joined.
-    ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.self || kiosk.leader)) ? where('joined', isMember, before, after) : []),
-    ...where('removed', isMember, after, before),
-    ...where('leader', ({ leader }) => leader, before, after),
+    ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.self || kiosk.leader)) ? transitions('joined', isMember, before, after) : []),
+    ...transitions('removed', isMember, after, before),
+    ...transitions('leader', ({ leader }) => leader, before, after),
   ];
 }
 
-/** The latest news since the page was loaded, newest first. It begins with who is online and who leads. */
+/** Returns the latest changes, newest first. On page load, the online kiosks and the leader are reported as changes. */
 export function useNews({ kiosks }: KioskView): readonly News[] {
   const [news, setNews] = useState<readonly News[]>([]);
-  const before = useRef<readonly KioskSummary[]>([]);
+  const previousKiosks = useRef<readonly KioskSummary[]>([]);
   useEffect(() => {
-    const fresh = diffKiosks(before.current, kiosks, siteTime()).toReversed();
-    before.current = kiosks;
-    if (fresh.length > 0) setNews((old) => [...fresh, ...old].slice(0, NEWS_MAX));
+    const changes = diffKiosks(previousKiosks.current, kiosks, siteTime()).toReversed();
+    previousKiosks.current = kiosks;
+    if (changes.length > 0) setNews((old) => [...changes, ...old].slice(0, NEWS_MAX));
   }, [kiosks]);
   return news;
 }

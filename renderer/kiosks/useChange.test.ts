@@ -9,7 +9,7 @@ function progress(step: ProgressResponse['progress'], percent = 0, requestId = '
   return { ok: true, op: 'add_kiosk', kiosk: 4, requestId, progress: step, percent };
 }
 
-function refused(reason: Reason): Response {
+function refusal(reason: Reason): Response {
   return { ok: false, op: 'add_kiosk', requestId: 'w1-a', reason, message: reason };
 }
 
@@ -23,8 +23,8 @@ describe('a membership change', () => {
   });
 
   it('shows contacting, catching up with a percentage, voting, then member', () => {
-    const stages = (at: ProgressResponse | null) =>
-      listSteps(at).map(({ step, stage, percent }) => `${step} ${stage}${percent === null ? '' : ` ${percent}`}`);
+    const stages = (response: ProgressResponse | null) =>
+      listSteps(response).map(({ step, stage, percent }) => `${step} ${stage}${percent === null ? '' : ` ${percent}`}`);
     expect(stages(null)).toEqual(['contacting now', 'catching_up later', 'voting later', 'member later']);
     expect(stages(progress('catching_up', 80))).toEqual(['contacting done', 'catching_up now 80', 'voting later', 'member later']);
     expect(stages(progress('voting', 100))).toEqual(['contacting done', 'catching_up done', 'voting now', 'member later']);
@@ -33,7 +33,7 @@ describe('a membership change', () => {
   it('ends as done, withdrawn or refused', () => {
     expect(afterResponse(ADD, DONE)).toEqual({ kind: 'done', request: ADD, members: [1, 2, 3, 4] });
     for (const reason of ['withdrawn', 'cancelled'] as const)
-      expect(afterResponse(ADD, refused(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
-    expect(afterResponse(ADD, refused('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
+      expect(afterResponse(ADD, refusal(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
+    expect(afterResponse(ADD, refusal('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
   });
 });

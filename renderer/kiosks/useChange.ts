@@ -12,7 +12,6 @@ import { refusalError } from '../ui/errors';
 
 export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' }>;
 
-/** The last membership change of this window. */
 type ChangeState =
   | { readonly kind: 'none' }
   | {
@@ -32,7 +31,6 @@ export function changeKind(request: ChangeRequest): Change['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
 }
 
-/** The state after the final response to a change. */
 export function afterResponse(request: ChangeRequest, response: Response): ChangeState {
   if (response.ok) return { kind: 'done', request, members: 'members' in response ? response.members : [] };
   if (response.reason === 'withdrawn' || response.reason === 'cancelled') return { kind: 'taken_back', kiosk: request.kiosk };
@@ -44,15 +42,13 @@ const STEPS = ['contacting', 'catching_up', 'voting', 'member'] as const;
 interface ChangeStep {
   readonly step: (typeof STEPS)[number];
   readonly stage: 'done' | 'now' | 'later';
-  /** Progress of the current step, if it is known. */
   readonly percent: number | null;
 }
 
-/** The steps until a kiosk is a member. */
 export function listSteps(progress: ProgressResponse | null): readonly ChangeStep[] {
-  const now = STEPS.indexOf(progress?.progress ?? 'contacting');
+  const currentIndex = STEPS.indexOf(progress?.progress ?? 'contacting');
   return STEPS.map((step, index) => {
-    const stage = index < now ? 'done' : index === now ? 'now' : 'later';
+    const stage = index < currentIndex ? 'done' : index === currentIndex ? 'now' : 'later';
     return { step, stage, percent: stage === 'now' && step === 'catching_up' ? (progress?.percent ?? 0) : null };
   });
 }
@@ -83,17 +79,15 @@ export function useChange(visible: boolean) {
       const response = await change.run({ ...request, id });
       setState(response === null ? { kind: 'none' } : afterResponse(request, response));
     },
-    /** Withdraws the pending change with this request id. */
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });
       if (response?.ok === false) toast(refusalError(response));
     },
-    /** Shows an error in the clerk's input. */
     refuse: (message: string) => setState({ kind: 'refused', refusal: { message } }),
   };
 }
 
-/** Why members can't be changed now; null if they can. */
+/** Returns why the membership can't be changed now, or null if it can. */
 export function findBlockedReason(view: KioskView, change: ChangeController): string | null {
   if (view.connection !== 'selling') return messages.kiosks.blockedMajority;
   return change.state.kind === 'working' ? messages.kiosks.blockedWorking : null;

@@ -14,7 +14,6 @@ const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-/;
 
 interface LogRowProps {
   readonly slot: number;
-  /** Null while it is loading. */
   readonly entry: LogEntryView | null;
   readonly terms: SiteTerms;
   readonly onPrint: (sale: string) => void;
@@ -23,7 +22,7 @@ interface LogRowProps {
 
 /** One slot. A batch shows its first command and a button for the others. */
 export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) {
-  const [first, ...more] = entry?.commands ?? [];
+  const [first, ...rest] = entry?.commands ?? [];
   return (
     <>
       <span className="log-slot numeric">{slot}</span>
@@ -42,12 +41,12 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
           <span className="quiet request" title={first.requestId}>
             {findName(terms.clerks, first.clerk)}
             {!GENERATED_ID.test(first.requestId) && ` · ${first.requestId}`}
-            {more.length > 0 && ` · ${messages.log.more(more.length)}`}
+            {rest.length > 0 && ` · ${messages.log.more(rest.length)}`}
           </span>
         )}
       </span>
       <span className="log-actions">
-        {entry !== null && more.length > 0 ? (
+        {entry !== null && rest.length > 0 ? (
           <Button
             icon={Layers}
             className="log-button"
@@ -64,7 +63,6 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
   );
 }
 
-/** A run of no-ops. */
 export function FoldRow({ from, to }: { from: number; to: number }) {
   return <span className="log-fold quiet">{messages.log.noOps(to - from + 1, from, to)}</span>;
 }
@@ -138,7 +136,6 @@ interface LogDetailsProps {
   readonly onClose: () => void;
 }
 
-/** All commands in one slot. */
 export function LogDetails({ entry, terms, onPrint, onClose }: LogDetailsProps) {
   return (
     <Dialog title={messages.log.detailsTitle(entry.slot)} onClose={onClose}>

@@ -26,89 +26,87 @@ import { useLogFilter } from './useLogFilter';
 /** The height of a row. It must match `.log-row` in log.css. */
 const ROW_PX = 64;
 const OVERSCAN = 4;
-/** How many matching entries a filter loads beyond the visible ones. */
-const FILTER_AHEAD = 100;
+const PREFETCH_MATCHES = 100;
 const COLUMNS = ['slot', 'ballot', 'kiosk', 'what'] as const;
 
 interface LogScreenProps {
   readonly view: KioskView;
-  readonly fresh: Freshness | null;
+  readonly freshness: Freshness | null;
   readonly onPrint: (sale: string) => void;
 }
 
 /** The state of the site, then the committed log, newest first. Only visible rows are in the page. */
-export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
+export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
   const [event, setEvent] = useState<string | null>(null);
   const [anchor, setAnchor] = useState<Slot | null>(null);
   const [target, setTarget] = useState<Slot | null>(null);
-  /** A requested slot that does not exist. */
-  const [missed, setMissed] = useState<Slot | null>(null);
-  const [reach, setReach] = useState(FILTER_AHEAD);
+  const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
+  const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCHES);
   const [details, setDetails] = useState<LogEntryView | null>(null);
   const [log, setLog] = useState<LogShape>({ firstSlot: 1, folds: [] });
-  const stretch = logWindow(log.firstSlot, view.applied, anchor);
-  const filter = useLogFilter(event, view.applied, log.firstSlot, reach, target ?? view.applied);
+  const section = logWindow(log.firstSlot, view.applied, anchor);
+  const filter = useLogFilter(event, view.applied, log.firstSlot, matchLimit, target ?? view.applied);
   const matches = event === null ? null : (filter.scan?.matches ?? []);
-  const listed = matches === null ? foldedRows(stretch, log.folds) : listedRows(matches);
-  const { count } = listed;
+  const layout = matches === null ? foldedRows(section, log.folds) : listedRows(matches);
+  const { count } = layout;
   const terms = { ...view.site, events: view.events, clerks: view.session.clerks };
 
-  const rows = useVirtualizer({
+  const virtualizer = useVirtualizer({
     count,
     getScrollElement: () => list.current,
     estimateSize: () => ROW_PX,
     overscan: OVERSCAN,
     useFlushSync: false,
   });
-  const items = rows.getVirtualItems();
-  // Nobody can read rows that pass at more than a screenful per frame, so they are not loaded.
-  const top = rows.scrollOffset ?? 0;
-  const [scrolled, setScrolled] = useState({ to: 0, by: 0 });
-  if (top !== scrolled.to) setScrolled({ to: top, by: Math.abs(top - scrolled.to) });
-  const isScrollingFast = rows.isScrolling && scrolled.by > items.length * ROW_PX;
+  const items = virtualizer.getVirtualItems();
+  // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
+  const top = virtualizer.scrollOffset ?? 0;
+  const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
+  if (top !== lastScroll.to) setLastScroll({ to: top, by: Math.abs(top - lastScroll.to) });
+  const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * ROW_PX;
   const pages = useLog(
-    (isScrollingFast ? [] : items).map(({ index }) => listed.slotsAt(index).to),
+    (isScrollingFast ? [] : items).map(({ index }) => layout.slotsAt(index).to),
     log,
     setLog,
   );
   const lastRow = items.at(-1)?.index ?? 0;
-  const isNewest = missed === null && anchor === null && top === 0;
-  const isOldest = missed === null && stretch.oldest === log.firstSlot && top + (rows.scrollRect?.height ?? 0) >= rows.getTotalSize();
+  const isNewest = missingSlot === null && anchor === null && top === 0;
+  const isOldest =
+    missingSlot === null && section.oldest === log.firstSlot && top + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
 
-  // Load more matches near the end of the list.
   useEffect(() => {
-    if (matches !== null && lastRow + FILTER_AHEAD > reach) setReach(lastRow + 2 * FILTER_AHEAD);
-  }, [matches, lastRow, reach]);
+    if (matches !== null && lastRow + PREFETCH_MATCHES > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCHES);
+  }, [matches, lastRow, matchLimit]);
 
   // New entries and new folds must not move what the clerk is reading. The offset is read before a shorter list can change it.
   const offset = list.current?.scrollTop ?? 0;
-  const before = useRef({ event, listed });
+  const lastRender = useRef({ event, listed: layout });
   useLayoutEffect(() => {
-    const old = before.current;
-    before.current = { event, listed };
-    if (list.current === null || old.event !== event || offset < ROW_PX / 2) return;
+    const previous = lastRender.current;
+    lastRender.current = { event, listed: layout };
+    if (list.current === null || previous.event !== event || offset < ROW_PX / 2) return;
     const row = Math.floor(offset / ROW_PX);
-    const moved = listed.rowAt(old.listed.slotsAt(row).to) - row;
-    if (moved !== 0) list.current.scrollTop = offset + moved * ROW_PX;
+    const rowShift = layout.rowAt(previous.listed.slotsAt(row).to) - row;
+    if (rowShift !== 0) list.current.scrollTop = offset + rowShift * ROW_PX;
   });
 
   // Jump once the row exists: the list may have to move, or the filter to load more.
   useEffect(() => {
     if (target === null || filter.searching) return;
-    rows.scrollToIndex(listed.rowAt(target), { align: 'start' });
+    virtualizer.scrollToIndex(layout.rowAt(target), { align: 'start' });
     setTarget(null);
-  }, [target, filter.searching, listed, rows]);
+  }, [target, filter.searching, layout, virtualizer]);
 
   const jump = (slot: Slot) => {
-    const inside = Math.max(log.firstSlot, Math.min(slot, view.applied));
-    setMissed(inside === slot ? null : slot);
-    setAnchor(anchorFor(inside, log.firstSlot, view.applied, anchor));
-    setTarget(inside);
+    const nearestSlot = Math.max(log.firstSlot, Math.min(slot, view.applied));
+    setMissingSlot(nearestSlot === slot ? null : slot);
+    setAnchor(anchorFor(nearestSlot, log.firstSlot, view.applied, anchor));
+    setTarget(nearestSlot);
   };
-  const goNewest = () => {
+  const jumpToNewest = () => {
     setAnchor(null);
-    setMissed(null);
+    setMissingSlot(null);
     list.current?.scrollTo({ top: 0 });
   };
   const failure = pages.error ?? filter.error;
@@ -116,22 +114,22 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
 
   return (
     <div className="log">
-      <LogState view={view} fresh={fresh} />
+      <LogState view={view} freshness={freshness} />
       <LogTools
         events={view.events}
         event={event}
         onEvent={(next) => {
           setEvent(next);
-          setReach(FILTER_AHEAD);
-          goNewest();
+          setMatchLimit(PREFETCH_MATCHES);
+          jumpToNewest();
         }}
-        onNewest={isNewest ? null : goNewest}
+        onNewest={isNewest ? null : jumpToNewest}
         onOldest={isOldest ? null : () => jump(log.firstSlot)}
         onJump={jump}
       />
-      {missed !== null && (
+      {missingSlot !== null && (
         <StatusLine data-testid="slot-missed">
-          <span>{messages.log.noSlot(missed, log.firstSlot, view.applied)}</span>
+          <span>{messages.log.noSlot(missingSlot, log.firstSlot, view.applied)}</span>
         </StatusLine>
       )}
       {error !== null && (
@@ -148,9 +146,9 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
           ))}
         </div>
         <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
-          <ol className="log-rows" style={{ height: rows.getTotalSize() }}>
+          <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
             {items.map((item) => {
-              const { from, to: slot } = listed.slotsAt(item.index);
+              const { from, to: slot } = layout.slotsAt(item.index);
               return (
                 <li
                   key={slot}
@@ -181,8 +179,8 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   );
 }
 
-/** The state after the log: members, leader, last applied slot, tickets left. */
-function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | null }) {
+/** Shows the current members, the leader, the last applied slot and the remaining tickets. */
+function LogState({ view, freshness }: { view: KioskView; freshness: Freshness | null }) {
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
   const onSale = eventsOnSale(view.events, siteTime());
   return (
@@ -190,9 +188,9 @@ function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | null })
       <span className="chip">{messages.log.members(members.join(' '))}</span>
       <span className="chip">{messages.log.leader(view.leader)}</span>
       <span className="chip">{messages.log.applied(view.applied)}</span>
-      {fresh !== null && (
-        <span className={`chip ${fresh.confirmed ? 'chip-member' : 'chip-low'}`}>
-          {fresh.confirmed ? messages.log.confirmed : messages.log.unconfirmed(fresh.ageSeconds)}
+      {freshness !== null && (
+        <span className={`chip ${freshness.confirmed ? 'chip-member' : 'chip-low'}`}>
+          {freshness.confirmed ? messages.log.confirmed : messages.log.unconfirmed(freshness.ageSeconds)}
         </span>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
@@ -211,19 +209,18 @@ interface LogToolsProps {
   readonly events: readonly EventState[];
   readonly event: string | null;
   readonly onEvent: (event: string | null) => void;
-  /** Null if it is already visible. */
+  /** Null if the newest entry is already visible. */
   readonly onNewest: (() => void) | null;
   readonly onOldest: (() => void) | null;
   readonly onJump: (slot: number) => void;
 }
 
-/** Filter by event, jump to either end or to a slot. */
 function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToolsProps) {
   const [target, setTarget] = useState('');
   const slot = Number(target);
   const valid = target !== '' && Number.isSafeInteger(slot) && slot >= 1;
-  const jump = (submit: FormEvent) => {
-    submit.preventDefault();
+  const jump = (formEvent: FormEvent) => {
+    formEvent.preventDefault();
     if (valid) onJump(slot);
   };
   return (

@@ -3,22 +3,22 @@ import type { Slot } from '../../shared/ballot';
 import type { LogWindow } from './logWindow';
 import type { Range } from './useLogFilter';
 
-/** Runs of no-ops, newest first. Each takes one row of the list: a membership change alone is followed by ALPHA no-ops. */
+/** Runs of consecutive no-ops, newest first. Each is collapsed into one row, because ALPHA no-ops follow every membership change. */
 export type Folds = readonly Range[];
 
-/** Adds the no-ops among these entries. Runs that touch become one. */
+/** Adds the no-ops among these entries, and merges adjacent runs. */
 export function addNoOps(folds: Folds, entries: readonly Pick<LogEntryView, 'slot' | 'kind'>[]): Folds {
-  const found = entries.filter(({ kind }) => kind === 'no-op').map(({ slot }) => ({ from: slot, to: slot }));
+  const newRanges = entries.filter(({ kind }) => kind === 'no-op').map(({ slot }) => ({ from: slot, to: slot }));
   const merged: { from: Slot; to: Slot }[] = [];
-  for (const { from, to } of [...folds, ...found].sort((a, b) => b.to - a.to)) {
-    const above = merged.at(-1);
-    if (above !== undefined && to >= above.from - 1) above.from = Math.min(above.from, from);
+  for (const { from, to } of [...folds, ...newRanges].sort((a, b) => b.to - a.to)) {
+    const previous = merged.at(-1);
+    if (previous !== undefined && to >= previous.from - 1) previous.from = Math.min(previous.from, from);
     else merged.push({ from, to });
   }
   return merged;
 }
 
-/** Which slots are in which row of a list, newest first. */
+/** A mapping between log slots and the rows of a list, newest first. */
 export interface Rows {
   readonly count: number;
   slotsAt(row: number): Range;
@@ -26,15 +26,15 @@ export interface Rows {
   rowAt(slot: Slot): number;
 }
 
-/** A section of the log with its no-ops folded. */
+/** Returns the rows for a section of the log, with each run of no-ops collapsed into one row. */
 export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
-  const inside = folds
+  const visibleFolds = folds
     .map(({ from, to }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest) }))
     .filter(({ from, to }) => from < to);
-  const rowAt = (slot: Slot) => inside.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
+  const rowAt = (slot: Slot) => visibleFolds.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
   const slotsAt = (row: number) => {
     let slot = newest - row;
-    for (const fold of inside) {
+    for (const fold of visibleFolds) {
       if (slot === fold.to) return fold;
       if (slot < fold.to) slot -= fold.to - fold.from;
     }
@@ -43,7 +43,7 @@ export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
   return { count: rowAt(oldest) + 1, slotsAt, rowAt };
 }
 
-/** A row for each of these slots, which are newest first. */
+/** Returns one row per slot. `slots` must be in descending order. */
 export function listedRows(slots: readonly Slot[]): Rows {
   return {
     count: slots.length,

@@ -25,7 +25,7 @@ describe('the listed section of the log', () => {
       const { newest, oldest } = logWindow(1, 1_000_000, anchor);
       expect(slot >= oldest && slot <= newest).toBe(true);
     }
-    const low = anchorFor(1, 1, 1_000_000, null);
-    expect(anchorFor(1_000_000, 1, 1_000_000, low)).toBeNull();
+    const oldestAnchor = anchorFor(1, 1, 1_000_000, null);
+    expect(anchorFor(1_000_000, 1, 1_000_000, oldestAnchor)).toBeNull();
   });
 });

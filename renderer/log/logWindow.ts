@@ -9,16 +9,13 @@ export interface LogWindow {
   readonly oldest: Slot;
 }
 
-/**
- * The section of the log to list. `anchor` is the first slot after a jump; null follows the newest entry. An empty log gives newest 0,
- * oldest 1.
- */
+/** Returns the section to list, which ends at `anchor`, or at the newest entry if that is null. An empty log gives newest 0, oldest 1. */
 export function logWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
   const newest = Math.min(anchor ?? applied, applied);
   return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };
 }
 
-/** The anchor for a list that contains `slot`. It does not change if the current list does. */
+/** Returns an anchor whose section contains `slot`, preferring the current one. */
 export function anchorFor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
   const { newest, oldest } = logWindow(firstSlot, applied, anchor);
   if (slot >= oldest && slot <= newest) return anchor;

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { Result } from '../api/call';
 import { routeQuery } from '../api/queries';
 
-const ASK_AGAIN_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 
 /** Whether a majority has confirmed the data of this kiosk; if not, their age in seconds. */
 export type Freshness = NonNullable<Result<'freshness'>>;
@@ -13,9 +13,9 @@ export function useFreshness(enabled: boolean): Freshness | null {
     ...routeQuery('freshness'),
     // The key changes with `enabled`, which drops the old result before polling starts again.
     queryKey: ['freshness', enabled],
-    enabled: enabled,
+    enabled,
     staleTime: 'static',
-    refetchInterval: ASK_AGAIN_MS,
+    refetchInterval: POLL_INTERVAL_MS,
   });
   return data;
 }

@@ -30,12 +30,12 @@ function entries({ from, to }: Range): LogEntryView[] {
 }
 
 /** Reads until there are enough matches. Returns the scan and the number of pages. */
-function readAll(scan: Scan, applied: number, firstSlot: number, page: number, rows: number, until: number): [Scan, number] {
+function readAll(scan: Scan, applied: number, firstSlot: number, pageSize: number, minMatches: number, until: number): [Scan, number] {
   let pages = 0;
-  for (let range = nextRange(scan, applied, firstSlot, page, rows, until); range !== null; pages += 1) {
-    expect(range.to - range.from + 1).toBeLessThanOrEqual(page);
+  for (let range = nextRange(scan, applied, firstSlot, pageSize, minMatches, until); range !== null; pages += 1) {
+    expect(range.to - range.from + 1).toBeLessThanOrEqual(pageSize);
     scan = afterRange(scan, range, entries(range));
-    range = nextRange(scan, applied, firstSlot, page, rows, until);
+    range = nextRange(scan, applied, firstSlot, pageSize, minMatches, until);
   }
   return [scan, pages];
 }
@@ -85,15 +85,15 @@ describe('the log filtered by event', () => {
   });
 
   it('finds voided and cancelled sales', () => {
-    const sold = [{ event: 'final', category: 'adult', n: 1, tickets: [4] }];
+    const soldItems = [{ event: 'final', category: 'adult', n: 1, tickets: [4] }];
     const base = { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0 };
-    const undone: LogEntryView = {
+    const voidEntry: LogEntryView = {
       slot: 9,
       ballot: '1.0.1',
       kind: 'batch',
-      commands: [{ ...base, op: 'void', sale: '3.1', result: { ok: true, sale: '3.1', tickets: [4], items: sold, total: 0 } }],
+      commands: [{ ...base, op: 'void', sale: '3.1', result: { ok: true, sale: '3.1', tickets: [4], items: soldItems, total: 0 } }],
     };
-    expect(mentionsEvent(undone, 'final')).toBe(true);
-    expect(mentionsEvent(undone, 'match')).toBe(false);
+    expect(mentionsEvent(voidEntry, 'final')).toBe(true);
+    expect(mentionsEvent(voidEntry, 'match')).toBe(false);
   });
 });

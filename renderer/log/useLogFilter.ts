@@ -4,7 +4,7 @@ import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
 
-/** A search for an event's entries in the committed log: what was read, and what was found. */
+/** The progress of a search through the committed log for an event's entries. */
 export interface Scan {
   readonly event: string;
   /** Matching slots, newest first. */
@@ -20,43 +20,41 @@ export interface Range {
   readonly to: Slot;
 }
 
-/** Starts at the newest entry. */
 export function startScan(event: string, applied: Slot): Scan {
   return { event, matches: [], low: applied + 1, high: applied };
 }
 
 /**
- * What to read next, at most `page` slots: first new entries, then older ones until there are `rows` matches and slot `until` is reached.
- * Null if there is enough.
+ * Returns the next range to read, or null if the search is complete. New entries come first, then older ones until there are `minMatches`
+ * matches and slot `until` is reached.
  */
-export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, page: number, rows: number, until: Slot): Range | null {
-  if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + page) };
-  const enough = scan.matches.length >= rows && scan.low <= until;
-  if (enough || scan.low <= firstSlot) return null;
-  return { from: Math.max(firstSlot, scan.low - page), to: scan.low - 1 };
+export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, pageSize: number, minMatches: number, until: Slot): Range | null {
+  if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + pageSize) };
+  const isComplete = scan.matches.length >= minMatches && scan.low <= until;
+  if (isComplete || scan.low <= firstSlot) return null;
+  return { from: Math.max(firstSlot, scan.low - pageSize), to: scan.low - 1 };
 }
 
 /** Adds the entries of `range`, oldest first. */
 export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryView[]): Scan {
-  const found = entries
+  const newMatches = entries
     .filter((entry) => mentionsEvent(entry, scan.event))
     .map(({ slot }) => slot)
     .reverse();
   if (range.from === scan.high + 1)
-    return { ...scan, matches: [...found, ...scan.matches], high: range.to, low: Math.min(scan.low, range.from) };
-  if (range.to === scan.low - 1) return { ...scan, matches: [...scan.matches, ...found], low: range.from };
+    return { ...scan, matches: [...newMatches, ...scan.matches], high: range.to, low: Math.min(scan.low, range.from) };
+  if (range.to === scan.low - 1) return { ...scan, matches: [...scan.matches, ...newMatches], low: range.from };
   // Two renders may have read the same range. Ignore the second result.
   return scan;
 }
 
-/** Whether an entry is about this event. */
 export function mentionsEvent(entry: LogEntryView, event: string): boolean {
   if (entry.events?.some(({ id }) => id === event)) return true;
-  return entry.commands.some((command) => namedEvents(command).some((named) => named.event === event));
+  return entry.commands.some((command) => eventReferences(command).some((part) => part.event === event));
 }
 
 /** Returns the parts of a command and its result that name an event. */
-function namedEvents(command: LoggedCommand): readonly { readonly event: string }[] {
+function eventReferences(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;
   if (op === 'admit' || op === 'event') return [command];
@@ -66,14 +64,13 @@ function namedEvents(command: LoggedCommand): readonly { readonly event: string 
   return [...('sales' in result ? result.sales.flatMap(({ items }) => items) : []), ...('freed' in result ? result.freed : [])];
 }
 
-/** Most entries per request. */
-const PAGE = 500;
+const PAGE_SIZE = 500;
 
-/** Finds an event's log entries, newest first. It is `searching` until it has `rows` matches and has reached slot `until`. */
-export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, rows: number, until: Slot) {
+/** Finds an event's log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `until`. */
+export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, minMatches: number, until: Slot) {
   const [scan, setScan] = useState<Scan | null>(null);
   const current = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
-  const next = current && nextRange(current, applied, firstSlot, PAGE, rows, until);
+  const next = current && nextRange(current, applied, firstSlot, PAGE_SIZE, minMatches, until);
   // The range in flight stays the same while the log grows.
   const { data, error, refetch } = useQuery({
     queryKey: ['log', event, current?.low, current?.high],

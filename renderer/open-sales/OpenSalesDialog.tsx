@@ -19,7 +19,7 @@ import { formatMoney, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import type { OpenSales } from './useOpenSales';
 
-const NOTHING: OpenSales = { actions: [], unprinted: [], elsewhere: [] };
+const NO_OPEN_SALES: OpenSales = { actions: [], unprinted: [], elsewhere: [] };
 
 interface OpenSalesDialogProps {
   /** Null if nobody is signed in. */
@@ -27,17 +27,16 @@ interface OpenSalesDialogProps {
   readonly view: KioskView;
   readonly onPrint: (sale: string) => void;
   readonly onClose: () => void;
-  /** The other messages. */
   readonly children: ReactNode;
 }
 
 /** All messages, and the delayed actions and unprinted sales of this kiosk, with buttons to finish them. */
 export function OpenSalesDialog({ open, view, onPrint, onClose, children }: OpenSalesDialogProps) {
-  const { actions, unprinted, elsewhere } = open ?? NOTHING;
-  const away = elsewhere.filter((other) => other.away);
-  const close = useRef<HTMLButtonElement>(null);
+  const { actions, unprinted, elsewhere } = open ?? NO_OPEN_SALES;
+  const unreachableSales = elsewhere.filter((other) => other.away);
+  const closeButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    close.current?.focus();
+    closeButton.current?.focus();
   }, []);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
@@ -54,7 +53,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
           </>
         )}
         {children}
-        {open !== null && !isOffline(view) && actions.length + unprinted.length + away.length === 0 && (
+        {open !== null && !isOffline(view) && actions.length + unprinted.length + unreachableSales.length === 0 && (
           <p className="open-none">{messages.openSales.none}</p>
         )}
         {unprinted.length > 0 && <h3>{messages.openSales.unprintedTitle}</h3>}
@@ -63,15 +62,15 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </ul>
-        {away.length > 0 && <h3>{messages.openSales.elsewhereTitle}</h3>}
+        {unreachableSales.length > 0 && <h3>{messages.openSales.elsewhereTitle}</h3>}
         <ul>
-          {away.map(({ sale }) => (
+          {unreachableSales.map(({ sale }) => (
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </ul>
       </ScrollRegion>
       <div className="dialog-actions">
-        <Button ref={close} onClick={onClose}>
+        <Button ref={closeButton} onClick={onClose}>
           {messages.common.close}
         </Button>
       </div>

@@ -12,35 +12,32 @@ export interface OpenSales {
   readonly elsewhere: readonly RemoteSale[];
 }
 
-/**
- * What the clerk still has to deal with: delayed actions that no screen shows, and unprinted sales.
- * @param printing a sale that is being printed
- */
-export function useOpenSales(mayPrint: boolean, printing: string | null): OpenSales {
+/** Returns the delayed actions that no screen shows, and the unprinted sales other than `printingSale`. */
+export function useOpenSales(mayPrint: boolean, printingSale: string | null): OpenSales {
   const actions = useUnwatchedActions();
   const { unprinted = [], elsewhere = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};
   return {
     actions,
     unprinted: unprinted.filter(
-      ({ sale, requestId }) => sale !== printing && !actions.some(({ command }) => command.requestId === requestId),
+      ({ sale, requestId }) => sale !== printingSale && !actions.some(({ command }) => command.requestId === requestId),
     ),
-    elsewhere: elsewhere.filter(({ sale }) => sale !== printing),
+    elsewhere: elsewhere.filter(({ sale }) => sale !== printingSale),
   };
 }
 
 /** Holds whether the Messages dialog is open. It opens by itself for each new outcome, unless the clerk has cancelled that action. */
 export function useMessagesDialog(actions: readonly ActionView[]): readonly [boolean, (open: boolean) => void] {
-  const [opened, setOpened] = useState(false);
-  const [shown, setShown] = useState<readonly string[]>([]);
-  const ended = actions
+  const [isOpen, setIsOpen] = useState(false);
+  const [seenIds, setSeenIds] = useState<readonly string[]>([]);
+  const finishedIds = actions
     .filter(
       ({ command, response }) =>
         response !== null && (response.ok || response.reason !== (command.op === 'buy' ? 'cancelled' : 'withdrawn')),
     )
     .map(({ command }) => command.requestId);
   const setOpen = (open: boolean) => {
-    setOpened(open);
-    setShown(ended);
+    setIsOpen(open);
+    setSeenIds(finishedIds);
   };
-  return [opened || ended.some((id) => !shown.includes(id)), setOpen];
+  return [isOpen || finishedIds.some((id) => !seenIds.includes(id)), setOpen];
 }

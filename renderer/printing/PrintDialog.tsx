@@ -25,10 +25,9 @@ import { ScrollRegion, StatusLine } from '../ui/layout';
 import { findJobError, findPrinterName, printerName } from './PrintJobRow';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
-const FOLDER = '';
+const PDF_FOLDER_OPTION = '';
 
 interface PrintDialogProps {
-  /** A committed sale. */
   readonly sale: string;
   readonly queue: PrintQueueView;
   readonly onClose: () => void;
@@ -38,26 +37,26 @@ function ticketKey({ event, number }: { readonly event: string; readonly number:
   return `${event}/${number}`;
 }
 
-/** Previews of the tickets, which ones to print and where, and the progress. */
+/** Previews a sale's tickets, lets the clerk choose tickets and a printer, and shows the progress. */
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** Tickets that the clerk has selected or deselected. By default those not printed yet are selected. */
-  const [touched, setTouched] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
   /** The kiosk's own printer is used until the clerk selects one, and if that one is removed. */
-  const [picked, setPicked] = useState<PrintChoice | null>(null);
-  const { printer, paper } = picked !== null && queue.printers.some(({ name }) => name === picked.printer) ? picked : queue.choice;
-  const [ids, setIds] = useState<readonly string[]>([]);
+  const [choice, setChoice] = useState<PrintChoice | null>(null);
+  const { printer, paper } = choice !== null && queue.printers.some(({ name }) => name === choice.printer) ? choice : queue.choice;
+  const [jobIds, setJobIds] = useState<readonly string[]>([]);
   /** The previews as they were when Print was tapped. Fresh ones would already show the next copy number. */
-  const [ordered, setOrdered] = useState<ReadonlyMap<string, string>>(new Map());
-  const [refusal, setError] = useState<DisplayError | null>(null);
-  const action = useRef<HTMLButtonElement>(null);
-  /** An order is being sent. A second tap must not print again. */
-  const ordering = useRef(false);
-  const fail = (why: unknown) => setError(toDisplayError(why));
+  const [frozenSvgs, setFrozenSvgs] = useState<ReadonlyMap<string, string>>(new Map());
+  const [printError, setPrintError] = useState<DisplayError | null>(null);
+  const mainButton = useRef<HTMLButtonElement>(null);
+  /** Guards against a double tap while a print request is in flight. */
+  const isSubmitting = useRef(false);
+  const fail = (cause: unknown) => setPrintError(toDisplayError(cause));
 
-  const jobs = queue.jobs.filter(({ id }) => ids.includes(id));
-  const stage = printStage(jobs, ids.length);
+  const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
+  const stage = printStage(jobs, jobIds.length);
   const { data: view, isPending } = useRoute('sale', sale);
-  // Previews are slow to make, so they follow this sale and not the whole log.
+  // Previews are slow to render, so they are refetched only when this sale changes, not on every log entry.
   const previews = useQuery({
     queryKey: ['tickets', view],
     queryFn: () => call('tickets', sale),
@@ -66,105 +65,105 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     placeholderData: keepPreviousData,
   });
   const tickets = previews.data ?? null;
-  const error = refusal ?? (previews.error && toDisplayError(previews.error));
+  const error = printError ?? (previews.error && toDisplayError(previews.error));
   // Keep the focus on the main button, so that Enter first prints and then closes the dialog.
   // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes
   useLayoutEffect(() => {
-    action.current?.focus();
+    mainButton.current?.focus();
   }, [tickets === null, stage]);
 
-  const chosen = useMemo(() => selectedTickets(tickets ?? [], touched), [tickets, touched]);
-  const order = async (what: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
-    if (ordering.current) return;
-    ordering.current = true;
-    setError(null);
+  const selection = useMemo(() => selectedTickets(tickets ?? [], overrides), [tickets, overrides]);
+  const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
+    if (isSubmitting.current) return;
+    isSubmitting.current = true;
+    setPrintError(null);
     try {
-      const created = await call('print', { sale, printer, paper, ...what });
-      // Keep unprinted tickets visible.
-      setIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...created]);
-      setTouched(new Map());
+      const newJobIds = await call('print', { sale, printer, paper, ...content });
+      // Keep tracking the earlier jobs that have not finished.
+      setJobIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...newJobIds]);
+      setOverrides(new Map());
     } catch (failure) {
       fail(failure);
     } finally {
-      ordering.current = false;
+      isSubmitting.current = false;
     }
   };
   const print = () => {
-    setOrdered(new Map([...ordered, ...chosen.map((ticket) => [ticketKey(ticket), ticket.svg] as const)]));
-    void order({ tickets: chosen.map(({ event, number }) => ({ event, number })) });
+    setFrozenSvgs(new Map([...frozenSvgs, ...selection.map((ticket) => [ticketKey(ticket), ticket.svg] as const)]));
+    void submitJobs({ tickets: selection.map(({ event, number }) => ({ event, number })) });
   };
   const receipts = view?.receipts ?? 0;
-  const refunded = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
-  const receiptOnItsWay = jobs.some((job) => job.kind === 'receipt' && isInProgress(job));
+  const refundedCount = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
+  const isPrintingReceipt = jobs.some((job) => job.kind === 'receipt' && isInProgress(job));
   const unconfirmed = jobs.filter(mayHavePrinted);
-  /** The clerk must first confirm what was printed. */
   const needsConfirmation = stage === 'trouble' && unconfirmed.length > 0;
-  const closes = stage === 'printed' || stage === 'under_way';
-  /** Confirms that all uncertain jobs were printed. */
-  const allPrinted = () => {
-    setError(null);
+  const isFinished = stage === 'printed' || stage === 'under_way';
+  const confirmAllPrinted = () => {
+    setPrintError(null);
     const responses = unconfirmed.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
     Promise.all(responses).catch(fail);
   };
 
   return (
-    <Dialog className="print-dialog" title={messages.print.title} finished={closes} onClose={onClose}>
+    <Dialog className="print-dialog" title={messages.print.title} finished={isFinished} onClose={onClose}>
       <p className="dialog-sub numeric">
-        {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refunded)}
+        {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
-      <CopyWarning tickets={chosen} quiet={closes || stage === 'look'} />
+      <CopyWarning tickets={selection} quiet={isFinished || stage === 'look'} />
       <Previews
         tickets={tickets}
-        ordered={ordered}
-        chosen={chosen}
+        frozenSvgs={frozenSvgs}
+        selection={selection}
         failed={error !== null}
-        onTouch={(ticket, on) => setTouched(new Map([...touched, [ticketKey(ticket), on]]))}
+        onToggle={(ticket, selected) => setOverrides(new Map([...overrides, [ticketKey(ticket), selected]]))}
       />
       <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={fail} />
       <div className="print-actions">
         <SelectField
           label={messages.print.printer}
-          value={printer ?? FOLDER}
+          value={printer ?? PDF_FOLDER_OPTION}
           options={queue.printers.map(toPrinterOption)}
-          onChange={(name) => setPicked({ printer: name === FOLDER ? null : name, paper })}
+          onChange={(name) => setChoice({ printer: name === PDF_FOLDER_OPTION ? null : name, paper })}
         />
         <SelectField
           label={messages.print.paper}
           value={paper}
           options={toOptions(PAPERS, messages.print.papers)}
-          onChange={(next) => setPicked({ printer, paper: next })}
+          onChange={(next) => setChoice({ printer, paper: next })}
         />
         {!needsConfirmation && (
-          <Button icon={Receipt} disabled={tickets === null || receiptOnItsWay} onClick={() => void order({ receipt: true })}>
+          <Button icon={Receipt} disabled={tickets === null || isPrintingReceipt} onClick={() => void submitJobs({ receipt: true })}>
             {receipts === 0 ? messages.print.receipt : messages.print.receiptCopy(receipts)}
           </Button>
         )}
-        {closes ? (
+        {isFinished ? (
           <>
             {stage === 'printed' && (
-              <Button disabled={chosen.length === 0} onClick={print}>
+              <Button disabled={selection.length === 0} onClick={print}>
                 {messages.print.again}
               </Button>
             )}
-            <Button kind="primary" ref={action} onClick={onClose}>
+            <Button kind="primary" ref={mainButton} onClick={onClose}>
               {messages.common.done}
             </Button>
           </>
         ) : stage === 'look' ? (
           <>
-            <Button disabled={chosen.length === 0} onClick={print}>
+            <Button disabled={selection.length === 0} onClick={print}>
               {messages.print.again}
             </Button>
-            <Button kind="primary" ref={action} onClick={allPrinted}>
+            <Button kind="primary" ref={mainButton} onClick={confirmAllPrinted}>
               {messages.print.allPrinted}
             </Button>
           </>
         ) : (
           <>
             <Button onClick={onClose}>{messages.common.later}</Button>
-            {needsConfirmation && <Button onClick={allPrinted}>{messages.print.alreadyPrinted}</Button>}
-            <Button kind="primary" icon={PrinterIcon} ref={action} disabled={chosen.length === 0} onClick={print}>
-              {tickets === null || chosen.length === tickets.length ? messages.common.print : messages.print.printNumber(chosen.length)}
+            {needsConfirmation && <Button onClick={confirmAllPrinted}>{messages.print.alreadyPrinted}</Button>}
+            <Button kind="primary" icon={PrinterIcon} ref={mainButton} disabled={selection.length === 0} onClick={print}>
+              {tickets === null || selection.length === tickets.length
+                ? messages.common.print
+                : messages.print.printNumber(selection.length)}
             </Button>
           </>
         )}
@@ -176,54 +175,56 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
 function toPrinterOption(printer: PrinterView) {
   const { name, state } = printer;
   const problem = state === 'ready' || state === 'untold' ? '' : ` (${messages.print.printerStates[state]})`;
-  return { value: name ?? FOLDER, label: printerName(printer) + problem };
+  return { value: name ?? PDF_FOLDER_OPTION, label: printerName(printer) + problem };
 }
 
 /** Returns the selected tickets. Unless the clerk has chosen otherwise, these are the unprinted ones, or all if none is unprinted. */
-function selectedTickets(tickets: readonly TicketDocument[], touched: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
-  const all = tickets.every(({ onPaper }) => onPaper);
-  return tickets.filter((ticket) => touched.get(ticketKey(ticket)) ?? (all || !ticket.onPaper));
+function selectedTickets(tickets: readonly TicketDocument[], overrides: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
+  const allPrinted = tickets.every(({ onPaper }) => onPaper);
+  return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (allPrinted || !ticket.onPaper));
 }
 
-/** A warning before printing copies. */
 function CopyWarning({ tickets, quiet }: { tickets: readonly TicketDocument[]; quiet: boolean }) {
   const copies = tickets.filter(({ copy }) => copy > 0);
   if (quiet || copies.length === 0) return null;
-  const first = copies[0]!.copy;
-  const same = copies.length === tickets.length && copies.every(({ copy }) => copy === first);
-  return <p className="dialog-warning">{same ? messages.print.copies(first) : messages.print.someCopies}</p>;
+  const copyNumber = copies[0]!.copy;
+  const sameCopyNumber = copies.length === tickets.length && copies.every(({ copy }) => copy === copyNumber);
+  return <p className="dialog-warning">{sameCopyNumber ? messages.print.copies(copyNumber) : messages.print.someCopies}</p>;
 }
 
 interface PreviewsProps {
   readonly tickets: readonly TicketDocument[] | null;
-  readonly ordered: ReadonlyMap<string, string>;
-  readonly chosen: readonly TicketDocument[];
+  readonly frozenSvgs: ReadonlyMap<string, string>;
+  readonly selection: readonly TicketDocument[];
   readonly failed: boolean;
-  readonly onTouch: (ticket: TicketDocument, on: boolean) => void;
+  readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
 }
 
-function Previews({ tickets, ordered, chosen, failed, onTouch }: PreviewsProps) {
+function Previews({ tickets, frozenSvgs, selection, failed, onToggle }: PreviewsProps) {
   // There can be a hundred previews, so they are drawn only once.
-  const pictures = useMemo(
+  const images = useMemo(
     () =>
-      tickets?.map((ticket) => ({ ticket, src: `data:image/svg+xml,${encodeURIComponent(ordered.get(ticketKey(ticket)) ?? ticket.svg)}` })),
-    [tickets, ordered],
+      tickets?.map((ticket) => ({
+        ticket,
+        src: `data:image/svg+xml,${encodeURIComponent(frozenSvgs.get(ticketKey(ticket)) ?? ticket.svg)}`,
+      })),
+    [tickets, frozenSvgs],
   );
   return (
     <ScrollRegion className="previews" aria-label={messages.print.previews}>
-      {pictures === undefined ? (
+      {images === undefined ? (
         <p className="previews-empty">{failed ? messages.print.noTickets : messages.print.loading}</p>
       ) : (
-        pictures.map(({ ticket, src }) => {
-          const on = chosen.includes(ticket);
+        images.map(({ ticket, src }) => {
+          const selected = selection.includes(ticket);
           return (
             <button
               key={ticketKey(ticket)}
               type="button"
               className="preview"
-              aria-pressed={on}
-              aria-label={messages.print.choose(ticket.number, on)}
-              onClick={() => onTouch(ticket, !on)}
+              aria-pressed={selected}
+              aria-label={messages.print.choose(ticket.number, selected)}
+              onClick={() => onToggle(ticket, !selected)}
             >
               <img alt={messages.print.preview(ticket.number)} src={src} />
               {ticket.onPaper && <span className="preview-mark">{messages.print.onPaper}</span>}
@@ -243,10 +244,9 @@ interface JobLineProps {
   readonly onError: (error: unknown) => void;
 }
 
-/** Progress in one line. */
 function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
-  const asking = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(needsClerk);
-  const problem = error ?? (asking === undefined ? null : findJobError(asking, queue.printers));
+  const blockedJob = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(needsClerk);
+  const problem = error ?? (blockedJob === undefined ? null : findJobError(blockedJob, queue.printers));
   if (problem !== null) {
     return (
       <StatusLine tone="bad" icon={CircleAlert} data-testid="print-job" data-stage={stage}>
@@ -257,17 +257,21 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
   const [first] = jobs;
   if (first === undefined) return null;
   const printer = findPrinterName(first.printer, queue.printers);
-  const count = (some: readonly PrintJobView[]) => some.reduce((sum, { tickets }) => sum + tickets.length, 0);
+  const countTickets = (list: readonly PrintJobView[]) => list.reduce((sum, { tickets }) => sum + tickets.length, 0);
   if (stage === 'look') {
-    const given = jobs.filter(needsClerk);
+    const unconfirmedJobs = jobs.filter(needsClerk);
     return (
       <StatusLine tone="waits" icon={Eye} data-testid="print-job" data-stage={stage}>
-        <span>{first.kind === 'receipt' ? messages.print.receiptLook(printer) : messages.print.lookAtPaper(count(given), printer)}</span>
+        <span>
+          {first.kind === 'receipt'
+            ? messages.print.receiptLook(printer)
+            : messages.print.lookAtPaper(countTickets(unconfirmedJobs), printer)}
+        </span>
       </StatusLine>
     );
   }
   if (stage === 'printed') {
-    const text = first.file !== null ? messages.print.savedPdf : messages.print.sent(printer, count(jobs));
+    const text = first.file !== null ? messages.print.savedPdf : messages.print.sent(printer, countTickets(jobs));
     return (
       <StatusLine tone="good" icon={CircleCheckBig} data-testid="print-job" data-stage={stage}>
         <span>{first.kind === 'receipt' && first.file === null ? messages.print.receiptDone : text}</span>
@@ -275,14 +279,16 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
       </StatusLine>
     );
   }
-  const waiting = jobs.map((job) => findJobError(job, queue.printers)).find((why) => why !== null);
-  const done = count(jobs.filter(({ state }) => state === 'done'));
+  const waitReason = jobs.map((job) => findJobError(job, queue.printers)).find((cause) => cause !== null);
+  const printedCount = countTickets(jobs.filter(({ state }) => state === 'done'));
   return (
-    <StatusLine tone={waiting === undefined ? undefined : 'waits'} icon={Hourglass} data-testid="print-job" data-stage={stage}>
-      {waiting === undefined ? (
-        <span>{first.kind === 'receipt' ? messages.print.printing : messages.print.progress(done, count(jobs), printer)}</span>
+    <StatusLine tone={waitReason === undefined ? undefined : 'waits'} icon={Hourglass} data-testid="print-job" data-stage={stage}>
+      {waitReason === undefined ? (
+        <span>
+          {first.kind === 'receipt' ? messages.print.printing : messages.print.progress(printedCount, countTickets(jobs), printer)}
+        </span>
       ) : (
-        <ErrorText error={waiting} />
+        <ErrorText error={waitReason} />
       )}{' '}
     </StatusLine>
   );

@@ -16,12 +16,11 @@ export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>
   return name === null ? messages.print.folder : label;
 }
 
-/** The label of a job's printer. */
 export function findPrinterName(name: string | null, printers: readonly PrinterView[]): string {
   return printerName(printers.find((printer) => printer.name === name) ?? { name, label: name ?? '' });
 }
 
-/** The detail in this language, or the spooler's own text. For a file it is the path and an error code. */
+/** Returns a job's detail: a translated message, the spooler's own text or, for a PDF file, its path and an error code. */
 function detailText({ reason, detail }: PrintJobView): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.formatMessage(detail);
@@ -50,11 +49,10 @@ interface PrintJobRowProps {
   readonly printers: readonly PrinterView[];
 }
 
-/** A print job with its state and possible actions. */
 export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [error, setError] = useState<DisplayError | null>(null);
-  const [voiding, setVoiding] = useState(false);
-  const sale = useSaleView(voiding ? job.sale : null);
+  const [refundOpen, setRefundOpen] = useState(false);
+  const sale = useSaleView(refundOpen ? job.sale : null);
   const fail = (error: unknown) => setError(toDisplayError(error));
   const respond = async (answer: PrintDecision) => {
     try {
@@ -91,9 +89,9 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={fail} />}
-        <JobActions job={job} claimed={claimed} onResponse={(answer) => void respond(answer)} onVoid={() => setVoiding(true)} />
+        <JobActions job={job} claimed={claimed} onResponse={(answer) => void respond(answer)} onVoid={() => setRefundOpen(true)} />
       </div>
-      {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(false)} />}
+      {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />}
     </li>
   );
 }
@@ -106,26 +104,26 @@ interface JobActionsProps {
 }
 
 function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
-  const action = (answer: PrintDecision, label: string, primary = false) => (
+  const actionButton = (answer: PrintDecision, label: string, primary = false) => (
     <Button kind={primary ? 'primary' : undefined} onClick={() => onResponse(answer)}>
       {label}
     </Button>
   );
-  if (job.state === 'queued') return action('drop', messages.print.drop);
-  if (isInProgress(job)) return job.printer === null ? null : action('drop', messages.print.cancelJob);
+  if (job.state === 'queued') return actionButton('drop', messages.print.drop);
+  if (isInProgress(job)) return job.printer === null ? null : actionButton('drop', messages.print.cancelJob);
   if (!needsClerk(job)) return null;
   if (job.kind === 'receipt') {
     return (
       <>
-        {action('copy', messages.print.printAgain, true)}
-        {action('drop', messages.print.drop)}
+        {actionButton('copy', messages.print.printAgain, true)}
+        {actionButton('drop', messages.print.drop)}
       </>
     );
   }
   return (
     <>
-      {action('copy', claimed ? messages.print.printCopy : messages.print.printAgain, true)}
-      {claimed && action('printed', messages.print.alreadyPrinted)}
+      {actionButton('copy', claimed ? messages.print.printCopy : messages.print.printAgain, true)}
+      {claimed && actionButton('printed', messages.print.alreadyPrinted)}
       <Button onClick={onVoid}>{messages.common.refund}</Button>
     </>
   );

@@ -21,12 +21,12 @@ interface PrintingScreenProps {
 
 /** Shows the jobs that need attention, the printers, the jobs in progress, and the unprinted tickets of this kiosk and of others. */
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
-  const asks = queue.jobs.filter(needsClerk);
-  /** Sales with a failed job are listed with it. */
-  const left = unprinted.filter(({ sale }) => !asks.some((job) => job.sale === sale));
-  const underWay = queue.jobs.filter(isInProgress);
-  const done = queue.jobs.filter(({ state }) => state === 'done').reverse();
-  const rows = (jobs: typeof queue.jobs, total: number) => (
+  const blockedJobs = queue.jobs.filter(needsClerk);
+  /** A sale whose job needs a clerk is already listed with that job. */
+  const otherUnprinted = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
+  const activeJobs = queue.jobs.filter(isInProgress);
+  const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();
+  const renderRows = (jobs: typeof queue.jobs, total: number) => (
     <>
       {jobs.slice(0, JOBS_LISTED_MAX).map((job) => (
         <PrintJobRow key={job.id} job={job} view={view} printers={queue.printers} />
@@ -37,30 +37,32 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
   return (
     <div className="printing-screen flex-column">
       <h2>{messages.nav.printing}</h2>
-      {asks.length > 0 && <Part title={messages.print.asks}>{rows(asks, queue.needClerk)}</Part>}
+      {blockedJobs.length > 0 && <Section title={messages.print.asks}>{renderRows(blockedJobs, queue.needClerk)}</Section>}
       <Printers queue={queue} />
-      {asks.length + underWay.length + left.length + elsewhere.length === 0 && <p className="open-none">{messages.print.none}</p>}
-      {underWay.length > 0 && <Part title={messages.print.underWay}>{rows(underWay, queue.inProgress)}</Part>}
-      {left.length > 0 && (
-        <Part title={messages.openSales.unprintedTitle}>
-          {left.map(({ sale }) => (
+      {blockedJobs.length + activeJobs.length + otherUnprinted.length + elsewhere.length === 0 && (
+        <p className="open-none">{messages.print.none}</p>
+      )}
+      {activeJobs.length > 0 && <Section title={messages.print.underWay}>{renderRows(activeJobs, queue.inProgress)}</Section>}
+      {otherUnprinted.length > 0 && (
+        <Section title={messages.openSales.unprintedTitle}>
+          {otherUnprinted.map(({ sale }) => (
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
-        </Part>
+        </Section>
       )}
       {elsewhere.length > 0 && (
-        <Part title={messages.print.elsewhere}>
+        <Section title={messages.print.elsewhere}>
           {elsewhere.map(({ sale, away }) => (
             <UnprintedRow key={sale} id={sale} view={view} away={away} onPrint={onPrint} />
           ))}
-        </Part>
+        </Section>
       )}
-      {done.length > 0 && <Part title={messages.print.finished}>{rows(done, done.length)}</Part>}
+      {finishedJobs.length > 0 && <Section title={messages.print.finished}>{renderRows(finishedJobs, finishedJobs.length)}</Section>}
     </div>
   );
 }
 
-function Part({ title, children }: { title: string; children: ReactNode }) {
+function Section({ title, children }: { title: string; children: ReactNode }) {
   return (
     <section className="printing-part">
       <h3>{title}</h3>
@@ -70,19 +72,19 @@ function Part({ title, children }: { title: string; children: ReactNode }) {
 }
 
 function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
-  const choose = useCall('printChoice');
+  const savePrinter = useCall('printChoice');
   return (
     <section className="printing-part" aria-label={messages.print.printers}>
       <ul className="printer-list">
         {printers.map((printer) => {
           const { name, state, detail } = printer;
-          const used = name === choice.printer;
+          const isSelected = name === choice.printer;
           const Icon = name === null ? FileText : Printer;
           const hint = name === null ? messages.print.folderHint : messages.print.remedies[state];
           return (
             <li
               key={name ?? ''}
-              className={`printer printer-${state} ${used ? 'printer-used' : ''}`}
+              className={`printer printer-${state} ${isSelected ? 'printer-used' : ''}`}
               data-testid="printer"
               data-state={state}
             >
@@ -92,11 +94,11 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
                 <span className="printer-state">{messages.print.printerStates[state]}</span>
               </div>
               <Button
-                kind={used ? 'primary' : undefined}
-                aria-pressed={used}
-                onClick={() => choose.mutate({ printer: name, paper: choice.paper })}
+                kind={isSelected ? 'primary' : undefined}
+                aria-pressed={isSelected}
+                onClick={() => savePrinter.mutate({ printer: name, paper: choice.paper })}
               >
-                {used ? messages.print.used : messages.print.use}
+                {isSelected ? messages.print.used : messages.print.use}
               </Button>
               <p className="printer-hint">
                 {hint}
@@ -106,12 +108,12 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
           );
         })}
       </ul>
-      <ErrorLine error={choose.error} />
+      <ErrorLine error={savePrinter.error} />
       <Segmented
         label={messages.print.paper}
         value={choice.paper}
         options={toOptions(PAPERS, messages.print.papers)}
-        onChange={(paper) => choose.mutate({ printer: choice.printer, paper })}
+        onChange={(paper) => savePrinter.mutate({ printer: choice.printer, paper })}
       />
     </section>
   );

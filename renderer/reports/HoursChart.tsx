@@ -14,8 +14,8 @@ const HEIGHT_PX = 220;
 const PAPER_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;
-/** Labels only at whole hours or days. */
-const TICKS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 720] } as const;
+/** The allowed distances between axis labels, so that they fall on whole hours or days. */
+const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 720] } as const;
 /** Space for two lines: hour and date. */
 const AXIS_PX = 42;
 /** Space before the first bar and after the last one, as a share of a bar. */
@@ -29,14 +29,14 @@ interface HoursChartProps {
 
 /** Tickets and revenue by hour. The table next to it has the same figures. */
 export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const [{ theme }] = useSettings();
   const language = useLanguage();
   const bars = useMemo(() => toBars(hours, timeZone), [hours, timeZone]);
   const plot = useRef<uPlot>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language, and the colours on the theme
   useEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (element === null) return undefined;
     const style = getComputedStyle(document.documentElement);
     const chart = new uPlot(chartOptions(bars.unit, element.clientWidth, timeZone, currency, style), [[], [], []], element);
@@ -44,31 +44,31 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
     observer.observe(element);
     // The system can switch between light and dark.
-    const dark = matchMedia('(prefers-color-scheme: dark)');
+    const darkScheme = matchMedia('(prefers-color-scheme: dark)');
     // Bars keep their first colour unless their paths are drawn again too.
     const redraw = () => chart.redraw(true, true);
-    dark.addEventListener('change', redraw);
+    darkScheme.addEventListener('change', redraw);
     // Always print with the light colours: those for the dark theme would be white on white.
     const { dataset } = document.documentElement;
     const previousTheme = dataset.theme;
-    const onPaper = () => {
+    const beforePrint = () => {
       dataset.theme = 'light';
       chart.setSize({ width: PAPER_WIDTH_PX, height: HEIGHT_PX });
       redraw();
     };
-    const onScreen = () => {
+    const afterPrint = () => {
       if (previousTheme === undefined) delete dataset.theme;
       else dataset.theme = previousTheme;
       chart.setSize({ width: element.clientWidth, height: HEIGHT_PX });
       redraw();
     };
-    window.addEventListener('beforeprint', onPaper);
-    window.addEventListener('afterprint', onScreen);
+    window.addEventListener('beforeprint', beforePrint);
+    window.addEventListener('afterprint', afterPrint);
     return () => {
       observer.disconnect();
-      dark.removeEventListener('change', redraw);
-      window.removeEventListener('beforeprint', onPaper);
-      window.removeEventListener('afterprint', onScreen);
+      darkScheme.removeEventListener('change', redraw);
+      window.removeEventListener('beforeprint', beforePrint);
+      window.removeEventListener('afterprint', afterPrint);
       chart.destroy();
     };
   }, [bars.unit, timeZone, currency, theme, language]);
@@ -80,7 +80,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   return (
     <figure className="card chart" aria-hidden="true">
       <figcaption className="label">{messages.reports.charts[bars.unit]}</figcaption>
-      <div ref={place} className="chart-place" />
+      <div ref={container} className="chart-place" />
     </figure>
   );
 }
@@ -91,14 +91,14 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
   const font = `14px ${style.getPropertyValue('--font')}`;
   const axis = { stroke: colour('--ink-quiet'), font, grid: { stroke: colour('--line'), width: 1, dash: [3, 5] }, ticks: { show: false } };
   const bars = uPlot.paths.bars!({ size: [0.7, 56], radius: 0.15 });
-  const beside = MARGIN * SECONDS_PER_HOUR * (unit === 'hour' ? 1 : HOURS_PER_DAY);
+  const paddingSeconds = MARGIN * SECONDS_PER_HOUR * (unit === 'hour' ? 1 : HOURS_PER_DAY);
   return {
     width,
     height: HEIGHT_PX,
     tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1_000), timeZone),
     cursor: { show: false },
     legend: { show: false },
-    scales: { x: { time: true, range: ({ data: [times] }) => [times[0]! - beside, times[times.length - 1]! + beside] } },
+    scales: { x: { time: true, range: ({ data: [times] }) => [times[0]! - paddingSeconds, times[times.length - 1]! + paddingSeconds] } },
     series: [
       {},
       {
@@ -122,7 +122,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
       {
         ...axis,
         size: AXIS_PX,
-        incrs: TICKS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
+        incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
         values: (_chart, ticks) => tickTexts(ticks, unit, timeZone, messages.locale),
       },
       { ...axis, scale: 'tickets', size: 60, filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)) },

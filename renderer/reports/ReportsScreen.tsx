@@ -14,15 +14,15 @@ import { formatDate, formatFullDate, formatHour, formatMoney, formatNumber } fro
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { HoursChart } from './HoursChart';
 
-const CLOCK_MS = 30_000;
+const CLOCK_INTERVAL_MS = 30_000;
 
 /** Sales figures from the committed log, as charts and tables. */
 export function ReportsScreen({ view }: { view: KioskView }) {
-  const [time, setTime] = useState<Period>({ span: 'today', date: '' });
+  const [period, setPeriod] = useState<Period>({ span: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
-  const query = buildQuery(time, event, view.site.timeZone);
+  const query = buildQuery(period, event, view.site.timeZone);
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
-  const now = useNow(CLOCK_MS);
+  const now = useNow(CLOCK_INTERVAL_MS);
   const { currency, timeZone } = view.site;
   return (
     <div className="page reports">
@@ -30,11 +30,11 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       <div className="page-head not-printed">
         <Segmented
           label={messages.sales.period}
-          value={time.span}
+          value={period.span}
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-          onChange={(span) => setTime(createPeriod(span, siteTime(), timeZone))}
+          onChange={(span) => setPeriod(createPeriod(span, siteTime(), timeZone))}
         />
-        {time.span === 'day' && <DayField timeZone={view.site.timeZone} time={time} onTime={setTime} />}
+        {period.span === 'day' && <DayField timeZone={view.site.timeZone} period={period} onPeriod={setPeriod} />}
         <Picker
           label={messages.sales.event}
           value={event}
@@ -43,8 +43,8 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           options={eventOptions(view.events)}
         />
         <div className="page-actions">
-          <CsvButton what={{ what: 'report', query }} />
-          <PdfButton name={`report-${query.from === undefined ? time.span : toDateInput(query.from, timeZone)}`} />
+          <CsvButton query={{ what: 'report', query }} />
+          <PdfButton name={`report-${query.from === undefined ? period.span : toDateInput(query.from, timeZone)}`} />
         </div>
       </div>
       <ErrorLine error={error} />
@@ -127,17 +127,13 @@ function Tile({ label, value }: { label: string; value: string }) {
   );
 }
 
-function buildQuery(time: Period, event: string, timeZone: string): ReportQuery {
-  return {
-    ...resolvePeriod(time, siteTime(), timeZone),
-    ...(event === ALL ? {} : { event }),
-  };
+function buildQuery(period: Period, event: string, timeZone: string): ReportQuery {
+  return { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
 }
 
 interface Row extends Figures {
   readonly key: string;
   readonly name: string;
-  /** Tickets left, if this applies. */
   readonly left?: number;
 }
 
@@ -149,11 +145,11 @@ interface ShareTableProps {
   readonly left?: string;
 }
 
-/** A table with a bar in each row. */
+/** A table in which each row has a bar for its revenue, or for its tickets if all were free. */
 function ShareTable({ title, currency, rows, left }: ShareTableProps) {
-  const most = Math.max(1, ...rows.map(({ cents, backCents }) => cents - backCents));
-  const mostTickets = Math.max(1, ...rows.map(({ tickets, backTickets }) => tickets - backTickets));
-  const free = rows.every(({ cents }) => cents === 0);
+  const maxCents = Math.max(1, ...rows.map(({ cents, backCents }) => cents - backCents));
+  const maxTickets = Math.max(1, ...rows.map(({ tickets, backTickets }) => tickets - backTickets));
+  const allFree = rows.every(({ cents }) => cents === 0);
   return (
     <section className="card share">
       <table className="figures numeric">
@@ -172,7 +168,7 @@ function ShareTable({ title, currency, rows, left }: ShareTableProps) {
           {rows.map((row) => {
             const tickets = row.tickets - row.backTickets;
             const cents = row.cents - row.backCents;
-            const share = free ? tickets / mostTickets : cents / most;
+            const share = allFree ? tickets / maxTickets : cents / maxCents;
             return (
               <tr key={row.key}>
                 <th scope="row">

@@ -12,7 +12,7 @@ const hour = (n: number, tickets: number, backTickets = 0) => ({
   backTickets,
   backCents: backTickets * 100,
 });
-const sold = (iso: string, tickets: number) => hour(Date.parse(iso) / HOUR, tickets);
+const salesAt = (iso: string, tickets: number) => hour(Date.parse(iso) / HOUR, tickets);
 const seconds = (iso: string) => Date.parse(iso) / 1_000;
 
 describe('bars by the hour', () => {
@@ -36,12 +36,12 @@ describe('bars of a season', () => {
   it('are days of the site, also with 23 or 25 hours', () => {
     const bars = toBars(
       [
-        sold('2026-10-30T23:00:00-07:00', 1),
-        sold('2026-10-31T23:00:00-07:00', 2),
+        salesAt('2026-10-30T23:00:00-07:00', 1),
+        salesAt('2026-10-31T23:00:00-07:00', 2),
         // The night the clocks go back: the day has 25 hours.
-        sold('2026-11-01T00:00:00-07:00', 3),
-        sold('2026-11-01T23:00:00-08:00', 4),
-        sold('2026-11-04T10:00:00-08:00', 5),
+        salesAt('2026-11-01T00:00:00-07:00', 3),
+        salesAt('2026-11-01T23:00:00-08:00', 4),
+        salesAt('2026-11-04T10:00:00-08:00', 5),
       ],
       ZONE,
     );
@@ -55,7 +55,7 @@ describe('bars of a season', () => {
   });
 
   it('are not too many, and include all sales', () => {
-    const hours = Array.from({ length: 900 }, (_, at) => hour(5 * at, 1));
+    const hours = Array.from({ length: 900 }, (_, index) => hour(5 * index, 1));
     const bars = toBars(hours, ZONE);
     expect(bars.from.length).toBeLessThan(200);
     expect(bars.tickets.reduce((sum, n) => sum + n, 0)).toBe(900);

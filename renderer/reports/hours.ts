@@ -3,17 +3,15 @@ import { dayRange } from '../../shared/domain/day';
 
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;
-/** A chart is padded with empty bars to at least this many. */
-const SHOWN_MIN = 6;
+const BARS_MIN = 6;
 /** With more hours than this, each bar is a day. */
-const HOURLY_MAX = 96;
+const HOURLY_BARS_MAX = 96;
 
 export interface Bars {
   readonly unit: 'hour' | 'day';
   /** Start of each hour or day, in seconds since 1970. */
   readonly from: number[];
   readonly tickets: number[];
-  /** The revenue of each bar, in cents. */
   readonly cents: number[];
 }
 
@@ -28,23 +26,24 @@ type Hour = Figures & { readonly from: number };
 /** Prepares hours for the chart: subtracts refunds, and adds a 0 for each hour or day without sales in between. */
 export function toBars(hours: readonly Hour[], timeZone: string): Bars {
   const span = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
-  const unit = span > HOURLY_MAX ? 'day' : 'hour';
+  const unit = span > HOURLY_BARS_MAX ? 'day' : 'hour';
   // A day may have 23 or 25 hours.
   const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
-  const before = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayRange(at, timeZone, 1).from);
-  const after = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);
+  const previousStart = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayRange(at, timeZone, 1).from);
+  const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);
   const bars: Bar[] = [];
   for (const { from, tickets, backTickets, cents, backCents } of hours) {
     const at = barStart(from);
-    for (let last = bars.at(-1); last !== undefined && last.at < at; last = bars.at(-1)) bars.push(empty(Math.min(after(last.at), at)));
-    if (bars.length === 0) bars.push(empty(at));
+    for (let last = bars.at(-1); last !== undefined && last.at < at; last = bars.at(-1))
+      bars.push(emptyBar(Math.min(nextStart(last.at), at)));
+    if (bars.length === 0) bars.push(emptyBar(at));
     const bar = bars.at(-1)!;
     bar.tickets += tickets - backTickets;
     bar.cents += cents - backCents;
   }
-  while (bars.length > 0 && bars.length < SHOWN_MIN) {
-    bars.unshift(empty(before(bars[0]!.at)));
-    if (bars.length < SHOWN_MIN) bars.push(empty(after(bars.at(-1)!.at)));
+  while (bars.length > 0 && bars.length < BARS_MIN) {
+    bars.unshift(emptyBar(previousStart(bars[0]!.at)));
+    if (bars.length < BARS_MIN) bars.push(emptyBar(nextStart(bars.at(-1)!.at)));
   }
   return {
     unit,
@@ -54,11 +53,11 @@ export function toBars(hours: readonly Hour[], timeZone: string): Bars {
   };
 }
 
-function empty(at: number): Bar {
+function emptyBar(at: number): Bar {
   return { at, tickets: 0, cents: 0 };
 }
 
-/** Labels below the bars. If there are several days, the first hour of each also has the date. @param ticks seconds since 1970 */
+/** Returns the axis labels for `ticks`, in seconds since 1970. If they span several days, the first hour of each day also gets the date. */
 export function tickTexts(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
   const day = new Intl.DateTimeFormat(locale, { timeZone, day: 'numeric', month: 'short' });
   const hour = new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric' });

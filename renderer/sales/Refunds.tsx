@@ -15,22 +15,25 @@ import { ScrollRegion } from '../ui/layout';
 
 /** Shows the totals of the refunds that are due for cancelled events, with a button that lists them. It is hidden if none are due. */
 export function Refunds({ view }: { view: KioskView }) {
-  const [listed, setListed] = useState(false);
-  const due = useRefunds(view);
+  const [listOpen, setListOpen] = useState(false);
+  const refunds = useRefunds(view);
   const { currency } = view.site;
-  if (due === null || (due.sales === 0 && !listed)) return null;
-  const text = due.sales === 0 ? messages.refunds.none : messages.refunds.left(due.sales, due.tickets, formatMoney(due.total, currency));
+  if (refunds === null || (refunds.sales === 0 && !listOpen)) return null;
+  const text =
+    refunds.sales === 0
+      ? messages.refunds.none
+      : messages.refunds.left(refunds.sales, refunds.tickets, formatMoney(refunds.total, currency));
   return (
     <section className="refunds-line flex-row" aria-label={messages.refunds.title} data-testid="refunds">
       <CalendarX aria-hidden="true" />
       <strong>{text}</strong>
-      <Button onClick={() => setListed(true)}>{messages.common.refund}</Button>
-      {listed && (
-        <Dialog title={messages.refunds.title} onClose={() => setListed(false)}>
+      <Button onClick={() => setListOpen(true)}>{messages.common.refund}</Button>
+      {listOpen && (
+        <Dialog title={messages.refunds.title} onClose={() => setListOpen(false)}>
           <p>
-            {text} {due.cash > 0 && messages.refunds.cash(formatMoney(due.cash, currency))}
+            {text} {refunds.cash > 0 && messages.refunds.cash(formatMoney(refunds.cash, currency))}
           </p>
-          <RefundList due={due} view={view} />
+          <RefundList refunds={refunds} view={view} />
           <DialogActions close={messages.common.close} />
         </Dialog>
       )}
@@ -38,29 +41,29 @@ export function Refunds({ view }: { view: KioskView }) {
   );
 }
 
-function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
-  const [chosen, setChosen] = useState<DueRefund | null>(null);
-  const sale = useSaleView(chosen?.sale ?? null);
+function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskView }) {
+  const [selection, setSelection] = useState<DueRefund | null>(null);
+  const sale = useSaleView(selection?.sale ?? null);
   return (
     <>
       <ScrollRegion className="open-list flex-column scroll" aria-label={messages.refunds.title}>
         <ul>
-          {due.due.map((one) => (
-            <li key={`${one.sale} ${one.event}`} className="open-row" data-testid="due-refund">
+          {refunds.due.map((refund) => (
+            <li key={`${refund.sale} ${refund.event}`} className="open-row" data-testid="due-refund">
               <div className="open-text">
                 <strong>
-                  {formatMoney(one.total, view.site.currency)} · {messages.payment.kinds[one.payment]}
+                  {formatMoney(refund.total, view.site.currency)} · {messages.payment.kinds[refund.payment]}
                 </strong>
                 <span>
                   {[
-                    messages.result.sale(one.sale),
-                    findName(view.events, one.event),
-                    messages.sales.tickets(ticketRanges(one.tickets), one.tickets.length),
+                    messages.result.sale(refund.sale),
+                    findName(view.events, refund.event),
+                    messages.sales.tickets(ticketRanges(refund.tickets), refund.tickets.length),
                   ].join(' · ')}
                 </span>
               </div>
               <div className="open-actions">
-                <Button kind="primary" aria-label={messages.commands.refund(one.sale)} onClick={() => setChosen(one)}>
+                <Button kind="primary" aria-label={messages.commands.refund(refund.sale)} onClick={() => setSelection(refund)}>
                   {messages.common.refund}
                 </Button>
               </div>
@@ -68,14 +71,14 @@ function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
           ))}
         </ul>
       </ScrollRegion>
-      {chosen !== null && sale !== null && (
-        <VoidDialog sale={sale} event={chosen.event} view={view} reason={messages.refunds.reason} onClose={() => setChosen(null)} />
+      {selection !== null && sale !== null && (
+        <VoidDialog sale={sale} event={selection.event} view={view} reason={messages.refunds.reason} onClose={() => setSelection(null)} />
       )}
     </>
   );
 }
 
-/** Null while no event is cancelled, or before the first answer. */
+/** Returns the refunds that are due, or null while loading or if no event is cancelled. */
 function useRefunds({ events }: KioskView): RefundsResponse | null {
   const { data } = useQuery({ ...routeQuery('refunds'), enabled: events.some(({ cancelled }) => cancelled) });
   return data?.ok && data.op === 'refunds' ? data : null;

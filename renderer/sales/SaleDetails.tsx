@@ -19,12 +19,11 @@ interface SaleDetailsProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** All details of a sale, and its actions. */
 export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
-  const [voiding, setVoiding] = useState(false);
-  const [correcting, setCorrecting] = useState(false);
+  const [refundOpen, setRefundOpen] = useState(false);
+  const [correctionOpen, setCorrectionOpen] = useState(false);
   const { currency, timeZone } = view.site;
-  const name = (id: string) => findName(view.session.clerks, id);
+  const clerkName = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals } = sale;
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
@@ -43,8 +42,8 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
               <span>
                 {messages.sales.tickets(ticketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(copies)}
                 {(['used', 'void'] as const).map((state) => {
-                  const some = item.tickets.filter((_, place) => item.states[place] === state);
-                  return some.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(some))} ${messages.sales.states[state]}`;
+                  const numbers = item.tickets.filter((_, index) => item.states[index] === state);
+                  return numbers.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(numbers))} ${messages.sales.states[state]}`;
                 })}
               </span>
               <strong className="details-amount numeric">{formatMoney(item.price * item.tickets.length, currency)}</strong>
@@ -63,7 +62,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
           {payment.rounding !== 0 && ` · ${messages.shift.rounding} ${formatMoney(payment.rounding, currency)}`}
         </Fact>
         <Fact label={messages.sales.when}>{formatTimestamp(sale.at, timeZone)}</Fact>
-        <Fact label={messages.sales.clerk}>{name(sale.clerk)}</Fact>
+        <Fact label={messages.sales.clerk}>{clerkName(sale.clerk)}</Fact>
         <Fact label={messages.sales.kiosk}>{messages.common.kiosk(sale.kiosk)}</Fact>
         {sale.unreported && (
           <Fact label={messages.sales.status} wide>
@@ -76,9 +75,9 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
               messages.sales.tickets(ticketRanges(items.flatMap(({ tickets }) => tickets)), items.flatMap(({ tickets }) => tickets).length),
               formatMoney(total, currency),
               formatTimestamp(at, timeZone),
-              name(clerk),
+              clerkName(clerk),
               messages.common.kiosk(kiosk),
-              ...(approver === null ? [] : [messages.sales.approver(name(approver))]),
+              ...(approver === null ? [] : [messages.sales.approver(clerkName(approver))]),
               ...(reason === null ? [] : [reason]),
             ].join(' · ')}
           </Fact>
@@ -89,14 +88,14 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
           <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
             {messages.common.print}
           </Button>
-          <Button icon={Ban} onClick={() => setVoiding(true)}>
+          <Button icon={Ban} onClick={() => setRefundOpen(true)}>
             {messages.common.refund}
           </Button>
-          {sale.total > 0 && <Button onClick={() => setCorrecting(true)}>{messages.sales.correct}</Button>}
+          {sale.total > 0 && <Button onClick={() => setCorrectionOpen(true)}>{messages.sales.correct}</Button>}
         </div>
       )}
-      {correcting && <CorrectPaymentDialog sale={sale} view={view} onClose={() => setCorrecting(false)} />}
-      {voiding && <VoidDialog sale={sale} view={view} onClose={() => setVoiding(false)} />}
+      {correctionOpen && <CorrectPaymentDialog sale={sale} view={view} onClose={() => setCorrectionOpen(false)} />}
+      {refundOpen && <VoidDialog sale={sale} view={view} onClose={() => setRefundOpen(false)} />}
     </article>
   );
 }
@@ -116,7 +115,6 @@ interface CorrectPaymentDialogProps {
   readonly onClose: () => void;
 }
 
-/** Corrects how a sale was paid. */
 function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDialogProps) {
   const { run, busy, error, dialog } = useAction(onClose);
   const correct = async (kind: 'cash' | 'card') => {

@@ -28,7 +28,7 @@ import { formatMoney, formatTimestamp } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
-import { type Chosen, type SearchFilter, shownSale, singleMatch, useSearch } from './useSearch';
+import { type SaleSelection, type SearchFilter, shownSale, singleMatch, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 
@@ -52,33 +52,33 @@ const NO_FILTERS: Filters = { text: '', time: { span: 'all', date: '' }, event: 
 /** Finds sales by number, event, time, clerk or a scanned ticket. */
 export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const [filters, setFilters] = useState(NO_FILTERS);
-  const [more, setMore] = useState(false);
-  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [isExpanded, setExpanded] = useState(false);
+  const [selection, setSelection] = useState<SaleSelection | null>(null);
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
   const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
-  /** A filter that is set must not be hidden. */
-  const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((one) => one !== ALL);
+  /** The extra filters stay expanded while any of them is set. */
+  const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
-  const found = search.settled ? search.sales : null;
-  const listed = shownSale(chosen, found, filters.text);
+  const results = search.settled ? search.sales : null;
+  const listedSale = shownSale(selection, results, filters.text);
   // The selected sale has its own query, so that it stays up to date after it has left the list.
-  const shown = useSaleView(listed?.sale ?? null) ?? listed;
-  const set = (part: Partial<Filters>) => setFilters((old) => ({ ...old, ...part }));
+  const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
+  const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
   const picker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
     <Picker
       label={messages.sales[name]}
       all={messages.sales.all}
       options={options}
       value={filters[name]}
-      onChange={(value) => set({ [name]: value })}
+      onChange={(value) => update({ [name]: value })}
     />
   );
-  useScan((text) => set({ text }));
-  const only = singleMatch(found, filters.text);
+  useScan((text) => update({ text }));
+  const onlyMatch = singleMatch(results, filters.text);
   useEffect(() => {
-    if (only !== null) setChosen({ sale: only, text: filters.text });
-  }, [only, filters.text]);
+    if (onlyMatch !== null) setSelection({ sale: onlyMatch, text: filters.text });
+  }, [onlyMatch, filters.text]);
 
   return (
     <div className="page sales">
@@ -97,7 +97,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
                 spellCheck={false}
                 value={filters.text}
                 onFocus={(focus) => focus.target.select()}
-                onChange={(typed) => set({ text: typed.target.value })}
+                onChange={(change) => update({ text: change.target.value })}
                 // A scanner ends with Enter. The next scan replaces the text.
                 onKeyDown={(key) => key.key === 'Enter' && key.currentTarget.select()}
               />
@@ -108,15 +108,17 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         <Picker
           label={messages.sales.period}
           value={filters.time.span}
-          onChange={(span) => set({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
+          onChange={(span) => update({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
         />
-        {filters.time.span === 'day' && <DayField timeZone={view.site.timeZone} time={filters.time} onTime={(time) => set({ time })} />}
+        {filters.time.span === 'day' && (
+          <DayField timeZone={view.site.timeZone} period={filters.time} onPeriod={(time) => update({ time })} />
+        )}
         {picker('event', eventOptions(view.events))}
-        <Button icon={SlidersHorizontal} aria-expanded={more || hasExtraFilters} onClick={() => setMore(!more)}>
+        <Button icon={SlidersHorizontal} aria-expanded={isExpanded || hasExtraFilters} onClick={() => setExpanded(!isExpanded)}>
           {messages.sales.filters}
         </Button>
-        {(more || hasExtraFilters) && (
+        {(isExpanded || hasExtraFilters) && (
           <>
             {picker(
               'clerk',
@@ -143,8 +145,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
                 key={sale.sale}
                 sale={sale}
                 view={view}
-                chosen={sale.sale === shown?.sale}
-                onChoose={() => setChosen({ sale, text: filters.text })}
+                selected={sale.sale === selectedSale?.sale}
+                onChoose={() => setSelection({ sale, text: filters.text })}
               />
             ))}
           </ul>
@@ -155,13 +157,13 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           )}
         </ScrollRegion>
         <section className="card sales-details scroll" aria-label={messages.sales.details}>
-          {shown === null ? (
+          {selectedSale === null ? (
             <div className="empty">
               <p>{messages.sales.choose}</p>
-              {allows(view.session, ['reports']) && <CsvButton what={{ what: 'sales', query: filter }} />}
+              {allows(view.session, ['reports']) && <CsvButton query={{ what: 'sales', query: filter }} />}
             </div>
           ) : (
-            <SaleDetails key={shown.sale} sale={shown} view={view} onPrint={onPrint} />
+            <SaleDetails key={selectedSale.sale} sale={selectedSale} view={view} onPrint={onPrint} />
           )}
         </section>
       </div>
@@ -185,16 +187,16 @@ function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
 interface SaleRowProps {
   readonly sale: SaleView;
   readonly view: KioskView;
-  readonly chosen: boolean;
+  readonly selected: boolean;
   readonly onChoose: () => void;
 }
 
-function SaleRow({ sale, view, chosen, onChoose }: SaleRowProps) {
+function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const tickets = sale.items.flatMap((item) => item.tickets);
-  const gone = sale.items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
+  const refundedCount = sale.items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (
     <li>
-      <button type="button" className={`row-button flex-row row-${sale.status}`} aria-pressed={chosen} onClick={onChoose}>
+      <button type="button" className={`row-button flex-row row-${sale.status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="row-text">
           <strong className="clamp">{soldText(sale.items)}</strong>
           <span>
@@ -207,7 +209,7 @@ function SaleRow({ sale, view, chosen, onChoose }: SaleRowProps) {
           {sale.status === 'live' ? (
             <span className="row-kind note">
               {messages.payment.kinds[sale.payment.kind]}
-              {gone > 0 && ` · ${messages.sales.partly(gone)}`}
+              {refundedCount > 0 && ` · ${messages.sales.partly(refundedCount)}`}
             </span>
           ) : (
             <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span>

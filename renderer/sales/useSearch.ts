@@ -6,16 +6,15 @@ import { call } from '../api/call';
 import { useCall } from '../api/queries';
 import { useEffect } from '../ui/effects';
 
-/** Pause in typing before the search starts. */
-const TYPING_MS = 120;
-const PAGE = 60;
+const DEBOUNCE_MS = 120;
+const PAGE_SIZE = 60;
 /** An open list grows by at most this many new sales. After that, its oldest rows are dropped. */
-const GROWTH_MAX = 300;
+const EXTRA_ROWS_MAX = 300;
 
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
-/** Where a list that the clerk is reading ends, and how many rows it had then. */
-interface End {
+/** The pinned end of a list, and its number of rows when it was pinned. `of` is the key of the query that it belongs to. */
+interface ListEnd {
   readonly of: string;
   readonly until: number;
   readonly rows: number;
@@ -25,38 +24,39 @@ interface End {
 export function useSearch(filter: SearchFilter) {
   const [text, setText] = useState(filter.text);
   useEffect(() => {
-    const timer = setTimeout(() => setText(filter.text), TYPING_MS);
+    const timer = setTimeout(() => setText(filter.text), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [filter.text]);
   const query = { ...filter, text };
   const key = hashKey([query]);
-  const [kept, setKept] = useState<End | null>(null);
-  const end = kept?.of === key ? kept : null;
+  const [savedEnd, setSavedEnd] = useState<ListEnd | null>(null);
+  const end = savedEnd?.of === key ? savedEnd : null;
   const { data, error } = useQuery({
     queryKey: ['search', key, end],
     queryFn: async () => ({ ...(await fetchSales(query, end)), of: key }),
     placeholderData: keepPreviousData,
   });
-  const older = useCall('search');
+  const olderPage = useCall('search');
   const current = data?.of === key && text === filter.text ? data : null;
-  const endAt = (next: number | null) => setKept({ of: key, until: next ?? 0, rows: (current?.sales.length ?? 0) + PAGE });
+  const pinEnd = (next: number | null) => setSavedEnd({ of: key, until: next ?? 0, rows: (current?.sales.length ?? 0) + PAGE_SIZE });
   return {
     /** Null before the first response. While the filter changes, these are the sales of the last one. */
     sales: data?.sales ?? null,
     settled: current !== null,
     more: data?.next != null,
-    error: error ?? older.error,
+    error: error ?? olderPage.error,
     loadMore: () =>
-      current?.next != null && older.mutate({ ...query, before: current.next, limit: PAGE }, { onSuccess: ({ next }) => endAt(next) }),
-    keepRows: () => end === null && current !== null && endAt(current.next),
+      current?.next != null &&
+      olderPage.mutate({ ...query, before: current.next, limit: PAGE_SIZE }, { onSuccess: ({ next }) => pinEnd(next) }),
+    keepRows: () => end === null && current !== null && pinEnd(current.next),
   };
 }
 
 /** Fetches the first page, or all pages up to the end of the list. */
-async function fetchSales(filter: SearchFilter, end: End | null): Promise<Pick<SearchPage, 'sales' | 'next'>> {
-  const query = { ...filter, until: end?.until, limit: PAGE };
+async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<Pick<SearchPage, 'sales' | 'next'>> {
+  const query = { ...filter, until: end?.until, limit: PAGE_SIZE };
   let { sales, next } = await call('search', query);
-  while (end !== null && next !== null && next > end.until && sales.length < end.rows + GROWTH_MAX) {
+  while (end !== null && next !== null && next > end.until && sales.length < end.rows + EXTRA_ROWS_MAX) {
     const page = await call('search', { ...query, before: next });
     sales = [...sales, ...page.sales];
     next = page.next;
@@ -64,24 +64,23 @@ async function fetchSales(filter: SearchFilter, end: End | null): Promise<Pick<S
   return { sales, next };
 }
 
-/** The selected sale, and the search text when it was selected. */
-export interface Chosen {
+export interface SaleSelection {
   readonly sale: SaleView;
   readonly text: string;
 }
 
-/** The sale that is selected automatically, because the search finds only this one. @param found null while searching */
-export function singleMatch(found: readonly SaleView[] | null, text: string): SaleView | null {
-  return found?.length === 1 && text !== '' ? found[0]! : null;
+/** Returns the only result of a text search, which is selected automatically, or null. `results` is null while searching. */
+export function singleMatch(results: readonly SaleView[] | null, text: string): SaleView | null {
+  return results?.length === 1 && text !== '' ? results[0]! : null;
 }
 
 /**
  * The sale whose details are shown. After a new scan it is never the one of an earlier ticket. A sale that no longer matches the filters,
  * for example because it was just voided, stays until the search text changes.
  */
-export function shownSale(chosen: Chosen | null, found: readonly SaleView[] | null, text: string): SaleView | null {
+export function shownSale(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.
-  const newer = found?.find(({ sale }) => sale === chosen?.sale.sale);
-  if (newer !== undefined) return newer;
-  return chosen !== null && chosen.text === text ? chosen.sale : null;
+  const latest = results?.find(({ sale }) => sale === selection?.sale.sale);
+  if (latest !== undefined) return latest;
+  return selection !== null && selection.text === text ? selection.sale : null;
 }

@@ -11,44 +11,40 @@ import { type Cart, findPrice, withLine } from './cart';
 
 interface CartListProps {
   readonly cart: Cart;
-  /** The hold that its tickets come from. */
   readonly hold: Hold | null;
   readonly events: readonly EventState[];
   readonly currency: string;
-  /** The line that is being edited. */
-  readonly chosen: { readonly event: string | undefined; readonly category: string | undefined };
+  readonly selection: { readonly event: string | undefined; readonly category: string | undefined };
   readonly onChoose: (event: string, category: string) => void;
   readonly onCart: (cart: Cart) => void;
 }
 
-/** The lines of the cart. Touch a line to edit it. */
-export function CartList({ cart, hold, events, currency, chosen, onChoose, onCart }: CartListProps) {
+export function CartList({ cart, hold, events, currency, selection, onChoose, onCart }: CartListProps) {
   const list = useRef<HTMLUListElement>(null);
-  // Scroll to the edited line.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
   useEffect(() => {
     list.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
-  }, [cart, chosen.event, chosen.category]);
+  }, [cart, selection.event, selection.category]);
   return (
     <section className="cart" aria-label={messages.cart.title} data-testid="cart">
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for)}</h2>}
       <ul className="cart-lines flex-column" ref={list}>
         {cart.map((line) => {
-          const { event: eventId, category: categoryId, n, price: quoted } = line;
+          const { event: eventId, category: categoryId, n, price: quotedPrice } = line;
           const event = events.find(({ id }) => id === eventId);
           const category = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
           const name = event?.name ?? eventId;
           const price = findPrice(line, events);
-          const isChosen = chosen.event === eventId && chosen.category === categoryId;
+          const isSelected = selection.event === eventId && selection.category === categoryId;
           return (
-            <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isChosen}>
-              <button type="button" className="cart-text flex-row" aria-pressed={isChosen} onClick={() => onChoose(eventId, categoryId)}>
+            <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isSelected}>
+              <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => onChoose(eventId, categoryId)}>
                 <span className="cart-what flex-column">
                   <strong>{messages.sell.order(n, category)}</strong>
                   <span className="truncate note">{name}</span>
                 </span>
                 <span className="cart-price numeric">
-                  {price !== null && price !== quoted && <del>{formatMoney(quoted * n, currency)}</del>}{' '}
+                  {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
                   {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
                 </span>
               </button>

@@ -8,7 +8,6 @@ interface ChargeDialogProps {
   /** The amount to charge, in cents. */
   readonly amount: number;
   readonly currency: string;
-  /** Why this sale may be refused. */
   readonly warning: string | null;
   readonly onApproved: () => void;
   readonly onClose: () => void;

@@ -10,16 +10,16 @@ import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 interface EventTileProps {
   readonly event: EventState;
   readonly timeZone: string;
-  /** The count is that of this kiosk's reserve. */
+  /** If true, the remaining tickets are those in this kiosk's reserve. */
   readonly offline: boolean;
-  /** A warning about tickets at kiosks that are cut off. */
-  readonly away: string | null;
+  /** Warns that some tickets are in the reserves of unreachable kiosks. */
+  readonly reserveWarning: string | null;
   readonly selected: boolean;
   readonly onSelect: () => void;
 }
 
 /** An event in the form of a ticket: the date on the stub, the name and the number of tickets left on the main part. */
-export function EventTile({ event, timeZone, offline, away, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, timeZone, offline, reserveWarning, selected, onSelect }: EventTileProps) {
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());
   return (
@@ -27,7 +27,7 @@ export function EventTile({ event, timeZone, offline, away, selected, onSelect }
       <Stub
         starts={event.starts}
         timeZone={timeZone}
-        now={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
+        phaseLabel={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
       />
       <span className="event-body flex-column">
         <span className="event-name clamp">{event.name}</span>
@@ -39,15 +39,15 @@ export function EventTile({ event, timeZone, offline, away, selected, onSelect }
         {windowMode() === 'demo' && !offline && event.lent !== undefined && (
           <span className="event-away">{messages.reserve.tryOffline}</span>
         )}
-        {away !== null && <span className="event-away">{away}</span>}
+        {reserveWarning !== null && <span className="event-away">{reserveWarning}</span>}
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
       </span>
     </button>
   );
 }
 
-/** @param now replaces the start time, for example "Doors open" */
-function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone: string; now: string | null }) {
+/** Shows the event's date. A `phaseLabel`, such as "Doors open", replaces the start time. */
+function Stub({ starts, timeZone, phaseLabel }: { starts: string | undefined; timeZone: string; phaseLabel: string | null }) {
   if (starts === undefined) {
     return (
       <span className="event-stub flex-column">
@@ -66,8 +66,8 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
       <span className="event-day numeric" aria-hidden="true">
         {day}
       </span>
-      <span className="event-when" aria-hidden={now === null}>
-        {now ?? when}
+      <span className="event-when" aria-hidden={phaseLabel === null}>
+        {phaseLabel ?? when}
       </span>
     </span>
   );

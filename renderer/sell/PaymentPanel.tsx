@@ -9,7 +9,7 @@ import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
 /** How many banknote buttons fit between "exact" and "other", depending on the length of the longest label. */
-const NOTES_SHOWN = [
+const BANKNOTE_LAYOUTS = [
   { letters: 6, notes: 3 },
   { letters: 8, notes: 2 },
 ] as const;
@@ -17,7 +17,7 @@ const NOTES_SHOWN = [
 interface PaymentPanelProps {
   readonly tender: Tender;
   readonly total: number;
-  /** The total in cash. */
+  /** The total, rounded to the smallest coin. */
   readonly due: number;
   readonly currency: string;
   readonly onTender: (tender: Tender) => void;
@@ -25,15 +25,15 @@ interface PaymentPanelProps {
 
 /** How the customer pays, and the cash given. The card terminal is not connected to the kiosk. */
 export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
-  const [typing, setTyping] = useState(false);
+  const [keypadOpen, setKeypadOpen] = useState(false);
   // An empty cart shows the smallest notes, so that the row has no gaps.
-  const likely = suggestCashAmounts(Math.max(due, 1), currency, NOTES_SHOWN[0].notes);
-  const letters = Math.max(...likely.map((note) => formatMoney(note, currency, true).length));
-  const room = NOTES_SHOWN.find((shown) => letters <= shown.letters)?.notes ?? 1;
-  const notes = likely.slice(0, room);
+  const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].notes);
+  const labelLength = Math.max(...suggestions.map((note) => formatMoney(note, currency, true).length));
+  const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.letters)?.notes ?? 1;
+  const notes = suggestions.slice(0, buttonCount);
   const given = tender.kind === 'cash' ? tender.given : null;
-  const part = cashPart(tender, total);
-  const other = given !== null && !notes.includes(given);
+  const cashCents = cashPart(tender, total);
+  const isCustomAmount = given !== null && !notes.includes(given);
   return (
     <div className="payment flex-column">
       <fieldset className="payment-kinds" disabled={total === 0}>
@@ -48,7 +48,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
         </Choice>
       </fieldset>
       {tender.kind === 'cash' && (
-        <fieldset className="payment-notes" data-room={room} disabled={total === 0}>
+        <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.given}</legend>
           <Choice on={given === null} onClick={() => onTender({ kind: 'cash', given: null })}>
             {messages.payment.exact}
@@ -64,32 +64,32 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
               {formatNarrowMoney(note, currency, true)}
             </Choice>
           ))}
-          <Choice className="payment-other" on={other} aria-label={messages.payment.other} onClick={() => setTyping(true)}>
-            {other ? formatNarrowMoney(given, currency, true) : <Keyboard aria-hidden="true" />}
+          <Choice className="payment-other" on={isCustomAmount} aria-label={messages.payment.other} onClick={() => setKeypadOpen(true)}>
+            {isCustomAmount ? formatNarrowMoney(given, currency, true) : <Keyboard aria-hidden="true" />}
           </Choice>
         </fieldset>
       )}
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.partInCash}</legend>
-          <Choice on={part === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
+          <Choice on={cashCents === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
             {messages.payment.allByCard}
           </Choice>
-          <Choice on={part > 0} onClick={() => setTyping(true)}>
-            {part > 0 ? messages.payment.inCash(formatMoney(part, currency)) : messages.payment.partInCash}
+          <Choice on={cashCents > 0} onClick={() => setKeypadOpen(true)}>
+            {cashCents > 0 ? messages.payment.inCash(formatMoney(cashCents, currency)) : messages.payment.partInCash}
           </Choice>
         </fieldset>
       )}
-      {typing && (
+      {keypadOpen && (
         <CashDialog
           kind={tender.kind}
           total={tender.kind === 'cash' ? due : total}
           currency={currency}
           onCents={(cents) => {
             onTender(tender.kind === 'cash' ? { kind: 'cash', given: cents } : { kind: 'card', cash: cents });
-            setTyping(false);
+            setKeypadOpen(false);
           }}
-          onClose={() => setTyping(false)}
+          onClose={() => setKeypadOpen(false)}
         />
       )}
     </div>
@@ -110,8 +110,8 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
   const { given, partInCash, missing, change, charge } = messages.payment;
   const title = kind === 'cash' ? given : partInCash;
   const valid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
-  const rest = formatMoney(Math.max(0, total - cents), currency);
-  const cashOutcome = valid ? change(formatMoney(cents - total, currency)) : missing(rest);
+  const remainder = formatMoney(Math.max(0, total - cents), currency);
+  const cashOutcome = valid ? change(formatMoney(cents - total, currency)) : missing(remainder);
   return (
     <Dialog title={title} onClose={onClose}>
       <p className="given-total">
@@ -119,7 +119,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
       </p>
       <DialogForm className="form-beside" onSubmit={() => valid && onCents(cents)}>
         <AmountPad label={title} cents={cents} currency={currency} onCents={setCents} />
-        <p className="given-change">{kind === 'cash' ? cashOutcome : charge(rest)}</p>
+        <p className="given-change">{kind === 'cash' ? cashOutcome : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.take} disabled={!valid} />
     </Dialog>

@@ -6,24 +6,23 @@ import { messages } from '../messages';
 import { eraseDigit, QUICK_QUANTITIES, quickQuantity, typeDigit } from './quantity';
 import type { OrderEditor } from './useOrder';
 
-/** Number of tickets: quick buttons, a keypad, or the keyboard. */
 export function QuantityPad({ event, category, quantity, setQuantity }: OrderEditor) {
-  const [keypad, setKeypad] = useState(false);
-  const most = Math.min(MAX_TICKETS_PER_BUY, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
+  const [keypadOpen, setKeypadOpen] = useState(false);
+  const maxQuantity = Math.min(MAX_TICKETS_PER_BUY, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
   return (
     <section className="quantity" aria-label={messages.sell.quantity}>
       <div className="quantity-head">
         <h2 className="label">{messages.sell.quantity}</h2>
-        <span className="note">{most > 0 && messages.sell.range(most)}</span>
+        <span className="note">{maxQuantity > 0 && messages.sell.range(maxQuantity)}</span>
         <output className="quantity-value numeric" data-testid="quantity" data-none={quantity.value === 0}>
           {quantity.value}
         </output>
       </div>
-      {keypad ? (
+      {keypadOpen ? (
         <Keypad
           onDigit={(digit) => setQuantity((old) => typeDigit(old, digit))}
           onErase={() => setQuantity(eraseDigit)}
-          corner={{ label: messages.sell.quick, icon: LayoutGrid, onPress: () => setKeypad(false) }}
+          corner={{ label: messages.sell.quick, icon: LayoutGrid, onPress: () => setKeypadOpen(false) }}
         />
       ) : (
         <div className="keys">
@@ -38,7 +37,7 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
               {n}
             </button>
           ))}
-          <button type="button" className="key key-quiet" onClick={() => setKeypad(true)}>
+          <button type="button" className="key key-quiet" onClick={() => setKeypadOpen(true)}>
             <Grid3x3 aria-hidden="true" />
             {messages.sell.keypad}
           </button>

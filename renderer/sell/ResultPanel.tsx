@@ -18,16 +18,16 @@ import { type Cart, countTickets } from './cart';
 import { reducedOffer, type SaleState } from './useSale';
 
 /** Longer amounts get a smaller font. */
-const AMOUNT_LETTERS = 7;
+const LONG_AMOUNT_LENGTH = 7;
 
 interface ResultPanelProps {
   readonly state: SaleState;
   readonly agreed: readonly number[];
   readonly view: KioskView;
   readonly printing: PrintProgress;
-  /** It was undone here, so this clerk gives the money back. */
+  /** True if the sale was undone at this kiosk, whose clerk must then return the money. */
   readonly undoneHere: boolean;
-  /** The next order has begun before this result was seen. */
+  /** True if the clerk began the next order before seeing this result. */
   readonly ordering: boolean;
   readonly onPrint: (sale: string) => void;
   readonly onUndo: (sale: string) => void;
@@ -211,10 +211,9 @@ function Head({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) 
   );
 }
 
-/** An amount of cash to hand to the customer. */
 function Cash({ label, amount }: { label: string; amount: string }) {
   return (
-    <p className="result-change flex-column" data-testid="change-due" data-long={amount.length > AMOUNT_LETTERS}>
+    <p className="result-change flex-column" data-testid="change-due" data-long={amount.length > LONG_AMOUNT_LENGTH}>
       <span>{label}</span>
       <strong>{amount}</strong>
     </p>

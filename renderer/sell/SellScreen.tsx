@@ -26,27 +26,25 @@ import type { OrderEditor } from './useOrder';
 import type { Sale } from './useSale';
 import { canBegin } from './useSale';
 
-/** Longest text in a narrow button. */
-const WORD_LETTERS = 8;
-const PRICE_LETTERS = 7;
+/** The longest word and price that fit in a narrow button. */
+const WORD_LENGTH_MAX = 8;
+const PRICE_LENGTH_MAX = 7;
 
 interface SellScreenProps {
   readonly view: KioskView;
   readonly order: OrderEditor;
   readonly sale: Sale;
-  /** Print progress of the last sale. */
   readonly printing: PrintProgress;
   readonly onPrint: (sale: string) => void;
 }
 
-/** An order that is about to be submitted. */
 interface OrderDraft {
   readonly cart: Cart;
   readonly tender: Tender;
   readonly hold: string | undefined;
 }
 
-/** Choose an event and a number of tickets, then sell. A sale is only shown as sold once the log or the ledger says so. */
+/** The Sell screen. It reports a sale as sold only once the log or the ledger has recorded it. */
 export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
   const events = includeHeld(localEvents(view), hold?.id);
@@ -56,20 +54,19 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const disabledReason = sale.unseen
     ? 'unseen'
     : findDisabledReason({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
-  /** A sale that can't be undone without a reason or a manager. */
-  const [voiding, setVoiding] = useState<string | null>(null);
-  const toRefund = useSaleView(voiding);
-  /** A cart that is being paid by card. */
-  const [charging, setCharging] = useState<OrderDraft | null>(null);
-  const [opening, setOpening] = useState(false);
-  const begin = (wanted: OrderDraft) => {
-    if (wanted.tender.kind === 'card' && totalPrice(wanted.cart) > 0) setCharging(wanted);
-    else sellNow(wanted);
+  /** The sale whose refund dialog is open, because undoing it needs a reason or a manager. */
+  const [refundSaleId, setRefundSaleId] = useState<string | null>(null);
+  const saleToRefund = useSaleView(refundSaleId);
+  const [cardOrder, setCardOrder] = useState<OrderDraft | null>(null);
+  const [openingShift, setOpeningShift] = useState(false);
+  const begin = (draft: OrderDraft) => {
+    if (draft.tender.kind === 'card' && totalPrice(draft.cart) > 0) setCardOrder(draft);
+    else sellNow(draft);
   };
-  const sellNow = ({ cart: wanted, tender, hold: from }: OrderDraft) => {
-    const expects = totalPrice(wanted);
-    setCharging(null);
-    sale.begin({ items: [...wanted], payment: toPayment(tender, expects), expects, ...(from === undefined ? {} : { hold: from }) });
+  const sellNow = ({ cart: lines, tender, hold: holdId }: OrderDraft) => {
+    const expects = totalPrice(lines);
+    setCardOrder(null);
+    sale.begin({ items: [...lines], payment: toPayment(tender, expects), expects, ...(holdId === undefined ? {} : { hold: holdId }) });
     // Reset the quantity, so that a second Enter does not sell again.
     order.setCart([]);
   };
@@ -78,53 +75,52 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   };
   const undo = async (id: string) => {
     const needsDialog = await sale.undo(id);
-    if (needsDialog) setVoiding(id);
+    if (needsDialog) setRefundSaleId(id);
   };
   /** The last order, if it was refused. A retry uses its payment method and hold. */
-  const refused = sale.state.kind === 'refused' ? sale.state.pending.order : null;
-  const again = refused === null ? EXACT_CASH : toTender(refused.payment);
-  /** The cart is shown instead of the last result. */
-  const choosing = cart.length > 0 && canBegin(sale.state) && !sale.unseen;
+  const refusedOrder = sale.state.kind === 'refused' ? sale.state.pending.order : null;
+  const retryTender = refusedOrder === null ? EXACT_CASH : toTender(refusedOrder.payment);
+  const showsCart = cart.length > 0 && canBegin(sale.state) && !sale.unseen;
 
   const screen = useRef<HTMLDivElement>(null);
   // The arrow keys can select an event that is not visible.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the selection changes
   useEffect(() => {
-    for (const chosen of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])
-      chosen.scrollIntoView({ block: 'nearest' });
+    for (const element of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])
+      element.scrollIntoView({ block: 'nearest' });
   }, [event?.id, category?.id]);
 
   const typing = useRef(NO_TYPING);
   /** The quantity before the digits that are being typed. */
-  const ordered = useRef(quantity);
+  const previousQuantity = useRef(quantity);
 
   // A layout effect, so that the keys work from the first frame.
   useLayoutEffect(() => {
-    const onKey = (key: KeyboardEvent) => {
+    const onKey = (keyEvent: KeyboardEvent) => {
       // An open dialog gets the keys.
       if (document.querySelector('dialog[open]') !== null) return;
-      if (key.ctrlKey || key.metaKey || key.altKey || key.defaultPrevented || isTyping(key.target)) return;
+      if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isTyping(keyEvent.target)) return;
       const before = typing.current;
-      typing.current = trackTyping(before, key);
+      typing.current = trackTyping(before, keyEvent);
       // Ignore a scanner: its digits and Enter would sell.
       if (typing.current.scanner) {
-        if (!before.scanner && typing.current.digits > 0) order.setQuantity(() => ordered.current);
-        key.preventDefault();
+        if (!before.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
+        keyEvent.preventDefault();
         return;
       }
-      if (typing.current.digits === 1) ordered.current = quantity;
-      if (/^\d$/.test(key.key)) order.setQuantity((old) => typeDigit(old, Number(key.key)));
-      else if (key.key === 'Backspace') order.setQuantity(eraseDigit);
-      else if (key.key === 'Escape') order.setCart([]);
-      else if (key.key === 'ArrowDown' || key.key === 'ArrowUp') {
-        const next = neighbour(order.events, event?.id, key.key === 'ArrowDown' ? 1 : -1);
+      if (typing.current.digits === 1) previousQuantity.current = quantity;
+      if (/^\d$/.test(keyEvent.key)) order.setQuantity((old) => typeDigit(old, Number(keyEvent.key)));
+      else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
+      else if (keyEvent.key === 'Escape') order.setCart([]);
+      else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
+        const next = neighbour(order.events, event?.id, keyEvent.key === 'ArrowDown' ? 1 : -1);
         if (next !== null) order.chooseEvent(next);
-        key.preventDefault();
-      } else if (key.key === 'ArrowRight' || key.key === 'ArrowLeft') {
-        const next = neighbour(event?.categories ?? [], category?.id, key.key === 'ArrowRight' ? 1 : -1);
+        keyEvent.preventDefault();
+      } else if (keyEvent.key === 'ArrowRight' || keyEvent.key === 'ArrowLeft') {
+        const next = neighbour(event?.categories ?? [], category?.id, keyEvent.key === 'ArrowRight' ? 1 : -1);
         if (next !== null) order.chooseCategory(next);
-        key.preventDefault();
-      } else if (key.key === 'Enter' && !(key.target instanceof HTMLButtonElement)) sell();
+        keyEvent.preventDefault();
+      } else if (keyEvent.key === 'Enter' && !(keyEvent.target instanceof HTMLButtonElement)) sell();
     };
     window.addEventListener('keydown', onKey);
     return () => window.removeEventListener('keydown', onKey);
@@ -145,14 +141,14 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             event={other}
             timeZone={view.site.timeZone}
             offline={isOffline(view)}
-            away={tileWarning(view, other)}
+            reserveWarning={tileWarning(view, other)}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />
         ))}
       </section>
       <div className="choose">
-        <fieldset className="categories" data-long={event !== null && isLong(event, currency)}>
+        <fieldset className="categories" data-long={event !== null && needsWideButtons(event, currency)}>
           <legend className="label">{messages.sell.price}</legend>
           {event?.categories.map((other) => (
             <Choice
@@ -172,13 +168,13 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <QuantityPad {...order} event={event} />
       </div>
       <div className="counter flex-column">
-        {choosing ? (
+        {showsCart ? (
           <CartList
             cart={cart}
             hold={hold}
             events={events}
             currency={currency}
-            chosen={{ event: event?.id, category: category?.id }}
+            selection={{ event: event?.id, category: category?.id }}
             onChoose={order.chooseLine}
             onCart={(next) => {
               // Do not show the previous sale again, or it would look as if this cart had been sold.
@@ -196,11 +192,11 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             ordering={sale.unseen}
             onPrint={onPrint}
             onUndo={(id) => void undo(id)}
-            onBegin={(offer) => begin({ cart: offer, tender: again, hold: refused?.hold })}
-            onChange={(changed) => {
+            onBegin={(offer) => begin({ cart: offer, tender: retryTender, hold: refusedOrder?.hold })}
+            onChange={(nextCart) => {
               sale.dismiss();
-              order.setCart(changed, refused?.hold);
-              order.setTender(again);
+              order.setCart(nextCart, refusedOrder?.hold);
+              order.setTender(retryTender);
             }}
             onCancel={sale.cancelSale}
             onDismiss={sale.dismiss}
@@ -212,43 +208,43 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
           currency={currency}
           total={total}
           disabledReason={disabledReason}
-          away={cartWarning(view, cart, events)}
+          reserveWarning={cartWarning(view, cart, events)}
           onSell={sell}
-          onShift={() => setOpening(true)}
+          onShift={() => setOpeningShift(true)}
         />
       </div>
-      {opening && <DrawerDialog step="open" view={view} onDone={() => setOpening(false)} onClose={() => setOpening(false)} />}
-      {toRefund !== null && <VoidDialog sale={toRefund} view={view} onClose={() => setVoiding(null)} />}
-      {charging !== null && (
+      {openingShift && (
+        <DrawerDialog step="open" view={view} onDone={() => setOpeningShift(false)} onClose={() => setOpeningShift(false)} />
+      )}
+      {saleToRefund !== null && <VoidDialog sale={saleToRefund} view={view} onClose={() => setRefundSaleId(null)} />}
+      {cardOrder !== null && (
         <ChargeDialog
-          amount={totalPrice(charging.cart) - cashPart(charging.tender, totalPrice(charging.cart))}
+          amount={totalPrice(cardOrder.cart) - cashPart(cardOrder.tender, totalPrice(cardOrder.cart))}
           currency={currency}
           warning={
-            disabledReason !== null && charging.cart === cart
+            disabledReason !== null && cardOrder.cart === cart
               ? messages.sell.disabled[disabledReason]
-              : cartWarning(view, charging.cart, events)
+              : cartWarning(view, cardOrder.cart, events)
           }
-          onApproved={() => sellNow(charging)}
-          onClose={() => setCharging(null)}
+          onApproved={() => sellNow(cardOrder)}
+          onClose={() => setCardOrder(null)}
         />
       )}
     </div>
   );
 }
 
-/** Whether a name or price needs a wide button. */
-function isLong({ categories }: EventState, currency: string): boolean {
+function needsWideButtons({ categories }: EventState, currency: string): boolean {
   return categories.some(
-    ({ name, price }) => formatMoney(price, currency).length > PRICE_LETTERS || name.split(' ').some((word) => word.length > WORD_LETTERS),
+    ({ name, price }) =>
+      formatMoney(price, currency).length > PRICE_LENGTH_MAX || name.split(' ').some((word) => word.length > WORD_LENGTH_MAX),
   );
 }
 
-/** Whether the key is typed into a field. */
 function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement || target instanceof HTMLSelectElement || target instanceof HTMLTextAreaElement;
 }
 
-/** The next or previous item, or null at the end of the list. */
-function neighbour(list: readonly { readonly id: string }[], from: string | undefined, step: 1 | -1): string | null {
-  return list[list.findIndex(({ id }) => id === from) + step]?.id ?? null;
+function neighbour(list: readonly { readonly id: string }[], currentId: string | undefined, step: 1 | -1): string | null {
+  return list[list.findIndex(({ id }) => id === currentId) + step]?.id ?? null;
 }

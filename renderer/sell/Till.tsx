@@ -11,17 +11,16 @@ import { changeDue } from './tender';
 import type { OrderEditor } from './useOrder';
 
 /** Longer amounts get a smaller font. */
-const AMOUNT_LETTERS = 10;
+const LONG_AMOUNT_LENGTH = 10;
 
 interface TillProps {
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
   readonly currency: string;
-  /** The total of the cart, in cents. */
   readonly total: number;
   readonly disabledReason: DisabledReason | null;
-  /** A warning about tickets at kiosks that are cut off. */
-  readonly away: string | null;
+  /** Warns that some tickets are in the reserves of unreachable kiosks. */
+  readonly reserveWarning: string | null;
   readonly onSell: () => void;
   readonly onShift: () => void;
 }
@@ -33,21 +32,21 @@ export function Till({
   currency,
   total,
   disabledReason,
-  away,
+  reserveWarning,
   onSell,
   onShift,
 }: TillProps) {
   const n = countTickets(cart);
   const amount = formatMoney(total, currency);
-  const due = roundToCoins(total, currency);
-  const change = changeDue(tender, due);
-  const rounded = tender.kind === 'cash' && due !== total;
-  const today = withCurrentPrices(cart, events);
-  const short = findShortage(cart, events);
-  const warning = disabledReason === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
+  const cashDue = roundToCoins(total, currency);
+  const change = changeDue(tender, cashDue);
+  const isRounded = tender.kind === 'cash' && cashDue !== total;
+  const repricedCart = withCurrentPrices(cart, events);
+  const shortage = findShortage(cart, events);
+  const warning = disabledReason === null ? (reserveWarning ?? (shortage && messages.sell.onlyLeft(shortage.remaining))) : null;
   return (
     <section className="till flex-column" aria-label={messages.sell.title}>
-      <p className="till-total flex-row" data-long={amount.length > AMOUNT_LETTERS}>
+      <p className="till-total flex-row" data-long={amount.length > LONG_AMOUNT_LENGTH}>
         <span className="till-order flex-column">
           {n === 0 ? (
             <>
@@ -64,11 +63,11 @@ export function Till({
         <output className="till-amount numeric">{amount}</output>
       </p>
       {disabledReason === 'new_price' ? (
-        <Button className="payment flex-column" onClick={() => setCart(today)}>
-          {messages.cart.newPrice(formatMoney(totalPrice(today), currency))}
+        <Button className="payment flex-column" onClick={() => setCart(repricedCart)}>
+          {messages.cart.newPrice(formatMoney(totalPrice(repricedCart), currency))}
         </Button>
       ) : (
-        <PaymentPanel tender={tender} total={total} due={due} currency={currency} onTender={setTender} />
+        <PaymentPanel tender={tender} total={total} due={cashDue} currency={currency} onTender={setTender} />
       )}
       <div className="till-sell">
         {disabledReason === 'no_shift' ? (
@@ -84,10 +83,10 @@ export function Till({
           {warning !== null && <TriangleAlert aria-hidden="true" />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
           {warning}
-          {disabledReason === null && warning === null && (change !== null || rounded) && (
+          {disabledReason === null && warning === null && (change !== null || isRounded) && (
             <span className="till-change">
               {change === null
-                ? messages.payment.inCash(formatMoney(due, currency))
+                ? messages.payment.inCash(formatMoney(cashDue, currency))
                 : messages.payment.change(formatMoney(change, currency))}
             </span>
           )}

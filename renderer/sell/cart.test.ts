@@ -36,13 +36,13 @@ describe('a cart', () => {
   it('has one line per category, in the order they were added', () => {
     const adult = { event: 'match', category: 'adult', price: 1200 };
     const child = { event: 'match', category: 'child', price: 0 };
-    const made = withLine(withLine(withLine([], adult, 2), child, 1), adult, 4);
-    expect(made).toEqual([
+    const result = withLine(withLine(withLine([], adult, 2), child, 1), adult, 4);
+    expect(result).toEqual([
       { ...adult, n: 4 },
       { ...child, n: 1 },
     ]);
-    expect(lineQuantity(made, 'match', 'adult')).toBe(4);
-    expect(lineQuantity(made, 'final', 'adult')).toBe(0);
+    expect(lineQuantity(result, 'match', 'adult')).toBe(4);
+    expect(lineQuantity(result, 'final', 'adult')).toBe(0);
   });
 
   it('removes a line when its number becomes 0', () => {
@@ -59,12 +59,12 @@ describe('a cart', () => {
   });
 
   it('keeps the prices that the customer was told, until the clerk takes the new ones', () => {
-    const told = cart.map((line) => ({ ...line, price: 1000 })).slice(0, 1);
-    expect([totalPrice(told), hasNewPrice(told, events)]).toEqual([2000, true]);
-    const more = withLine(told, { ...told[0]!, price: 1200 }, 3);
-    expect([totalPrice(more), hasNewPrice(more, events)]).toEqual([3000, true]);
-    const now = withCurrentPrices(told, events);
-    expect([totalPrice(now), hasNewPrice(now, events)]).toEqual([2400, false]);
+    const quotedCart = cart.map((line) => ({ ...line, price: 1000 })).slice(0, 1);
+    expect([totalPrice(quotedCart), hasNewPrice(quotedCart, events)]).toEqual([2000, true]);
+    const largerCart = withLine(quotedCart, { ...quotedCart[0]!, price: 1200 }, 3);
+    expect([totalPrice(largerCart), hasNewPrice(largerCart, events)]).toEqual([3000, true]);
+    const repricedCart = withCurrentPrices(quotedCart, events);
+    expect([totalPrice(repricedCart), hasNewPrice(repricedCart, events)]).toEqual([2400, false]);
     // No longer on sale: the log refuses it.
     expect(hasNewPrice([cart[1]!], events)).toBe(false);
   });

@@ -4,26 +4,24 @@ import type { EventState } from '../../shared/domain/events';
 /** The cart: one line per category, in the order they were added. */
 export type Cart = readonly CartLine[];
 
-const isLine = (event: string, category: string) => (line: CartLine) => line.event === event && line.category === category;
+const matchesLine = (event: string, category: string) => (line: CartLine) => line.event === event && line.category === category;
 
-/** Number of tickets of this category. */
 export function lineQuantity(cart: Cart, event: string, category: string): number {
-  return cart.find(isLine(event, category))?.n ?? 0;
+  return cart.find(matchesLine(event, category))?.n ?? 0;
 }
 
-/** The cart with this number for the category; 0 removes the line. A line that was there keeps its price. */
+/** Sets the quantity of a category; 0 removes its line. An existing line keeps its quoted price. */
 export function withLine(cart: Cart, { event, category, price }: Omit<CartLine, 'n'>, n: number): Cart {
-  const same = isLine(event, category);
-  if (n === 0) return cart.filter((line) => !same(line));
-  return cart.some(same) ? cart.map((line) => (same(line) ? { ...line, n } : line)) : [...cart, { event, category, n, price }];
+  const isTarget = matchesLine(event, category);
+  if (n === 0) return cart.filter((line) => !isTarget(line));
+  return cart.some(isTarget) ? cart.map((line) => (isTarget(line) ? { ...line, n } : line)) : [...cart, { event, category, n, price }];
 }
 
-/** Total number of tickets. */
 export function countTickets(cart: Cart): number {
   return cart.reduce((sum, { n }) => sum + n, 0);
 }
 
-/** Tickets by event. Its categories share one pool. */
+/** Returns the number of tickets per event, because an event's categories share one pool. */
 export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { event, n } of cart) counts.set(event, (counts.get(event) ?? 0) + n);
@@ -35,12 +33,10 @@ export function findPrice({ event, category }: Pick<CartLine, 'event' | 'categor
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.price ?? null;
 }
 
-/** Returns the cart with the current prices. */
 export function withCurrentPrices(cart: Cart, events: readonly EventState[]): Cart {
   return cart.map((line) => ({ ...line, price: findPrice(line, events) ?? line.price }));
 }
 
-/** Whether a price is no longer the one that the customer was told. */
 export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean {
   return withCurrentPrices(cart, events).some(({ price }, index) => price !== cart[index]!.price);
 }
@@ -50,13 +46,13 @@ export function totalPrice(cart: Cart): number {
   return cart.reduce((sum, { n, price }) => sum + n * price, 0);
 }
 
-/** Reduces the cart to what is left. The lines added last are reduced first. */
-export function limitCart(cart: Cart, event: string, left: number): Cart {
-  let room = left;
+/** Reduces the cart to at most `limit` tickets of an event. The lines added last are reduced first. */
+export function limitCart(cart: Cart, event: string, limit: number): Cart {
+  let remaining = limit;
   return cart.flatMap((line) => {
     if (line.event !== event) return [line];
-    const n = Math.min(line.n, room);
-    room -= n;
+    const n = Math.min(line.n, remaining);
+    remaining -= n;
     return n === 0 ? [] : [{ ...line, n }];
   });
 }

@@ -40,11 +40,11 @@ describe('stock', () => {
 });
 
 describe('Sell', () => {
-  const price = { id: 'adult', name: 'Adult', price: 100 };
-  const demo: EventState = { ...event, categories: [price, { ...price, id: 'child' }] };
+  const category = { id: 'adult', name: 'Adult', price: 100 };
+  const demo: EventState = { ...event, categories: [category, { ...category, id: 'child' }] };
   const cup: EventState = { ...demo, id: 'cup' };
-  const line = (n: number, of = 'demo', category = 'adult') => ({ event: of, category, n, price: 100 });
-  const check = (part: Partial<SellSituation>) =>
+  const line = (n: number, eventId = 'demo', category = 'adult') => ({ event: eventId, category, n, price: 100 });
+  const check = (overrides: Partial<SellSituation>) =>
     findDisabledReason({
       view: SELLING,
       events: [demo, cup],
@@ -55,7 +55,7 @@ describe('Sell', () => {
       session: SET_UP,
       tender: EXACT_CASH,
       currency: 'USD',
-      ...part,
+      ...overrides,
     });
 
   it('accepts from 1 ticket to the maximum, and explains other numbers', () => {
@@ -66,15 +66,15 @@ describe('Sell', () => {
   });
 
   it('accepts more tickets than seem to be left: the log decides', () => {
-    const short = { ...demo, remaining: 2 };
-    expect(check({ events: [short], event: short, cart: [line(5)] })).toBeNull();
+    const lowStock = { ...demo, remaining: 2 };
+    expect(check({ events: [lowStock], event: lowStock, cart: [line(5)] })).toBeNull();
   });
 
   it('limits the number of lines, and refuses retired categories', () => {
-    const many = { ...demo, categories: Array.from({ length: MAX_ITEMS_PER_BUY + 1 }, (_, n) => ({ ...price, id: `c${n}` })) };
-    const cart = many.categories.map(({ id }) => line(1, 'demo', id));
-    expect(check({ events: [many], event: many, cart })).toBe('too_many_lines');
-    expect(check({ events: [many], event: many, cart: cart.slice(1) })).toBeNull();
+    const largeEvent = { ...demo, categories: Array.from({ length: MAX_ITEMS_PER_BUY + 1 }, (_, n) => ({ ...category, id: `c${n}` })) };
+    const cart = largeEvent.categories.map(({ id }) => line(1, 'demo', id));
+    expect(check({ events: [largeEvent], event: largeEvent, cart })).toBe('too_many_lines');
+    expect(check({ events: [largeEvent], event: largeEvent, cart: cart.slice(1) })).toBeNull();
     expect(check({ cart: [line(1, 'demo', 'senior')] })).toBe('not_for_sale');
   });
 
@@ -90,10 +90,10 @@ describe('Sell', () => {
     expect(check({ view: { ...SELLING, role: 'learner' } })).toBeNull();
     // A sale waits for the next leader.
     expect(check({ view: { ...SELLING, connection: 'waiting', why: { kind: 'electing', reached: 2, members: 3 } } })).toBeNull();
-    const out = { ...cup, remaining: 0 };
-    expect(check({ event: out, cart: [] })).toBe('sold_out');
+    const soldOut = { ...cup, remaining: 0 };
+    expect(check({ event: soldOut, cart: [] })).toBe('sold_out');
     // The selected event is another one, but the cart has one that is sold out.
-    expect(check({ events: [demo, out], cart: [line(1), line(1, 'cup')] })).toBe('sold_out');
+    expect(check({ events: [demo, soldOut], cart: [line(1), line(1, 'cup')] })).toBe('sold_out');
     expect(check({ events: [{ ...demo, open: false }] })).toBe('closed');
     expect(check({ sale: { kind: 'selling', pending } })).toBe('selling');
     expect(check({ event: null, cart: [] })).toBe('no_event');
@@ -118,13 +118,13 @@ describe('Sell', () => {
   it('is blocked at a kiosk that sells alone only for what its reserve can’t sell', () => {
     const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], scans: 0, reported: null };
     const view = { ...SELLING, connection: 'cut_off', reserve } as const;
-    const offline = (part: Partial<SellSituation>, change: Partial<EventState> = {}) =>
-      check({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...part });
+    const offline = (overrides: Partial<SellSituation>, change: Partial<EventState> = {}) =>
+      check({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });
     expect(offline({})).toBeNull();
     expect(offline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
     expect(offline({ cart: [line(1, 'cup')] })).toBe('none_here');
     expect(offline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_offline');
-    expect(offline({}, { categories: [{ ...price, quota: 9, left: 9 }] })).toBe('quota_offline');
+    expect(offline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
     expect(offline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
     expect(offline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
   });

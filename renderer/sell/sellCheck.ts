@@ -10,7 +10,6 @@ import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPri
 import { isShort, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
-/** A summary of whether this kiosk can sell. */
 export type SellingStatus = Connection | 'offline' | 'removed' | 'faulty';
 
 export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): SellingStatus {
@@ -18,7 +17,6 @@ export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'res
   return isOffline(view) ? 'offline' : view.connection;
 }
 
-/** Why Sell is disabled. */
 export type DisabledReason =
   | 'selling'
   | 'checking'
@@ -88,8 +86,8 @@ export function findDisabledReason({
   if (holdEnded) return 'hold_ended';
   const offline = status === 'offline';
   if (offline && hold !== null) return 'hold_offline';
-  const wanted = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
-  for (const other of wanted) {
+  const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
+  for (const other of cartEvents) {
     const stock = stockLevel(other);
     if (offline && stock === 'sold_out') return 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
@@ -116,9 +114,9 @@ export function tileWarning(view: KioskView, event: EventState): string | null {
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
 export function cartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
   const reachable = events.map((event) => withoutUnreachable(view, event));
-  const short = findShortage(cart, reachable);
-  const away = short && unreachableText(view, short);
-  return short && away && `${messages.reserve.available(short.remaining)}: ${away}`;
+  const shortage = findShortage(cart, reachable);
+  const warning = shortage && unreachableText(view, shortage);
+  return shortage && warning && `${messages.reserve.available(shortage.remaining)}: ${warning}`;
 }
 
 function withoutUnreachable(view: KioskView, event: EventState): EventState {

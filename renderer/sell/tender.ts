@@ -7,7 +7,7 @@ export type Tender = Till['tender'];
 
 export const EXACT_CASH: Tender = { kind: 'cash', given: null };
 
-/** The change in cents; null if there is none or too little was given. @param due the total in cash */
+/** Returns the change in cents, or null if none is owed. `due` is the total after cash rounding. */
 export function changeDue(tender: Tender, due: number): number | null {
   if (tender.kind !== 'cash' || tender.given === null || tender.given <= due) return null;
   return tender.given - due;
@@ -23,38 +23,35 @@ export function cashPart(tender: Tender, total: number): number {
   return tender.kind === 'card' && tender.cash < total ? tender.cash : 0;
 }
 
-/** The payment for the log. If the total is 0, it is free. */
+/** Converts a tender to the payment that is logged. A total of 0 is always `free`. */
 export function toPayment(tender: Tender, total: number): Payment {
   if (total === 0) return { kind: 'free' };
   if (tender.kind === 'card') return cashPart(tender, total) === 0 ? { kind: 'card' } : { kind: 'split', cash: tender.cash };
   return tender.given === null ? { kind: 'cash' } : { kind: 'cash', given: tender.given };
 }
 
-/** The selected payment of a refused order, for the next try. */
+/** The inverse of `toPayment`, for retrying a refused order. */
 export function toTender(payment: Payment): Tender {
   if (payment.kind === 'card') return { kind: 'card', cash: 0 };
   if (payment.kind === 'split') return { kind: 'card', cash: payment.cash };
   return { kind: 'cash', given: payment.kind === 'cash' ? (payment.given ?? null) : null };
 }
 
-/** Banknotes by currency. Other currencies use a default. */
-const NOTES: Readonly<Record<string, readonly number[]>> = {
+const BANKNOTES: Readonly<Record<string, readonly number[]>> = {
   USD: [5, 10, 20, 50, 100],
   EUR: [5, 10, 20, 50, 100, 200],
   GBP: [5, 10, 20, 50],
   CHF: [10, 20, 50, 100, 200],
   JPY: [1000, 2000, 5000, 10_000],
 };
-const OTHER_NOTES = [5, 10, 20, 50, 100];
+const DEFAULT_BANKNOTES = [5, 10, 20, 50, 100];
 
-/**
- * Amounts that a customer is likely to give for this total: the next multiples of the usual notes. For 24.00 these are 25, 30, 40 and 50.
- */
-export function suggestCashAmounts(total: number, currency: string, most: number): readonly number[] {
+/** Returns the amounts that a customer is likely to hand over: the next multiples of each banknote. For 24.00: 25, 30, 40 and 50. */
+export function suggestCashAmounts(total: number, currency: string, limit: number): readonly number[] {
   if (total <= 0) return [];
-  const sums = (NOTES[currency] ?? OTHER_NOTES)
+  const amounts = (BANKNOTES[currency] ?? DEFAULT_BANKNOTES)
     .map((note) => note * centsPerUnit(currency))
     .map((note) => Math.ceil(total / note) * note)
     .filter((sum) => sum > total);
-  return [...new Set(sums)].sort((a, b) => a - b).slice(0, most);
+  return [...new Set(amounts)].sort((a, b) => a - b).slice(0, limit);
 }

@@ -13,93 +13,91 @@ import { EXACT_CASH } from './tender';
 
 const MS_PER_MINUTE = 60_000;
 /** Each sale defaults to the next event if it starts within this time. */
-const SOON_MS = 24 * 60 * MS_PER_MINUTE;
+const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
 
-/** The cart, and the line that is being edited. */
 export type OrderEditor = ReturnType<typeof useOrder>;
 
-interface Chosen {
+interface LineSelection {
   readonly event: string;
   /** Null for the event's first category. */
   readonly category: string | null;
 }
 
-/** The cart. It is kept while other screens are open, and by the main process during a reload. */
-export function useOrder(all: readonly EventState[]) {
+/** Holds the cart. It survives a change of screen and, because the main process keeps a copy, a reload. */
+export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
-  const events = eventsOnSale(all, now);
+  const events = eventsOnSale(allEvents, now);
   const [cart, setCart] = useState<Cart>(() => savedTill().cart);
-  const [heldBy, setHeldBy] = useState(() => savedTill().hold);
-  const [chosen, setChosen] = useState<Chosen | null>(cart.at(-1) ?? null);
+  const [holdId, setHoldId] = useState(() => savedTill().hold);
+  const [selection, setSelection] = useState<LineSelection | null>(cart.at(-1) ?? null);
   const [typing, setTyping] = useState(false);
   const [tender, setTender] = useState(() => savedTill().tender);
   useEffect(() => {
-    keepTill({ cart: [...cart], hold: heldBy, tender });
-  }, [cart, heldBy, tender]);
+    keepTill({ cart: [...cart], hold: holdId, tender });
+  }, [cart, holdId, tender]);
 
-  const preset = events.find(canBeSold) ?? events[0];
-  // Keep the selected event: it must not change under the clerk's finger when it sells out.
-  if (chosen === null && preset !== undefined) setChosen({ event: preset.id, category: null });
-  const event = events.find(({ id }) => id === chosen?.event) ?? preset ?? null;
-  const category = event?.categories.find(({ id }) => id === chosen?.category) ?? event?.categories[0] ?? null;
+  const defaultEvent = events.find(canBeSold) ?? events[0];
+  // Pin the default as the selection, so that it does not switch to another event when this one sells out.
+  if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id, category: null });
+  const event = events.find(({ id }) => id === selection?.event) ?? defaultEvent ?? null;
+  const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;
 
-  const holds = all.flatMap((of) => (of.holds ?? []).map((hold) => ({ event: of.id, hold })));
-  const held = holds.find(({ hold }) => hold.id === heldBy) ?? null;
+  const holds = allEvents.flatMap((owner) => (owner.holds ?? []).map((hold) => ({ event: owner.id, hold })));
+  const activeHold = holds.find(({ hold }) => hold.id === holdId) ?? null;
   /** Sets the cart. If no line is for the hold's event, the hold is deselected, so that the next customer does not get its tickets. */
-  const put = (next: Cart, hold: string | undefined) => {
-    const of = holds.find((one) => one.hold.id === hold)?.event;
+  const updateCart = (next: Cart, hold: string | undefined) => {
+    const holdEvent = holds.find((entry) => entry.hold.id === hold)?.event;
     setCart(next);
-    setHeldBy(next.some((line) => line.event === of) ? (hold ?? null) : null);
+    setHoldId(next.some((line) => line.event === holdEvent) ? (hold ?? null) : null);
   };
-  const choose = (next: Chosen) => {
-    setChosen(next);
+  const select = (next: LineSelection) => {
+    setSelection(next);
     setTyping(false);
   };
   const quantity: Quantity =
     event === null || category === null ? { value: 0, typing } : { value: lineQuantity(cart, event.id, category.id), typing };
   return {
-    /** The events to sell, the next one first. */
     events,
     event,
     category,
-    /** The number of tickets in the selected category. */
     quantity,
     cart,
     tender,
     setTender,
-    chooseEvent: (id: string) => choose({ event: id, category: null }),
-    chooseCategory: (id: string) => event !== null && choose({ event: event.id, category: id }),
-    chooseLine: (line: string, of: string) => choose({ event: line, category: of }),
+    chooseEvent: (id: string) => select({ event: id, category: null }),
+    chooseCategory: (id: string) => event !== null && select({ event: event.id, category: id }),
+    chooseLine: (eventId: string, categoryId: string) => select({ event: eventId, category: categoryId }),
     setQuantity: (change: (old: Quantity) => Quantity) => {
       if (event === null || category === null) return;
       const next = change(quantity);
       setTyping(next.typing);
-      put(withLine(cart, { event: event.id, category: category.id, price: category.price }, next.value), held?.hold.id);
+      updateCart(withLine(cart, { event: event.id, category: category.id, price: category.price }, next.value), activeHold?.hold.id);
     },
     /** The hold that the tickets in the cart come from, or null. */
-    hold: held?.hold ?? null,
+    hold: activeHold?.hold ?? null,
     /** True if the cart was filled from a hold that has since been sold, been released or expired. */
-    holdEnded: heldBy !== null && held === null,
+    holdEnded: holdId !== null && activeHold === null,
     /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
     takeHold: ({ id, categories }: EventState, hold: Hold) => {
       const { id: category, price } = categories[0]!;
-      choose({ event: id, category: null });
-      if (held?.hold.id === hold.id) return;
-      // One sale takes from one hold.
-      const before = heldBy === null ? cart : [];
-      setCart(withLine(before, { event: id, category, price }, lineQuantity(before, id, category) + hold.n));
-      setHeldBy(hold.id);
+      select({ event: id, category: null });
+      if (activeHold?.hold.id === hold.id) return;
+      // A sale can draw on only one hold.
+      const baseCart = holdId === null ? cart : [];
+      setCart(withLine(baseCart, { event: id, category, price }, lineQuantity(baseCart, id, category) + hold.n));
+      setHoldId(hold.id);
       setTender(EXACT_CASH);
     },
     /** Replaces the cart, for example by a refused one. An empty one starts the next sale. */
     setCart: (next: Cart, hold?: string) => {
       setTyping(false);
-      put(next, hold ?? held?.hold.id);
+      updateCart(next, hold ?? activeHold?.hold.id);
       if (next.length > 0) return;
       // Reset the payment, the category and the event, so that they do not carry over to the next customer.
       setTender(EXACT_CASH);
-      const first = preset?.starts !== undefined && Date.parse(preset.starts) <= now + SOON_MS ? preset : event;
-      if (first !== null) choose({ event: first.id, category: null });
+      const nextEvent =
+        defaultEvent?.starts !== undefined && Date.parse(defaultEvent.starts) <= now + PRESELECT_WINDOW_MS ? defaultEvent : event;
+      if (nextEvent !== null) select({ event: nextEvent.id, category: null });
     },
   };
 }
@@ -110,7 +108,7 @@ export function savedTill(): Till {
 }
 
 /** Saves part of the till. The main process handles calls in order, so a sale that is saved before it is sent also arrives first. */
-export function keepTill(part: Partial<Till>): void {
-  const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...part });
+export function keepTill(patch: Partial<Till>): void {
+  const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...patch });
   if (till !== undefined) notify('keepTill', till);
 }

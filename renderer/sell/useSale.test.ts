@@ -37,15 +37,15 @@ describe('a sale', () => {
 
   it('only blocks the next one while its outcome is unknown', () => {
     expect([selling, checking].map(canBegin)).toEqual([false, false]);
-    const ends: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, sold), afterResponse(pending, refusal('sold_out'))];
-    expect(ends.map(canBegin)).toEqual([true, true, true]);
+    const finalStates: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, sold), afterResponse(pending, refusal('sold_out'))];
+    expect(finalStates.map(canBegin)).toEqual([true, true, true]);
   });
 
   it('offers the rest only if too few tickets are left', () => {
-    const offered = (reason: Reason, left: number) => reducedOffer(afterResponse(pending, refusal(reason, left)), []);
-    expect(offered('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
-    expect(offered('not_enough', 0)).toBeNull();
-    expect(offered('no_majority', 3)).toBeNull();
+    const offerFor = (reason: Reason, remaining: number) => reducedOffer(afterResponse(pending, refusal(reason, remaining)), []);
+    expect(offerFor('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
+    expect(offerFor('not_enough', 0)).toBeNull();
+    expect(offerFor('no_majority', 3)).toBeNull();
     expect(reducedOffer(selling, [])).toBeNull();
   });
 
@@ -55,25 +55,26 @@ describe('a sale', () => {
       items: [...items, { event: 'demo', category: 'child', n: 2, price: 0 }, { event: 'final', category: 'adult', n: 1, price: 0 }],
     };
     const refused: SaleState = { kind: 'refused', refusal: refusal('not_enough', 6) as never, pending: { id: 'w1-x', order } };
-    const left = (demo: number) => [
+    const stock = (demo: number) => [
       { id: 'demo', remaining: demo },
       { id: 'final', remaining: 9 },
     ];
-    expect(reducedOffer(refused, left(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
+    expect(reducedOffer(refused, stock(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
     // Another kiosk gave some back meanwhile: the same order may be tried again as it is.
-    expect(reducedOffer(refused, left(7))).toBeNull();
+    expect(reducedOffer(refused, stock(7))).toBeNull();
   });
 });
 
 describe('after a reload', () => {
-  const kept = (state: SaleState) => tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: toPendingSale(state) }))).pending;
+  const roundTrip = (state: SaleState) =>
+    tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: toPendingSale(state) }))).pending;
 
   it('a sale in progress continues with the same request id', () => {
-    expect(kept(selling)).toEqual(pending);
+    expect(roundTrip(selling)).toEqual(pending);
   });
 
   it('a finished sale is not continued', () => {
-    expect(kept(afterResponse(pending, sold))).toBeNull();
+    expect(roundTrip(afterResponse(pending, sold))).toBeNull();
   });
 
   it('the last sale is loaded from the log', () => {
@@ -91,8 +92,8 @@ describe('after a reload', () => {
 });
 
 describe('the last sale', () => {
-  const two = { ...sold, tickets: [1, 2] };
-  const state: SaleState = { kind: 'sold', sold: two, fresh: true, printed: false };
+  const twoTickets = { ...sold, tickets: [1, 2] };
+  const state: SaleState = { kind: 'sold', sold: twoTickets, fresh: true, printed: false };
   const view = (status: string, confirmed: boolean[], states = ['good', 'good']) =>
     ({ sale: '2.1', status, payment: sold.payment, items: [{ states, confirmed, tickets: [1, 2], price: 500 }] }) as unknown as SaleView;
 
@@ -100,7 +101,7 @@ describe('the last sale', () => {
     expect(afterChange(state, view('live', [true, false]))).toBe(state);
     expect(afterChange(state, view('live', [true, true]))).toEqual({ ...state, printed: true });
     expect(afterChange(state, view('live', [true, false], ['good', 'void']))).toMatchObject({ printed: true });
-    expect(afterChange(state, view('void', [true, true]))).toEqual({ kind: 'undone', sold: two });
+    expect(afterChange(state, view('void', [true, true]))).toEqual({ kind: 'undone', sold: twoTickets });
   });
 
   it('is shown without the tickets that were refunded', () => {

@@ -42,7 +42,6 @@ export function toPendingSale(state: SaleState): PendingSale | null {
   return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
 }
 
-/** The state after the final response to a sale. */
 export function afterResponse(pending: PendingSale, response: Response): SaleState {
   if (!response.ok)
     return response.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: response, pending };
@@ -51,8 +50,8 @@ export function afterResponse(pending: PendingSale, response: Response): SaleSta
 }
 
 /**
- * The smaller cart to offer if fewer tickets are left; null for none. The refusal only has the count of the first event that fell short.
- * For the others this kiosk's own counts are used.
+ * Returns a smaller cart to offer after a `not_enough` refusal, or null. The refusal has the count of only one event, so an order for
+ * several events uses this kiosk's own counts.
  */
 export function reducedOffer(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
@@ -60,29 +59,29 @@ export function reducedOffer(state: SaleState, events: readonly Pick<EventState,
   const counts = countsByEvent(pending.order.items);
   let cart: Cart = pending.order.items;
   for (const [event, n] of counts) {
-    const left = counts.size === 1 ? refusal.remaining : events.find(({ id }) => id === event)?.remaining;
-    if (left !== undefined && left < n) cart = limitCart(cart, event, left);
+    const remaining = counts.size === 1 ? refusal.remaining : events.find(({ id }) => id === event)?.remaining;
+    if (remaining !== undefined && remaining < n) cart = limitCart(cart, event, remaining);
   }
   return cart.length === 0 || cart === pending.order.items ? null : cart;
 }
 
-/** A sale from the log, as the screen shows it: without refunded tickets. */
+/** Converts a sale for the result panel, omitting its refunded tickets. */
 export function toSold({ sale, slot, items, payment, unreported }: SaleView): Sold {
-  const left = items
-    .map((item) => ({ ...item, tickets: item.tickets.filter((_, place) => item.states[place] !== 'void') }))
+  const validItems = items
+    .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
     .filter(({ tickets }) => tickets.length > 0);
   return {
     sale,
     slot,
     ...(unreported ? { unreported } : {}),
-    total: left.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
+    total: validItems.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
     // The change applied to the whole sale, so hide it after a partial refund.
     payment:
-      left.length === items.length && left.every(({ tickets }, index) => tickets.length === items[index]!.tickets.length)
+      validItems.length === items.length && validItems.every(({ tickets }, index) => tickets.length === items[index]!.tickets.length)
         ? payment
         : { ...payment, change: 0 },
-    tickets: left.flatMap(({ tickets }) => tickets),
-    items: left.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets })),
+    tickets: validItems.flatMap(({ tickets }) => tickets),
+    items: validItems.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets })),
   };
 }
 
@@ -90,13 +89,13 @@ export function toSold({ sale, slot, items, payment, unreported }: SaleView): So
 export function afterChange(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
-  const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, place) => ticket === 'void' || confirmed[place]));
+  const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, index) => ticket === 'void' || confirmed[index]));
   const sold = toSold(sale);
-  const same =
+  const isUnchanged =
     sold.unreported === state.sold.unreported &&
     sold.tickets.length === state.sold.tickets.length &&
     sold.payment.kind === state.sold.payment.kind;
-  return printed === state.printed && same ? state : { ...state, printed, sold: same ? state.sold : sold };
+  return printed === state.printed && isUnchanged ? state : { ...state, printed, sold: isUnchanged ? state.sold : sold };
 }
 
 /** Whether a new sale can begin, which is once the previous one has its response. */
@@ -106,73 +105,69 @@ export function canBegin(state: SaleState): boolean {
 
 export type Sale = ReturnType<typeof useSale>;
 
-/**
- * The current sale: one at a time per window. After a reload it continues.
- * @param ordering the next order is being typed
- */
-export function useSale(view: KioskView, ordering: boolean) {
+/** Runs the window's sales, one at a time, and resumes a pending one after a reload. `isOrdering` is true while the cart has items. */
+export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
-  const [{ pending: resumed, last }] = useState(savedTill);
+  const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
   /** Null at first, unless a sale is resumed. While it is null, the last sale from before the reload or lock is looked up. */
-  const [saved, setState] = useState<SaleState | null>(resumed && { kind: 'selling', pending: resumed });
+  const [stored, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 
-  const current = useSaleView(saved === null ? last : saved.kind === 'sold' ? saved.sold.sale : null);
-  if (saved === null && current?.status === 'live') setState({ kind: 'sold', sold: toSold(current), fresh: false, printed: false });
-  if (saved !== null && current !== null && afterChange(saved, current) !== saved) setState(afterChange(saved, current));
+  const loggedSale = useSaleView(stored === null ? lastSaleId : stored.kind === 'sold' ? stored.sold.sale : null);
+  if (stored === null && loggedSale?.status === 'live') setState({ kind: 'sold', sold: toSold(loggedSale), fresh: false, printed: false });
+  if (stored !== null && loggedSale !== null && afterChange(stored, loggedSale) !== stored) setState(afterChange(stored, loggedSale));
   const state: SaleState =
-    saved?.kind === 'selling' && buy.delayed !== null
-      ? { ...saved, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
-      : (saved ?? { kind: 'idle' });
+    stored?.kind === 'selling' && buy.delayed !== null
+      ? { ...stored, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
+      : (stored ?? { kind: 'idle' });
 
-  const enter = (next: SaleState) => {
+  const transition = (next: SaleState) => {
     keepTill({ pending: toPendingSale(next), last: next.kind === 'sold' ? next.sold.sale : null });
     setState(next);
   };
   const sell = async (pending: PendingSale) => {
-    enter({ kind: 'selling', pending });
+    transition({ kind: 'selling', pending });
     const items = pending.order.items.map(({ event, category, n }) => ({ event, category, n }));
     const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items });
-    if (response !== null) enter(afterResponse(pending, response));
+    if (response !== null) transition(afterResponse(pending, response));
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, with the same request id
   useEffect(() => {
-    if (resumed !== null) void sell(resumed);
+    if (resumedSale !== null) void sell(resumedSale);
   }, []);
 
   // Offline, a cancellation gets no response. Once it is saved, the sale moves to Messages, and the next one can begin.
-  const abandoned = isOffline(view) && state.kind === 'cancelling' ? state.pending : null;
+  const abandonedSale = isOffline(view) && state.kind === 'cancelling' ? state.pending : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each sale
   useEffect(() => {
-    if (abandoned === null) return;
-    const { kind } = abandoned.order.payment;
+    if (abandonedSale === null) return;
+    const { kind } = abandonedSale.order.payment;
     toast(messages.reserve.cancelled + (kind === 'card' || kind === 'split' ? ` ${messages.payment.charged}` : ''));
     buy.detach();
-    enter({ kind: 'idle' });
-  }, [abandoned]);
+    transition({ kind: 'idle' });
+  }, [abandonedSale]);
 
   const sound = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
   useEffect(() => {
     if (sound !== null) play(sound);
   }, [sound]);
 
-  const [unseen, setUnseen] = useState<SaleState | null>(null);
+  const [unseenRefusal, setUnseenRefusal] = useState<SaleState | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the cart at the time of the response counts
   useEffect(() => {
-    if (saved?.kind === 'refused' && ordering) setUnseen(saved);
-  }, [saved]);
+    if (stored?.kind === 'refused' && isOrdering) setUnseenRefusal(stored);
+  }, [stored]);
 
-  const [undone, setUndone] = useState<string | null>(null);
-  /** The sale in the result panel. */
-  const shown = useRef<string>(undefined);
-  shown.current = 'sold' in state && !ordering ? state.sold.sale : undefined;
+  const [undoneSaleId, setUndoneSaleId] = useState<string | null>(null);
+  const visibleSaleId = useRef<string>(undefined);
+  visibleSaleId.current = 'sold' in state && !isOrdering ? state.sold.sale : undefined;
   return {
     state,
     /** The kiosks that have reported the last sale, even if they are offline now. */
-    agreed: useAgreed(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
+    agreed: useAgreedKiosks(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal came while the next order was being typed. It stays until the clerk has seen it. */
-    unseen: unseen === state,
+    unseen: unseenRefusal === state,
     /** True if the last sale was undone here, so that this clerk gives the money back. */
-    undoneHere: state.kind === 'undone' && state.sold.sale === undone,
+    undoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
     /** The dialog that shows "Checking" while an undo is delayed. */
     dialog: refund.dialog,
     begin(order: Order) {
@@ -185,25 +180,25 @@ export function useSale(view: KioskView, ordering: boolean) {
       const response = await cancel.run({ op: 'cancel', target: state.pending.id });
       if (response?.ok === false) toast(refusalError(response));
     },
-    dismiss: () => canBegin(state) && enter({ kind: 'idle' }),
+    dismiss: () => canBegin(state) && transition({ kind: 'idle' }),
     /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
     async undo(sale: string) {
       // Offline, the refund dialog explains that this has to wait.
       if (isOffline(view)) return true;
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';
-      setUndone(sale);
-      if (shown.current !== sale) toast(refundedText(response.refund.cash, response.refund.card, view.site.currency));
+      setUndoneSaleId(sale);
+      if (visibleSaleId.current !== sale) toast(refundedText(response.refund.cash, response.refund.card, view.site.currency));
       return false;
     },
   };
 }
 
-function useAgreed(kiosks: readonly KioskSummary[], slot: Slot | null): readonly KioskId[] {
-  const [seen, setSeen] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
+function useAgreedKiosks(kiosks: readonly KioskSummary[], slot: Slot | null): readonly KioskId[] {
+  const [agreement, setAgreement] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
   if (slot === null) return [];
-  const ids = seen?.slot === slot ? seen.ids : [];
-  const fresh = kiosks.filter((kiosk) => replicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
-  if (fresh.length > 0) setSeen({ slot, ids: [...ids, ...fresh.map(({ id }) => id)] });
+  const ids = agreement?.slot === slot ? agreement.ids : [];
+  const newlyAgreed = kiosks.filter((kiosk) => replicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
+  if (newlyAgreed.length > 0) setAgreement({ slot, ids: [...ids, ...newlyAgreed.map(({ id }) => id)] });
   return ids;
 }

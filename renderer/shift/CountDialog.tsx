@@ -18,8 +18,7 @@ import { openedText } from './ShiftReport';
 
 interface CountDialogProps {
   readonly shift: ShiftView;
-  /** Whether the drawer belongs to another clerk. */
-  readonly isOther: boolean;
+  readonly isOtherClerk: boolean;
   readonly view: KioskView;
   readonly onDone: () => void;
   readonly onClose: () => void;
@@ -29,16 +28,15 @@ interface CountDialogProps {
  * Counts the drawer by notes and coins, and closes its shift. The expected amount is hidden; if the count differs, the clerk is asked to
  * count again.
  */
-export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDialogProps) {
+export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: CountDialogProps) {
   const { currency } = view.site;
-  const pieces = denominations(currency);
-  /** Null until something was counted. */
+  const faceValues = denominations(currency);
   const [counts, setCounts] = useState<readonly number[] | null>(null);
-  const [differs, setDiffers] = useState(false);
-  const counted = countedCents(pieces, counts ?? []);
+  const [hasMismatch, setMismatch] = useState(false);
+  const counted = countedCents(faceValues, counts ?? []);
   const { run, busy, error, dialog } = useAction(onClose);
-  const isOver = shift.closed !== null && !busy;
-  const blocked = busy || isOver || counts === null;
+  const alreadyClosed = shift.closed !== null && !busy;
+  const blocked = busy || alreadyClosed || counts === null;
   const close = async () => {
     const response = await run({ op: 'shift', action: { kind: 'close', counted, shift: shift.shift } });
     if (response?.ok) onDone();
@@ -46,32 +44,32 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (blocked) return;
-    if (differs) setDiffers(false);
+    if (hasMismatch) setMismatch(false);
     else if (counted === shift.expected) void close();
-    else setDiffers(true);
+    else setMismatch(true);
   };
   const texts = messages.shift.count;
   if (isOffline(view) && counts === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
-    <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : texts.title} onClose={onClose}>
-      {isOver || differs ? (
+    <Dialog title={isOtherClerk ? messages.shift.closeFor(shift.shift) : texts.title} onClose={onClose}>
+      {alreadyClosed || hasMismatch ? (
         <p className="count-text dialog-warning" role="status">
-          {isOver ? texts.over : texts.differs}
+          {alreadyClosed ? texts.over : texts.differs}
         </p>
       ) : (
         <p className="count-text">
-          {isOther && `${openedText(shift, view)} `}
+          {isOtherClerk && `${openedText(shift, view)} `}
           {texts.text}
         </p>
       )}
       <form className="form" id="count" onSubmit={submit}>
         <CashCount
-          pieces={pieces}
+          faceValues={faceValues}
           currency={currency}
           counts={counts ?? []}
           onCounts={(next) => {
             setCounts(next);
-            setDiffers(false);
+            setMismatch(false);
           }}
         />
         <ErrorLine error={error} />
@@ -80,7 +78,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
         <p className="count-total numeric">
           {messages.shift.counted} <strong>{formatMoney(counted, currency)}</strong>
         </p>
-        {differs && (
+        {hasMismatch && (
           <Button kind="danger" disabled={blocked} onClick={() => void close()}>
             {texts.closeWith(formatMoney(counted, currency))}
           </Button>
@@ -90,10 +88,10 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
           type="submit"
           form="count"
           kind="primary"
-          onClick={(click) => differs && isRepeatedTap(click) && click.preventDefault()}
+          onClick={(click) => hasMismatch && isRepeatedTap(click) && click.preventDefault()}
           disabled={blocked}
         >
-          {differs ? texts.again : texts.done}
+          {hasMismatch ? texts.again : texts.done}
         </Button>
       </div>
       {dialog}
@@ -102,48 +100,48 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
 }
 
 interface CashCountProps {
-  readonly pieces: readonly number[];
+  readonly faceValues: readonly number[];
   readonly currency: string;
   readonly counts: readonly number[];
   readonly onCounts: (counts: readonly number[] | null) => void;
 }
 
-/** How many there are of each note and coin, and another amount. The keypad types into the chosen one. */
-function CashCount({ pieces, currency, counts, onCounts }: CashCountProps) {
-  const [chosen, setChosen] = useState(0);
+/** A count field for each note and coin, plus one for any other amount. The keypad types into the active field. */
+function CashCount({ faceValues, currency, counts, onCounts }: CashCountProps) {
+  const [activeCell, setActiveCell] = useState(0);
   const cells = useRef<HTMLDivElement>(null);
   const focus = (index: number) => cells.current?.querySelectorAll<HTMLElement>('[role=spinbutton]')[index]?.focus();
   useEffect(() => {
     cells.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
-  const change = (index: number, to: number, restored = false) => {
-    const next = [...pieces, 0].map((_, place) => (place === index ? to : (counts[place] ?? 0)));
+  const setCount = (index: number, count: number, restored = false) => {
+    const next = [...faceValues, 0].map((_, cell) => (cell === index ? count : (counts[cell] ?? 0)));
     onCounts(restored && next.every((n) => n === 0) ? null : next);
   };
-  const onKey = (index: number) => (key: KeyboardEvent<HTMLElement>) => {
-    if (key.key === 'ArrowDown' || key.key === 'ArrowRight') focus(index + 1);
-    else if (key.key === 'ArrowUp' || key.key === 'ArrowLeft') focus(index - 1);
-    else if (key.key === 'Enter') key.currentTarget.closest('form')?.requestSubmit();
+  const onKey = (index: number) => (event: KeyboardEvent<HTMLElement>) => {
+    if (event.key === 'ArrowDown' || event.key === 'ArrowRight') focus(index + 1);
+    else if (event.key === 'ArrowUp' || event.key === 'ArrowLeft') focus(index - 1);
+    else if (event.key === 'Enter') event.currentTarget.closest('form')?.requestSubmit();
     else return;
-    key.preventDefault();
+    event.preventDefault();
   };
   return (
     <div className="count">
       <div className="count-cells" ref={cells}>
-        {[...pieces, null].map((piece, index) => {
-          const label = piece === null ? messages.shift.count.other : formatMoney(piece, currency);
+        {[...faceValues, null].map((faceValue, index) => {
+          const label = faceValue === null ? messages.shift.count.other : formatMoney(faceValue, currency);
           const n = counts[index] ?? 0;
-          const value = piece === null ? formatMoney(n, currency) : `× ${n}`;
+          const value = faceValue === null ? formatMoney(n, currency) : `× ${n}`;
           return (
             <NumberField
               key={label}
               label={label}
               value={n}
               text={value}
-              className={`count-cell flex-row numeric ${index === chosen ? 'count-chosen' : ''}`}
-              onValue={(to, restored) => change(index, to, restored)}
+              className={`count-cell flex-row numeric ${index === activeCell ? 'count-chosen' : ''}`}
+              onValue={(count, restored) => setCount(index, count, restored)}
               onKey={onKey(index)}
-              onFocus={() => setChosen(index)}
+              onFocus={() => setActiveCell(index)}
             >
               <span>{label}</span>
               <strong>{value}</strong>
@@ -152,9 +150,9 @@ function CashCount({ pieces, currency, counts, onCounts }: CashCountProps) {
         })}
       </div>
       <Keypad
-        onDigit={(digit) => change(chosen, typeCents(counts[chosen] ?? 0, digit))}
-        onErase={() => change(chosen, eraseCents(counts[chosen] ?? 0))}
-        corner={{ label: messages.shift.count.next, onPress: () => focus((chosen + 1) % (pieces.length + 1)) }}
+        onDigit={(digit) => setCount(activeCell, typeCents(counts[activeCell] ?? 0, digit))}
+        onErase={() => setCount(activeCell, eraseCents(counts[activeCell] ?? 0))}
+        corner={{ label: messages.shift.count.next, onPress: () => focus((activeCell + 1) % (faceValues.length + 1)) }}
       />
     </div>
   );

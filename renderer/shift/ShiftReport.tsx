@@ -29,7 +29,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
             ` ${messages.shift.closedAt(findName(view.session.clerks, shift.closed.clerk), formatTimestamp(shift.closed.at, timeZone))}`}
         </p>
       </header>
-      {shift.closed === null && <Unreported shift={shift} view={view} />}
+      {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
       <dl className="sums flex-column">
         <Sum label={messages.shift.expected} strong>
           {cash(shift.expected)}
@@ -79,15 +79,15 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
 }
 
 /** An X report comes from the log, which lacks the sales of a kiosk that is cut off. */
-function Unreported({ shift: { kiosk, shift }, view }: ShiftReportProps) {
+function UnreportedWarning({ shift: { kiosk, shift }, view }: ShiftReportProps) {
   const cash = useUnreportedCash(view, shift);
   if (kiosk !== view.kiosk.id) return mightBeOffline(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
   const sales = view.reserve?.unreported.length ?? 0;
-  const more = cash ? messages.reserve.cashNotInReport(formatMoney(cash, view.site.currency)) : '';
+  const cashText = cash ? messages.reserve.cashNotInReport(formatMoney(cash, view.site.currency)) : '';
   return (
     sales > 0 && (
       <p className="dialog-warning">
-        {messages.reserve.notInReport(sales)} {more}
+        {messages.reserve.notInReport(sales)} {cashText}
       </p>
     )
   );
@@ -97,26 +97,26 @@ function Unreported({ shift: { kiosk, shift }, view }: ShiftReportProps) {
 function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: ShiftView; readonly cash: (cents: number) => string }) {
   if (closed === null) return null;
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
-  const rows = (since: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
-    SHIFT_KINDS.filter((kind) => since[kind].sales > 0).map((kind) => (
-      <Sum key={kind} label={label(since[kind].sales, messages.payment.kinds[kind])}>
-        {cash(sign * since[kind].cents || 0)}
+  const rows = (sums: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
+    SHIFT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => (
+      <Sum key={kind} label={label(sums[kind].sales, messages.payment.kinds[kind])}>
+        {cash(sign * sums[kind].cents || 0)}
       </Sum>
     ));
-  const more = cashSince(closed);
+  const adjustment = cashSince(closed);
   return (
     <>
       {cancelled && rows(cancelled, messages.shift.cancelledSince, -1)}
       {reported && rows(reported, messages.reserve.reportedSince, 1)}
-      {more !== 0 && (
+      {adjustment !== 0 && (
         <>
-          <Sum label={reported ? messages.reserve.expectedWith : messages.shift.expectedWithout}>{cash(expected + more)}</Sum>
+          <Sum label={reported ? messages.reserve.expectedWith : messages.shift.expectedWithout}>{cash(expected + adjustment)}</Sum>
           <Sum
             label={reported ? messages.reserve.differenceWith : messages.shift.differenceWithout}
             strong
-            tone={closed.difference === more ? 'good' : 'bad'}
+            tone={closed.difference === adjustment ? 'good' : 'bad'}
           >
-            {cash(closed.difference - more)}
+            {cash(closed.difference - adjustment)}
           </Sum>
         </>
       )}
@@ -124,12 +124,11 @@ function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: S
   );
 }
 
-/** The cents that later reports and cancellations add to what a closed shift expected. */
+/** Returns how much the sales reported or cancelled after closing change a shift's expected cash, in cents. */
 export function cashSince({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
   return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }
 
-/** The clerk and the time of opening. */
 export function openedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskView): string {
   return messages.shift.opened(findName(view.session.clerks, clerk), kiosk, formatTimestamp(openedAt, view.site.timeZone));
 }
@@ -155,7 +154,7 @@ function Sum({ label, strong = false, tone, children }: SumProps) {
   );
 }
 
-/** The cents that this kiosk's unreported sales brought to the drawer of a shift; null while that is not known. */
+/** Returns the cash, in cents, that this kiosk's unreported sales added to a shift's drawer, or null while loading. */
 function useUnreportedCash({ reserve, site }: KioskView, shift: number): number | null {
   const sales = useQueries({ queries: (reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
   if (sales.some(({ isSuccess }) => !isSuccess)) return null;

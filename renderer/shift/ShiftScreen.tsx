@@ -15,32 +15,33 @@ import { EmptyState, PageHead, ScrollRegion } from '../ui/layout';
 import { CountDialog } from './CountDialog';
 import { cashSince, ShiftReport } from './ShiftReport';
 
-/** Number of earlier shifts in the list. */
-const LISTED = 50;
+const SHIFTS_MAX = 50;
 
-/** The clerk's shift and drawer, with all reports. */
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session, site } = view;
   const [step, setStep] = useState<Step | null>(null);
   /** The shift whose drawer is being counted: the clerk's own, or one that another has left open. */
-  const [counting, setCounting] = useState<ShiftView | null>(null);
+  const [shiftToCount, setShiftToCount] = useState<ShiftView | null>(null);
   /** The shift that was just closed here, for its Z report. */
-  const [closed, setClosed] = useState<number | null>(null);
+  const [closedNumber, setClosedNumber] = useState<number | null>(null);
   // When the clerk's next shift is opened, here or elsewhere, the screen shows that one.
-  const [newest, setNewest] = useState(session.shift?.shift);
-  if (session.shift !== null && session.shift.shift !== newest) {
-    setNewest(session.shift.shift);
-    setClosed(null);
+  const [latestNumber, setLatestNumber] = useState(session.shift?.shift);
+  if (session.shift !== null && session.shift.shift !== latestNumber) {
+    setLatestNumber(session.shift.shift);
+    setClosedNumber(null);
   }
-  const zReport = useShift(closed);
-  const counted = useShift(counting?.shift ?? null);
+  const zReport = useShift(closedNumber);
+  const liveShift = useShift(shiftToCount?.shift ?? null);
   const mayList = allows(session, ['reports']);
-  const { data: shifts = null, error } = useQuery({ ...routeQuery('shifts', { before: null, limit: LISTED }), enabled: mayList });
-  const [selected, setSelected] = useState<number | null>(null);
+  const { data: shifts = null, error } = useQuery({
+    ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }),
+    enabled: mayList,
+  });
+  const [selectedNumber, setSelectedNumber] = useState<number | null>(null);
 
-  const listed = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
-  const own = closed === null ? session.shift : zReport;
-  const shown = selected === null ? own : listed(selected);
+  const findShift = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
+  const ownShift = closedNumber === null ? session.shift : zReport;
+  const report = selectedNumber === null ? ownShift : findShift(selectedNumber);
   return (
     <div className="page shift">
       <PageHead title={messages.shift.title}>
@@ -56,7 +57,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             <Button icon={ArrowUpFromLine} onClick={() => setStep('out')}>
               {messages.shift.out}
             </Button>
-            <Button kind="primary" icon={LockKeyhole} onClick={() => setCounting(session.shift)}>
+            <Button kind="primary" icon={LockKeyhole} onClick={() => setShiftToCount(session.shift)}>
               {messages.shift.close}
             </Button>
           </>
@@ -65,17 +66,19 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       <ErrorLine error={error} />
       <div className="shift-columns">
         <div className="card shift-shown printable">
-          {counting !== null ? null : shown === null ? (
+          {shiftToCount !== null ? null : report === null ? (
             <EmptyState title={messages.shift.none} hint={messages.shift.noneHint} />
           ) : (
             <>
-              <ShiftReport shift={shown} view={view} />
-              {shown.closed === null && shown.shift !== session.shift?.shift && session.clerk?.permissions.includes('clerks') === true && (
-                <Button icon={LockKeyhole} className="not-printed" onClick={() => setCounting(shown)}>
-                  {messages.shift.closeFor(shown.shift)}
-                </Button>
-              )}
-              <PdfButton name={shown.closed === null ? `x-report-shift-${shown.shift}` : `z-report-${shown.closed.z}`} />
+              <ShiftReport shift={report} view={view} />
+              {report.closed === null &&
+                report.shift !== session.shift?.shift &&
+                session.clerk?.permissions.includes('clerks') === true && (
+                  <Button icon={LockKeyhole} className="not-printed" onClick={() => setShiftToCount(report)}>
+                    {messages.shift.closeFor(report.shift)}
+                  </Button>
+                )}
+              <PdfButton name={report.closed === null ? `x-report-shift-${report.shift}` : `z-report-${report.closed.z}`} />
             </>
           )}
         </div>
@@ -90,8 +93,8 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                   <button
                     type="button"
                     className="row-button flex-row"
-                    aria-pressed={shift.shift === shown?.shift}
-                    onClick={() => setSelected(shift.shift)}
+                    aria-pressed={shift.shift === report?.shift}
+                    onClick={() => setSelectedNumber(shift.shift)}
                   >
                     <FileText aria-hidden="true" />
                     <span className="row-text">
@@ -119,24 +122,24 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           view={view}
           onDone={() => {
             setStep(null);
-            setSelected(null);
-            setClosed(null);
+            setSelectedNumber(null);
+            setClosedNumber(null);
           }}
           onClose={() => setStep(null)}
         />
       )}
-      {counting !== null && (
+      {shiftToCount !== null && (
         <CountDialog
           // Sales may go on while the drawer is counted.
-          shift={counting.shift === session.shift?.shift ? session.shift : (counted ?? counting)}
-          isOther={counting.shift !== session.shift?.shift}
+          shift={shiftToCount.shift === session.shift?.shift ? session.shift : (liveShift ?? shiftToCount)}
+          isOtherClerk={shiftToCount.shift !== session.shift?.shift}
           view={view}
           onDone={() => {
-            setCounting(null);
-            setSelected(null);
-            setClosed(counting.shift);
+            setShiftToCount(null);
+            setSelectedNumber(null);
+            setClosedNumber(shiftToCount.shift);
           }}
-          onClose={() => setCounting(null)}
+          onClose={() => setShiftToCount(null)}
         />
       )}
     </div>

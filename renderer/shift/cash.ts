@@ -1,7 +1,7 @@
 import { parseMoney } from '../../shared/domain/money';
 
 /** Notes and coins, the largest first. Any that are not listed can be entered as "other amount". */
-const PIECES: Readonly<Record<string, string>> = {
+const DENOMINATIONS: Readonly<Record<string, string>> = {
   AUD: '100 50 20 10 5 2 1 0.50 0.20 0.10 0.05',
   CAD: '100 50 20 10 5 2 1 0.25 0.10 0.05',
   CHF: '200 100 50 20 10 5 2 1 0.50 0.20 0.10 0.05',
@@ -18,14 +18,13 @@ const PIECES: Readonly<Record<string, string>> = {
   SEK: '1000 500 200 100 50 20 10 5 2 1',
   USD: '100 50 20 10 5 2 1 0.50 0.25 0.10 0.05 0.01',
 };
-const COMMON = '1000 500 200 100 50 20 10 5 2 1';
+const DEFAULT_DENOMINATIONS = '1000 500 200 100 50 20 10 5 2 1';
 
-/** The notes and coins of a currency, in cents. */
 export function denominations(currency: string): readonly number[] {
-  return (PIECES[currency] ?? COMMON).split(' ').map((text) => parseMoney(text, currency)!);
+  return (DENOMINATIONS[currency] ?? DEFAULT_DENOMINATIONS).split(' ').map((text) => parseMoney(text, currency)!);
 }
 
 /** Adds up a count in cents. `counts` has the number of each note and coin, followed by any other amount in cents. */
-export function countedCents(pieces: readonly number[], counts: readonly number[]): number {
-  return counts.reduce((sum, n, index) => sum + n * (pieces[index] ?? 1), 0);
+export function countedCents(faceValues: readonly number[], counts: readonly number[]): number {
+  return counts.reduce((sum, n, index) => sum + n * (faceValues[index] ?? 1), 0);
 }

@@ -27,7 +27,7 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
   const [step, setStep] = useState<Step | null>(null);
   if (windowMode() !== 'counter') return null;
   const close = () => setStep(null);
-  const end = (response: Response | null) => {
+  const handleResponse = (response: Response | null) => {
     if (response === null) close();
     else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', why: refusalError(response) });
   };
@@ -39,13 +39,13 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
       </button>
       {step?.kind === 'asked' &&
         (session.state === 'set_up' ? (
-          <ConfirmDialog onEnd={end} />
+          <ConfirmDialog onEnd={handleResponse} />
         ) : (
           <ApprovalDialog
             request={STOP}
             needs="kiosks"
             texts={{ title: messages.leave.title, text: messages.leave.text, allow: messages.leave.open }}
-            onEnd={end}
+            onEnd={handleResponse}
           />
         ))}
       {step?.kind === 'leaving' && (
@@ -72,11 +72,11 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
 
 /** A site without clerks has no PINs, so this only asks for confirmation. */
 function ConfirmDialog({ onEnd }: { onEnd: (response: Response | null) => void }) {
-  const leave = async () => onEnd(await send(STOP));
+  const stopKiosk = async () => onEnd(await send(STOP));
   return (
     <Dialog title={messages.leave.title} onClose={() => onEnd(null)}>
       <p>{messages.leave.noClerks}</p>
-      <DialogActions confirm={messages.leave.open} onConfirm={() => void leave()} />
+      <DialogActions confirm={messages.leave.open} onConfirm={() => void stopKiosk()} />
     </Dialog>
   );
 }

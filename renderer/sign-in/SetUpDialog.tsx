@@ -10,15 +10,14 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
 
-/** Creates the first manager of a site. */
 export function SetUpDialog({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState('');
   const [pin, setPin] = useState('');
-  const [again, setAgain] = useState('');
+  const [repeatedPin, setRepeatedPin] = useState('');
   const [field, setField] = useState<'pin' | 'again'>('pin');
   const { run, busy, error, dialog } = useAction(onClose);
-  const wrong = again.length >= pin.length && again !== pin;
-  const ready = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && again === pin;
+  const pinsDiffer = repeatedPin.length >= pin.length && repeatedPin !== pin;
+  const ready = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && repeatedPin === pin;
 
   const submit = async () => {
     if (!ready || busy) return;
@@ -42,18 +41,18 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
           <PinField label={messages.setUp.pin} pin={pin} onPin={setPin} keypad={false} focused={false} onFocus={() => setField('pin')} />
           <PinField
             label={messages.setUp.again}
-            pin={again}
-            onPin={setAgain}
+            pin={repeatedPin}
+            onPin={setRepeatedPin}
             keypad={false}
             focused={false}
             onFocus={() => setField('again')}
           />
         </div>
         <Keypad
-          onDigit={(digit) => (field === 'pin' ? setPin : setAgain)((old) => `${old}${digit}`.slice(0, PIN_DIGITS_MAX))}
-          onErase={() => (field === 'pin' ? setPin : setAgain)((old) => old.slice(0, -1))}
+          onDigit={(digit) => (field === 'pin' ? setPin : setRepeatedPin)((old) => `${old}${digit}`.slice(0, PIN_DIGITS_MAX))}
+          onErase={() => (field === 'pin' ? setPin : setRepeatedPin)((old) => old.slice(0, -1))}
         />
-        {wrong && again !== '' && <p className="dialog-warning">{messages.setUp.differ}</p>}
+        {pinsDiffer && repeatedPin !== '' && <p className="dialog-warning">{messages.setUp.differ}</p>}
         <ErrorLine error={error} />
       </DialogForm>
       <DialogActions close={messages.common.later} confirm={messages.setUp.create} disabled={!ready || busy} />

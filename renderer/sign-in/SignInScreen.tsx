@@ -21,12 +21,12 @@ type Failure = Extract<SignIn, { ok: false }>;
 /** Asks for a clerk and a PIN. A locked screen asks for the PIN of the clerk who locked it. */
 export function SignInScreen({ view }: { view: KioskView }) {
   const { session, kiosk } = view;
-  const active = session.clerks.filter((clerk) => clerk.active);
-  const locked = session.state === 'locked' ? session.clerk : null;
-  const [chosen, setChosen] = useState<string | null>(locked?.id ?? (active.length === 1 ? active[0]!.id : null));
+  const activeClerks = session.clerks.filter((clerk) => clerk.active);
+  const lockedClerk = session.state === 'locked' ? session.clerk : null;
+  const [selectedId, setSelectedId] = useState<string | null>(lockedClerk?.id ?? (activeClerks.length === 1 ? activeClerks[0]!.id : null));
   const [pin, setPin] = useState('');
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
-  const clerk = active.find(({ id }) => id === chosen) ?? null;
+  const clerk = activeClerks.find(({ id }) => id === selectedId) ?? null;
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -37,20 +37,20 @@ export function SignInScreen({ view }: { view: KioskView }) {
   return (
     <div className="sign-in">
       <section className="sign-in-clerks flex-column">
-        <h2>{locked === null ? messages.signIn.title : messages.signIn.locked}</h2>
+        <h2>{lockedClerk === null ? messages.signIn.title : messages.signIn.locked}</h2>
         <p className="sign-in-hint">
-          {locked === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(locked.name)}
+          {lockedClerk === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(lockedClerk.name)}
           {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
         <div className="sign-in-list scroll">
-          {active.map((one) => (
+          {activeClerks.map((option) => (
             <ClerkButton
-              key={one.id}
-              clerk={one}
-              chosen={one.id === chosen}
-              locked={one.id === locked?.id}
+              key={option.id}
+              clerk={option}
+              selected={option.id === selectedId}
+              locked={option.id === lockedClerk?.id}
               onChoose={() => {
-                setChosen(one.id);
+                setSelectedId(option.id);
                 setPin('');
                 reset();
               }}
@@ -66,7 +66,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
           <>
             <PinField key={clerk.id} label={messages.signIn.pin(clerk.name)} pin={pin} onPin={setPin} disabled={busy} />
             <Button type="submit" kind="primary" className="button-large" disabled={busy || pin.length < PIN_DIGITS_MIN}>
-              {busy ? messages.common.wait : locked?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
+              {busy ? messages.common.wait : lockedClerk?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
             </Button>
             <FailureLine failure={data?.ok === false ? data : null} />
             <ErrorLine error={error} />
@@ -79,28 +79,27 @@ export function SignInScreen({ view }: { view: KioskView }) {
 
 interface ClerkButtonProps {
   readonly clerk: ClerkView;
-  readonly chosen: boolean;
+  readonly selected: boolean;
   readonly locked: boolean;
   readonly onChoose: () => void;
 }
 
-function ClerkButton({ clerk, chosen, locked, onChoose }: ClerkButtonProps) {
+function ClerkButton({ clerk, selected, locked, onChoose }: ClerkButtonProps) {
   const Icon = locked ? Lock : UserRound;
   return (
-    <button type="button" className="clerk-button flex-row" aria-pressed={chosen} onClick={onChoose}>
+    <button type="button" className="clerk-button flex-row" aria-pressed={selected} onClick={onChoose}>
       <Icon aria-hidden="true" />
       <span>{clerk.name}</span>
     </button>
   );
 }
 
-/** Why the PIN was refused, with a countdown if the clerk has to wait. */
 function FailureLine({ failure }: { failure: Failure | null }) {
-  const [left, setLeft] = useState(0);
+  const [secondsLeft, setSecondsLeft] = useState(0);
   useEffect(() => {
     if (failure?.waitMs === undefined) return undefined;
-    const until = Date.now() + failure.waitMs;
-    const tick = () => setLeft(Math.max(0, Math.ceil((until - Date.now()) / MS_PER_SECOND)));
+    const deadline = Date.now() + failure.waitMs;
+    const tick = () => setSecondsLeft(Math.max(0, Math.ceil((deadline - Date.now()) / MS_PER_SECOND)));
     tick();
     const timer = setInterval(tick, MS_PER_SECOND);
     return () => clearInterval(timer);
@@ -108,7 +107,7 @@ function FailureLine({ failure }: { failure: Failure | null }) {
   if (failure === null) return null;
   return (
     <StatusLine tone="bad" icon={CircleAlert} data-testid="sign-in-failure">
-      <ErrorText error={signInError(failure, left)} />
+      <ErrorText error={signInError(failure, secondsLeft)} />
     </StatusLine>
   );
 }

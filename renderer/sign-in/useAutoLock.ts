@@ -4,28 +4,28 @@ import { useEffect } from '../ui/effects';
 const MS_PER_MINUTE = 60_000;
 /** Timers stop while the machine sleeps, so the time is checked regularly. */
 const POLL_MS = 1_000;
-const TOUCHES = ['pointerdown', 'keydown', 'wheel'] as const;
+const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
 
-/** Locks the screen after this many minutes without a touch, including sleep. The cart stays. 0 for never. */
+/** Locks the screen after this many minutes without input, counting time asleep. 0 disables the lock. */
 export function useAutoLock(minutes: number, signedIn: boolean): void {
   useEffect(() => {
     if (!signedIn || minutes === 0) return undefined;
-    let touched = now();
+    let lastInput = now();
     /** Locks the screen if the idle time is up, and returns whether it was. */
     const lockIfIdle = () => {
-      const over = idleMs(touched, now()) >= minutes * MS_PER_MINUTE;
-      if (over) notify('lock');
-      return over;
+      const isIdle = idleMs(lastInput, now()) >= minutes * MS_PER_MINUTE;
+      if (isIdle) notify('lock');
+      return isIdle;
     };
     // If the lock is due, the touch only locks the screen.
-    const touch = () => {
-      if (!lockIfIdle()) touched = now();
+    const onInput = () => {
+      if (!lockIfIdle()) lastInput = now();
     };
     const timer = setInterval(lockIfIdle, POLL_MS);
-    for (const name of TOUCHES) document.addEventListener(name, touch, { capture: true, passive: true });
+    for (const name of INPUT_EVENTS) document.addEventListener(name, onInput, { capture: true, passive: true });
     return () => {
       clearInterval(timer);
-      for (const name of TOUCHES) document.removeEventListener(name, touch, { capture: true });
+      for (const name of INPUT_EVENTS) document.removeEventListener(name, onInput, { capture: true });
     };
   }, [minutes, signedIn]);
 }

@@ -18,7 +18,7 @@ interface DialogProps {
 /** A modal dialog. The browser keeps the focus inside, Escape closes it, and the focus returns to where it was. */
 export function Dialog({ title, className = '', finished = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
-  const heading = useId();
+  const headingId = useId();
   const formId = useId();
   // Close it before it is removed from the page; otherwise the focus does not return.
   useLayoutEffect(() => {
@@ -29,13 +29,13 @@ export function Dialog({ title, className = '', finished = false, onClose, child
     return () => dialog?.close();
   }, []);
   // The close event is asynchronous, so the dialog may have been opened again by now.
-  const closed = () => {
+  const handleClose = () => {
     if (ref.current?.open === false) onClose();
   };
-  const touched = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
+  const handleClick = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
     const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
-    const beside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
-    if (!finished || !beside) return;
+    const isOutside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
+    if (!finished || !isOutside) return;
     flushSync(onClose);
     document.elementFromPoint(x, y)?.closest('button')?.click();
   };
@@ -43,13 +43,13 @@ export function Dialog({ title, className = '', finished = false, onClose, child
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does the same
     <dialog
       data-finished={finished}
-      onClick={touched}
+      onClick={handleClick}
       ref={ref}
       className={`dialog ${className}`}
-      aria-labelledby={heading}
-      onClose={closed}
+      aria-labelledby={headingId}
+      onClose={handleClose}
     >
-      <h2 id={heading}>{title}</h2>
+      <h2 id={headingId}>{title}</h2>
       <DialogContext.Provider value={{ formId, onClose }}>{children}</DialogContext.Provider>
     </dialog>
   );
@@ -74,7 +74,6 @@ interface DialogActionsProps {
   readonly close?: string;
   /** The label of the confirm button. Without it, there is no such button. */
   readonly confirm?: string | undefined;
-  /** Whether the confirm button is red. */
   readonly danger?: boolean;
   readonly disabled?: boolean;
   /** What the confirm button does. By default it submits the `DialogForm`. */
@@ -83,7 +82,6 @@ interface DialogActionsProps {
   readonly children?: ReactNode;
 }
 
-/** The row of buttons at the bottom of a dialog. */
 export function DialogActions({ close = messages.common.cancel, confirm, danger, disabled, onConfirm, children }: DialogActionsProps) {
   const { formId, onClose } = useContext(DialogContext);
   const action = onConfirm === undefined ? ({ type: 'submit', form: formId } as const) : { onClick: onConfirm };

@@ -12,21 +12,19 @@ export interface DisplayError {
   readonly format: () => string;
 }
 
-export function messageError(said: LocalizedMessage): DisplayError {
-  return { code: said.code, format: () => messages.formatMessage(said) };
+export function messageError(message: LocalizedMessage): DisplayError {
+  return { code: message.code, format: () => messages.formatMessage(message) };
 }
 
-/** Converts anything that a call has thrown. */
 export function toDisplayError(error: unknown): DisplayError {
   return messageError(describeError(error));
 }
 
-/** A refusal without a code has only its English text. */
+/** Converts a refusal. One without a message code is shown in English. */
 export function refusalError({ said, message }: Pick<Refusal, 'message' | 'said'>): DisplayError {
   return said === undefined ? { code: null, format: () => message } : messageError(said);
 }
 
-/** Creates an error for invalid input, which has no code. */
 export function inputError(format: () => string): DisplayError {
   return { code: null, format };
 }
@@ -34,7 +32,6 @@ export function inputError(format: () => string): DisplayError {
 /** This kiosk's number; null before the machine is set up. */
 export const KioskIdContext = createContext<number | null>(null);
 
-/** Shows an error: the reason and the remedy, then the kiosk and the code to quote to support. */
 export function ErrorText({ error: { code, format } }: { error: DisplayError }) {
   return (
     <span className="fault">
@@ -54,11 +51,11 @@ export function ErrorCode({ code }: { code: string }) {
 
 /** An error in its own line. If the same error happens again, it is shown and read out again. */
 export function ErrorLine({ error, className = 'job job-bad' }: { error: DisplayError | Error | null; className?: string }) {
-  const [shown, setShown] = useState({ error, count: 0 });
-  if (shown.error !== error) setShown({ error, count: shown.count + 1 });
+  const [occurrence, setOccurrence] = useState({ error, count: 0 });
+  if (occurrence.error !== error) setOccurrence({ error, count: occurrence.count + 1 });
   if (error === null) return null;
   return (
-    <p key={shown.count} className={className} role="alert">
+    <p key={occurrence.count} className={className} role="alert">
       <ErrorText error={error instanceof Error ? toDisplayError(error) : error} />
     </p>
   );

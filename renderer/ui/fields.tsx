@@ -43,7 +43,6 @@ export interface ChoiceProps<V extends string> {
   readonly onChange: (value: V) => void;
 }
 
-/** A drop-down list with its label. */
 export function SelectField<V extends string>({
   label,
   className = '',
@@ -65,7 +64,6 @@ export function SelectField<V extends string>({
   );
 }
 
-/** A row of radio buttons. */
 export function Segmented<V extends string>({ label, value, options, onChange }: ChoiceProps<V>) {
   const name = useId();
   return (
@@ -81,7 +79,6 @@ export function Segmented<V extends string>({ label, value, options, onChange }:
   );
 }
 
-/** Returns the options for these values, with their labels from a table of texts. */
 export function toOptions<V extends string>(values: readonly V[], labels: Readonly<Record<NoInfer<V>, string>>): readonly Option<V>[] {
   return values.map((value) => ({ value, label: labels[value] }));
 }

@@ -4,14 +4,14 @@ import { messages } from '../messages';
 /** The formatters created so far, by locale and options. They are cached because they are slow to create. */
 const formatters = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
 
-function numbers(options: Intl.NumberFormatOptions): Intl.NumberFormat {
+function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
   const key = `${messages.locale}n${JSON.stringify(options)}`;
   const format = formatters.get(key) ?? new Intl.NumberFormat(messages.locale, options);
   formatters.set(key, format);
   return format as Intl.NumberFormat;
 }
 
-function dates(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+function dateFormat(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = `${messages.locale}d${JSON.stringify(options)}`;
   const format = formatters.get(key) ?? new Intl.DateTimeFormat(messages.locale, options);
   formatters.set(key, format);
@@ -21,8 +21,8 @@ function dates(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
 /** Formats an amount in cents. `short` leaves out ".00", for buttons and chart axes. */
 export function formatMoney(cents: number, currency: string, short = false): string {
   const unit = centsPerUnit(currency);
-  const whole = short && cents % unit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
-  return numbers({ ...moneyFormat(currency), ...whole }).format(cents / unit);
+  const noDecimals = short && cents % unit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
+  return numberFormat({ ...moneyFormat(currency), ...noDecimals }).format(cents / unit);
 }
 
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
@@ -32,29 +32,27 @@ export function formatNarrowMoney(cents: number, currency: string, short = false
 
 /** Whether amounts are typed with a decimal comma in this language. */
 export function usesDecimalComma(): boolean {
-  return numbers({}).format(1.5).includes(',');
+  return numberFormat({}).format(1.5).includes(',');
 }
 
 export function formatNumber(value: number): string {
-  return numbers({}).format(value);
+  return numberFormat({}).format(value);
 }
 
 const MS_PER_HOUR = 3_600_000;
 
-/**
- * Formats an hour with its day, and adds the time zone if the hour occurs twice because the clocks went back. `from` is in ms since 1970.
- */
+/** Formats the hour that starts at `from`, with its day. Adds the time zone if the hour occurs twice because the clocks went back. */
 export function formatHour(from: number, timeZone: string): string {
-  const parts = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
-  const plain = dates(parts);
-  const text = plain.format(from);
-  const twice = [from - MS_PER_HOUR, from + MS_PER_HOUR].some((other) => plain.format(other) === text);
-  return twice ? dates({ ...parts, timeZoneName: 'short' }).format(from) : text;
+  const options = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
+  const formatter = dateFormat(options);
+  const text = formatter.format(from);
+  const isAmbiguous = [from - MS_PER_HOUR, from + MS_PER_HOUR].some((other) => formatter.format(other) === text);
+  return isAmbiguous ? dateFormat({ ...options, timeZoneName: 'short' }).format(from) : text;
 }
 
 /** Formats a date with its year. `at` is in ms since 1970. */
 export function formatDate(at: number, timeZone: string): string {
-  return dates({ timeZone, dateStyle: 'long' }).format(new Date(at));
+  return dateFormat({ timeZone, dateStyle: 'long' }).format(at);
 }
 
 /** The start of an event in the site's time zone, in the parts that its tile shows. */
@@ -68,10 +66,10 @@ export interface EventDate {
 
 export function formatEventDate(starts: string, timeZone: string, now: Date): EventDate {
   const at = new Date(starts);
-  const year = (date: Date) => dates({ timeZone, year: 'numeric' }).format(date);
-  const when = dates({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
-  const month = (date: Date) => dates({ timeZone, month: 'short' }).format(date);
-  const day = (date: Date) => dates({ timeZone, day: 'numeric' }).format(date);
+  const year = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
+  const when = dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
+  const month = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
+  const day = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);
   const isToday = [day, month, year].every((part) => part(at) === part(now));
   return {
     month: isToday ? messages.sales.periods.today : month(at),
@@ -82,19 +80,18 @@ export function formatEventDate(starts: string, timeZone: string, now: Date): Ev
 
 /** Formats an ISO 8601 time in full, with weekday, date and time of day. */
 export function formatFullDate(starts: string, timeZone: string): string {
-  return dates({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(starts));
+  return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(starts));
 }
 
 export function formatTime(at: Date, timeZone: string): string {
-  return dates({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
+  return dateFormat({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
-/** Makes a message of the kiosk start with a capital letter. */
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Formats a time to the second, with day and month. `at` is in ms since 1970. */
 export function formatTimestamp(at: number, timeZone: string): string {
-  return dates({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(new Date(at));
+  return dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(at);
 }

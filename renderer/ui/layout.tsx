@@ -1,7 +1,6 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 
-/** The title of a screen, with its buttons on the right. */
 export function PageHead({ title, children }: { title: string; children: ReactNode }) {
   return (
     <div className="page-head">
@@ -11,7 +10,6 @@ export function PageHead({ title, children }: { title: string; children: ReactNo
   );
 }
 
-/** Takes the place of a list that has no items. */
 export function EmptyState({ title, hint }: { title: string; hint: string }) {
   return (
     <div className="empty">

@@ -5,14 +5,13 @@ import type { SessionView } from './session';
 /** Who may use a route or a screen: anyone, even at a locked screen; any signed-in clerk; or a clerk with one of these permissions. */
 export type Access = 'anyone' | 'clerk' | readonly [Permission, ...Permission[]];
 
-/** Who may look up sales. */
 export const SALES_ACCESS: Access = ['sell', 'void', 'reprint', 'reports'];
 /** Who may see tickets and use the printer. A preview is a valid ticket, and so is a PDF. */
 export const PRINT_ACCESS: Access = ['sell', 'reprint'];
 
 type Session = Pick<SessionView, 'state' | 'clerk'>;
 
-/** Returns who uses the window; null if nobody is signed in or the screen is locked. */
+/** Returns the clerk who is using the window, or null if nobody is signed in or the screen is locked. */
 export function activeClerk({ state, clerk }: Session): ClerkView | null {
   return state === 'signed_in' || state === 'set_up' ? clerk : null;
 }

@@ -4,14 +4,12 @@ import { changesState } from '../commands/index';
 import { HELP_TEXT, parseLine } from './commandLine';
 import { requestSchema } from './requests';
 
-/** Parses a valid line, and returns its request. */
 function request(line: string): unknown {
   const parsed = parseLine(line, 'USD');
   if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message ?? 'empty'}`);
   return parsed.request;
 }
 
-/** Parses an invalid line, and returns the error message. */
 function refusal(line: string): string {
   const parsed = parseLine(line, 'USD');
   if (parsed === null || parsed.ok) throw new Error(`${line} is taken as ${JSON.stringify(parsed)}`);
@@ -150,9 +148,9 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['add_kiosk 0', 'a kiosk id is a whole number from 1 to 255, not "0"'],
     ['add_kiosk 256', 'a kiosk id is a whole number from 1 to 255, not "256"'],
     ['add_kiosk four', 'a kiosk id is a whole number from 1 to 255, not "four"'],
-    ...['here', ':7404', 'host:', 'host:0', 'host:65536', 'host:7404:1', '::1:7404', '[host]:7404', '[::1]', '-host:1'].map((where) => [
-      `add_kiosk 4 ${where}`,
-      `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not "${where}"`,
+    ...['here', ':7404', 'host:', 'host:0', 'host:65536', 'host:7404:1', '::1:7404', '[host]:7404', '[::1]', '-host:1'].map((address) => [
+      `add_kiosk 4 ${address}`,
+      `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not "${address}"`,
     ]),
     ['add_kiosk 4 host:1 more', 'add_kiosk takes a kiosk id and host:port; what is "more"?'],
     ['change', 'say which change: change add|remove|readmit|leader|address <kiosk_id>'],

@@ -3,7 +3,6 @@
 import type { Settings } from './settings';
 import type { Till } from './till';
 
-/** Settings of a new window. */
 export const DEFAULT_SETTINGS: Settings = { language: null, theme: 'system', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null };
 
 export const EMPTY_TILL: Till = { cart: [], hold: null, tender: { kind: 'cash', given: null }, pending: null, last: null };

@@ -12,7 +12,7 @@ export interface Route<Argument = never, Result = unknown> {
   /** Who may call it. This may depend on the argument. */
   readonly access: Access | ((argument: Argument) => Access);
   readonly schema: z.ZodType;
-  /** Handles a call. @throws AppError with a message for the clerk */
+  /** Handles a call. It throws an `AppError` to refuse it with a message for the clerk. */
   readonly handle: (argument: Argument) => Result;
 }
 
@@ -69,14 +69,12 @@ export interface ConsoleOutput {
   readonly requestId?: string | undefined;
 }
 
-/** A file in the export folder. */
 export interface ExportedFile {
   readonly file: string;
   /** Number of lines without the header. */
   readonly rows: number;
 }
 
-/** An unprinted sale of another kiosk. */
 export interface RemoteSale extends SaleRef {
   /** True if the kiosk that made the sale is unreachable. */
   readonly away: boolean;

@@ -14,7 +14,6 @@ export type CommandView<O extends Op = Op> = {
     PublicFields<K, 'command'>;
 }[O];
 
-/** The result of a command that succeeded. */
 export type ResultView<O extends Op> = { readonly ok: true; readonly duplicate?: true } & PublicFields<O, 'result'>;
 
 interface RefusalView {
@@ -45,7 +44,6 @@ export interface LogEntryView {
   readonly inForce?: Slot;
 }
 
-/** Returns the public form of a command. */
 export function commandView(command: Command): CommandView {
   const { op, requestId, kiosk, clerk, approver, at } = command;
   const fields = findLoggedDefinition(op).view.command(command as never);
@@ -61,7 +59,6 @@ export function commandView(command: Command): CommandView {
   } as CommandView;
 }
 
-/** Returns the public form of a command and its result. */
 export function loggedCommand(command: Command, result: CommandResult): LoggedCommand {
   const { ok, duplicate } = result;
   const fields = ok

@@ -15,15 +15,12 @@ export type PrintReason =
   | 'refused'
   /** It can't be claimed in the log until there is a majority. */
   | 'no_majority'
-  /** The page could not be rendered. */
   | 'not_rendered'
-  /** The file could not be written. */
   | 'not_written'
   /** The spooler or the printer refused it. */
   | 'not_taken'
   /** Cancelled at the spooler or by a clerk. */
   | 'cancelled'
-  /** The printer aborted it. */
   | 'aborted'
   /** The kiosk stopped before the page was sent. */
   | 'restarted'
@@ -114,8 +111,8 @@ export interface PrintQueueView {
 
 /** Returns what other kiosks are told about this kiosk's printer. */
 export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
-  const chosen = printers.find(({ name }) => name === choice.printer);
-  return { label: choice.printer === null ? null : (chosen?.label ?? choice.printer), state: chosen?.state ?? 'none' };
+  const printer = printers.find(({ name }) => name === choice.printer);
+  return { label: choice.printer === null ? null : (printer?.label ?? choice.printer), state: printer?.state ?? 'none' };
 }
 
 /**

@@ -25,12 +25,10 @@ export const searchQuerySchema = z.strictObject({
 });
 export type SearchQuery = z.infer<typeof searchQuerySchema>;
 
-/** Sales that were found, newest first. */
 export interface SearchPage {
   readonly sales: readonly SaleView[];
   /** Where the next page begins; null if there is none. */
   readonly next: number | null;
-  /** How long the search took. */
   readonly tookMs: number;
 }
 
@@ -94,7 +92,6 @@ export type ExportQuery = z.infer<typeof exportSchema>;
 
 /** Comma-separated values (RFC 4180), with a byte order mark for spreadsheets. */
 export interface CsvFile {
-  /** Suggested name of the file. */
   readonly name: string;
   readonly text: string;
   readonly rows: number;

@@ -49,11 +49,10 @@ export interface Refusal {
   readonly event?: string;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where that happened. */
   readonly undone?: ReversalStamp;
-  /** The kiosk has decided by its ledger, without asking the log. */
+  /** Set if the kiosk decided offline, from its ledger rather than the log. */
   readonly offline?: true;
 }
 
-/** The final response to a request. */
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;
 
 /** Returns the client's exit status for a response. An interactive session exits with the highest status of its responses. */

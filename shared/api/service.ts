@@ -64,7 +64,7 @@ export interface KioskView {
   readonly connection: Connection;
   /** Why it can't sell, as a sentence; null if it can. */
   readonly reason: string | null;
-  /** The same as data, for a screen in any language. */
+  /** `reason` in structured form, so that a screen can translate it. */
   readonly why: NotSelling | null;
   readonly role: Role;
   readonly leader: KioskId | null;
@@ -93,7 +93,7 @@ export interface KioskView {
   readonly warnings: readonly LocalizedMessage[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
-  /** The demo has cut this kiosk's links. */
+  /** True while the demo simulates an unplugged network cable. */
   readonly unplugged: boolean;
   /** Null if this kiosk has never asked for a reserve or worked offline. */
   readonly reserve: OwnReserve | null;
@@ -138,7 +138,6 @@ export interface SaleView {
   readonly items: readonly {
     readonly event: string;
     readonly eventName: string;
-    /** Set if the event was cancelled. */
     readonly cancelled?: true;
     readonly starts: string | null;
     readonly category: string;
@@ -154,7 +153,6 @@ export interface SaleView {
   }[];
 }
 
-/** Identifies a sale without its details. */
 export type SaleRef = Pick<SaleView, 'sale' | 'requestId' | 'kiosk'>;
 
 export interface LogPageView {

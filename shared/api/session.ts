@@ -23,7 +23,6 @@ export interface SessionView {
 
 export const signInSchema = z.strictObject({ clerk: clerkIdSchema, pin: z.string().max(64) });
 
-/** The result of checking a PIN. */
 export type SignIn =
   | { readonly ok: true }
   | {

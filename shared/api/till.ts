@@ -5,16 +5,15 @@ import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 
 /** The largest quantity in a cart line. It exceeds the limit of a buy, so that the screen can point out the mistake. */
-const MAX_LINE = 999;
+const MAX_LINE_QUANTITY = 999;
 
 const cartLineSchema = z.strictObject({
   event: nameIdSchema,
   category: nameIdSchema,
-  n: z.int().min(1).max(MAX_LINE),
+  n: z.int().min(1).max(MAX_LINE_QUANTITY),
   /** The price of one ticket that the customer was quoted, in cents. */
   price: centsSchema,
 });
-/** A number of tickets of one category. */
 export type CartLine = Readonly<z.infer<typeof cartLineSchema>>;
 
 const orderSchema = z.strictObject({
@@ -25,13 +24,9 @@ const orderSchema = z.strictObject({
   /** The hold that the tickets come from. */
   hold: saleIdSchema.optional(),
 });
-/** The contents of one buy. */
 export type Order = Readonly<z.infer<typeof orderSchema>>;
 
-const pendingSaleSchema = z.strictObject({
-  id: requestIdSchema,
-  order: orderSchema,
-});
+const pendingSaleSchema = z.strictObject({ id: requestIdSchema, order: orderSchema });
 /** A sale that has no response yet. Retries use the same request id. */
 export type PendingSale = Readonly<z.infer<typeof pendingSaleSchema>>;
 

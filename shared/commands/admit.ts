@@ -16,7 +16,7 @@ const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from
 const request = z.strictObject({
   op,
   code: codeSchema,
-  /** By default `in`. */
+  /** The default is `in`. */
   action: actionSchema.optional(),
   manager,
   /** The event that the gate admits. By default it admits all of today's events. */
@@ -54,12 +54,12 @@ export interface AdmitResult extends Applied<'admit'> {
 }
 
 const FLAGS = ['--out', '--undo', '--manager'];
-const DONE: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
+const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
 /** Admits a ticket holder once; a later scan reports when and where that happened. It also checks people out and undoes scans. */
 export const admit = {
   op: 'admit',
-  permission: (asked: AdmitRequest) => (asked.manager === true ? 'clerks' : 'admit'),
+  permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),
   notDone: 'let_in',
   request,
   command,
@@ -83,7 +83,7 @@ export const admit = {
     };
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline }: ResponseTo<AdmitResult>) =>
-    `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
+    `${ACTION_TEXTS[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
   view: logView({
     command: ({ sale, event, number, action }: AdmitCommand) => ({ sale, event, number, change: action }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),

@@ -47,7 +47,7 @@ const request = z.strictObject({
     .min(1)
     .max(MAX_ITEMS_PER_BUY)
     .refine(
-      (items) => items.reduce((sum, item) => sum + item.n, 0) <= MAX_TICKETS_PER_BUY,
+      (items) => items.reduce((ticketCount, item) => ticketCount + item.n, 0) <= MAX_TICKETS_PER_BUY,
       `take at most ${MAX_TICKETS_PER_BUY} tickets in all`,
     ),
   ...optionalFields,
@@ -115,17 +115,17 @@ export const buy = {
     }
     if (lines.length > MAX_ITEMS_PER_BUY) throw new ParseError(`one buy takes at most ${MAX_ITEMS_PER_BUY} lines, not ${lines.length}`);
     const items = lines.map(parseItem);
-    const sum = items.reduce((before, item) => before + item.n, 0);
-    if (sum > MAX_TICKETS_PER_BUY) throw new ParseError(tooMany(String(sum)));
+    const ticketCount = items.reduce((total, item) => total + item.n, 0);
+    if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(tooManyTicketsText(String(ticketCount)));
     return { op: 'buy', items, ...parsePayment(options, currency), ...parseHold(options), ...parseRequestOptions(options) };
   },
   formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
-    const sold = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
-    return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
+    const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
+    return `sold ${itemsText} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   view: logView({
     command: ({ items, own }: BuyCommand) => ({
-      n: items.reduce((sum, item) => sum + item.n, 0),
+      n: items.reduce((ticketCount, item) => ticketCount + item.n, 0),
       event: items[0]!.event,
       items,
       ...(own && { own }),
@@ -140,30 +140,30 @@ export const buy = {
   }),
 } as const satisfies LoggedDefinition;
 
-function parseItem([count, what, ...more]: readonly string[], index: number): BuyRequest['items'][number] {
+function parseItem([count, target, ...extra]: readonly string[], index: number): BuyRequest['items'][number] {
   if (count === undefined)
     throw new ParseError(
       index === 0
         ? `say how many: buy <n>, a whole number from 1 to ${MAX_TICKETS_PER_BUY}`
         : 'after + comes a number and event/category, for example + 2 match/child',
     );
-  if (more.length > 0) throw new ParseError(`buy takes a number and event/category; what is ${quote(more.join(' '))}?`);
+  if (extra.length > 0) throw new ParseError(`buy takes a number and event/category; what is ${quote(extra.join(' '))}?`);
   const tickets = parseDigits(count);
   if (Number.isNaN(tickets) || tickets < 1)
     throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quote(count)}`);
-  if (tickets > MAX_TICKETS_PER_BUY) throw new ParseError(tooMany(count));
-  if (what !== undefined) return { n: tickets, ...eventCategory(what) };
+  if (tickets > MAX_TICKETS_PER_BUY) throw new ParseError(tooManyTicketsText(count));
+  if (target !== undefined) return { n: tickets, ...parseEventCategory(target) };
   if (index > 0) throw new ParseError(`after + comes a number and event/category, for example + ${tickets} match/child`);
   return { n: tickets };
 }
 
-function tooMany(asked: string): string {
-  return `one buy takes at most ${MAX_TICKETS_PER_BUY} tickets, not ${asked}`;
+function tooManyTicketsText(count: string): string {
+  return `one buy takes at most ${MAX_TICKETS_PER_BUY} tickets, not ${count}`;
 }
 
-function eventCategory(text: string): { event: string; category?: string } {
-  const [event = '', category, ...more] = text.split('/');
-  if (more.length > 0) throw new ParseError(`say event/category, not ${quote(text)}`);
+function parseEventCategory(text: string): { event: string; category?: string } {
+  const [event = '', category, ...extra] = text.split('/');
+  if (extra.length > 0) throw new ParseError(`say event/category, not ${quote(text)}`);
   parseNameId(event, 'event');
   return category === undefined ? { event } : { event, category: parseNameId(category, 'category') };
 }

@@ -19,22 +19,21 @@ export interface CancelResult extends Applied<'cancel'> {
   readonly target: RequestId;
   /** The cancelled sale; null if nothing was sold, and never will be. */
   readonly sale: string | null;
-  /** The tickets that went back to the pool. */
   readonly items: readonly SoldItem[];
 }
 export interface CancelResponse extends ResponseTo<CancelResult> {
   readonly tickets: readonly number[];
 }
 
-/** Cancels a request: it never takes effect. If it has already, its tickets go back to the pool. */
+/** Cancels a request, so that it never takes effect. If it has already sold tickets, they return to the pool. */
 export const cancel = {
   op: 'cancel',
   // Clerks can cancel only pending requests. A completed sale needs a refund, which appears in the shift's report.
-  permission: ({ target }: CancelRequest, who): RequiredPermission => {
-    const open = who.openCommand(target);
-    if (open === null) return 'operator';
-    if (open.op === 'change') return 'kiosks';
-    return open.clerk === who.id ? 'clerk' : 'clerks';
+  permission: ({ target }: CancelRequest, context): RequiredPermission => {
+    const pending = context.openCommand(target);
+    if (pending === null) return 'operator';
+    if (pending.op === 'change') return 'kiosks';
+    return pending.clerk === context.id ? 'clerk' : 'clerks';
   },
   notDone: 'cancelled',
   request,
@@ -47,14 +46,14 @@ export const cancel = {
   ],
   parse(words): CancelRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const [target, ...more] = positional;
+    const [target, ...extra] = positional;
     if (target === undefined) throw new ParseError('say which request: cancel <requestId>, the id that its answer had');
-    if (more.length > 0) throw new ParseError(`cancel takes one request id; what is ${quote(more.join(' '))}?`);
+    if (extra.length > 0) throw new ParseError(`cancel takes one request id; what is ${quote(extra.join(' '))}?`);
     if (!requestIdSchema.safeParse(target).success)
       throw new ParseError(`${quote(target)} is no request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
-    const given = parseRequestOptions(options);
-    if (given.id === target) throw new ParseError('a request can not give itself up: leave out --id, or take another');
-    return { op: 'cancel', target, ...given };
+    const requestOptions = parseRequestOptions(options);
+    if (requestOptions.id === target) throw new ParseError('a request can not give itself up: leave out --id, or take another');
+    return { op: 'cancel', target, ...requestOptions };
   },
   formatResponse: ({ target, sale, tickets, requestId }: CancelResponse) =>
     sale === null

@@ -20,9 +20,7 @@ const changeSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('remove'), kiosk: kioskIdSchema }),
   /** A member that lost its data gets its vote back, as a new incarnation. */
   z.strictObject({ kind: z.literal('readmit'), kiosk: kioskIdSchema }),
-  /** Hands leadership to this member. */
   z.strictObject({ kind: z.literal('leader'), kiosk: kioskIdSchema }),
-  /** The member has a new address. */
   z.strictObject({ kind: z.literal('address'), kiosk: kioskIdSchema, host: hostSchema, port: portSchema }),
 ]);
 
@@ -50,7 +48,6 @@ export interface ChangeResponse {
   readonly inForce?: Slot;
 }
 
-/** Changes the members, the leader or an address. */
 export const change = {
   op: 'change',
   permission: 'kiosks',
@@ -65,7 +62,7 @@ export const change = {
     { use: 'change address <kiosk_id> <host:port>', does: 'where the kiosk is found from now on' },
   ],
   parse([word, ...words]): ChangeRequest {
-    const kind = CHANGES.find((known) => known === word);
+    const kind = CHANGES.find((candidate) => candidate === word);
     if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${unexpectedWord(word)}`);
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (kind !== 'add' && kind !== 'address' && positional.length > 1)

@@ -51,14 +51,14 @@ export interface ClerkResult extends Applied<'clerk'> {
   readonly clerk: string;
 }
 
-/** Adds or changes a clerk. */
 export const clerk = {
   op: 'clerk',
   /** Clerks may change their own PIN. */
-  permission: ({ action }: ClerkRequest, who) => {
+  permission: ({ action }: ClerkRequest, context) => {
     const { kind, target, name, permissions } = action;
-    const ownPin = kind === 'change' && target === who.id && name === undefined && permissions === undefined && action.active === undefined;
-    return ownPin ? 'clerk' : 'clerks';
+    const changesOwnPin =
+      kind === 'change' && target === context.id && name === undefined && permissions === undefined && action.active === undefined;
+    return changesOwnPin ? 'clerk' : 'clerks';
   },
   notDone: 'changed',
   request,
@@ -75,33 +75,33 @@ export const clerk = {
     const { before, text } = splitFreeText(words, 'name', NAME_LENGTH_MAX);
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'pin', 'may']);
     const pin = options.get('pin');
-    const may = options.get('may');
+    const permissionList = options.get('may');
     if (pin !== undefined && !pinSchema.safeParse(pin).success) throw new ParseError('--pin is 4 to 12 digits');
-    const given = parseRequestOptions(options);
+    const common = parseRequestOptions(options);
     switch (kind) {
       case 'add': {
         const target = parseClerkId(positional, kind);
         if (pin === undefined) throw new ParseError('say a PIN of 4 to 12 digits: --pin PIN');
-        const permissions: Permission[] = may === undefined ? ['sell', 'reprint', 'admit'] : parsePermissions(may);
-        return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...given };
+        const permissions: Permission[] = permissionList === undefined ? ['sell', 'reprint', 'admit'] : parsePermissions(permissionList);
+        return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...common };
       }
       case 'change': {
         const target = parseClerkId(positional, kind);
-        if (pin === undefined && may === undefined && text === undefined)
+        if (pin === undefined && permissionList === undefined && text === undefined)
           throw new ParseError('say what is to be changed: --pin, --may or --name');
-        const changed = {
+        const changes = {
           ...(text === undefined ? {} : { name: text }),
-          ...(may === undefined ? {} : { permissions: parsePermissions(may) }),
+          ...(permissionList === undefined ? {} : { permissions: parsePermissions(permissionList) }),
           ...(pin === undefined ? {} : { pin }),
         };
-        return { op: 'clerk', action: { kind, target, ...changed }, ...given };
+        return { op: 'clerk', action: { kind, target, ...changes }, ...common };
       }
       case 'disable':
       case 'enable': {
         const target = parseClerkId(positional, kind);
-        if (pin !== undefined || may !== undefined || text !== undefined)
+        if (pin !== undefined || permissionList !== undefined || text !== undefined)
           throw new ParseError(`clerk ${kind} takes a clerk alone; change the rest with: clerk change ${target}`);
-        return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...given };
+        return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...common };
       }
       default:
         throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${unexpectedWord(kind)}`);
@@ -125,14 +125,14 @@ function parseClerkId(positional: readonly string[], kind: string): string {
 function parsePermissions(text: string): Permission[] {
   if (text === 'all') return [...PERMISSIONS];
   return text.split(',').map((word) => {
-    const permission = PERMISSIONS.find((known) => known === word);
+    const permission = PERMISSIONS.find((candidate) => candidate === word);
     if (permission === undefined)
       throw new ParseError(`there is no permission ${quote(word)}; permissions: all, or some of ${PERMISSIONS.join(',')}`);
     return permission;
   });
 }
 
-/** A change to a clerk, which only says whether the PIN changes. */
+/** A clerk action with the PIN hash removed. `newPin` says whether the PIN changes. */
 export type ClerkActionView = Pick<ClerkAction, 'kind' | 'target' | 'name' | 'permissions'> & {
   readonly active?: boolean | undefined;
   readonly newPin: boolean;

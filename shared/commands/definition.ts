@@ -4,9 +4,7 @@ import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
 import type { NotDone } from '../i18n/messages';
 
-/**
- * What a command from the window requires: a permission, any signed-in clerk, or the operator (for which a manager's PIN is not enough).
- */
+/** What a window needs to run a command: a permission, any signed-in clerk, or the operator, for whom no PIN can stand in. */
 export type RequiredPermission = Permission | 'clerk' | 'operator';
 
 /** The clerk at the window, and that clerk's open shift. */
@@ -23,7 +21,7 @@ export interface ClerkContext {
  */
 export interface Definition {
   readonly op: string;
-  readonly permission: RequiredPermission | ((request: never, who: ClerkContext) => RequiredPermission);
+  readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
   readonly request: z.ZodObject;
   /** For commands that can be typed: the lines in `help`, and the parser of the words after the name. */
   readonly help?: readonly { readonly use: string; readonly does: string }[];
@@ -74,7 +72,7 @@ export interface Applied<Op extends string> {
   readonly op: Op;
   readonly slot: Slot;
   readonly duplicate?: true;
-  /** The kiosk's ledger has decided, and reports the command later. `slot` is then the last one that the kiosk had applied. */
+  /** Set if the kiosk executed the command offline and will report it later. `slot` is then its last applied slot. */
   readonly offline?: true;
 }
 

@@ -21,7 +21,7 @@ import {
 } from './parsing';
 import { quote } from './typedText';
 
-const changedTime = eventSchema.shape.starts.unwrap().nullable().optional();
+const timeChangeSchema = eventSchema.shape.starts.unwrap().nullable().optional();
 
 export const eventActionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('create'), event: eventSchema }),
@@ -35,9 +35,9 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     event: nameIdSchema,
     name: eventSchema.shape.name.optional(),
     /** Null removes a time. */
-    starts: changedTime,
-    ends: changedTime,
-    salesEnd: changedTime,
+    starts: timeChangeSchema,
+    ends: timeChangeSchema,
+    salesEnd: timeChangeSchema,
     /** It must cover the tickets that are sold or held, whatever their numbers. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
@@ -70,7 +70,6 @@ export interface EventResult extends Applied<'event'> {
   readonly event: string;
 }
 
-/** Creates, opens, closes, cancels or changes an event. */
 export const event = {
   op: 'event',
   permission: 'events',
@@ -91,16 +90,16 @@ export const event = {
     },
   ],
   parse([kind, ...words], currency): EventRequest {
-    const changing = kind === 'create' || kind === 'change';
-    if (!changing && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
+    const hasDetails = kind === 'create' || kind === 'change';
+    if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
       throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWord(kind)}`);
-    const { before, text } = changing ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
+    const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
     const { positional, options } = splitOptions(before, [
       ...REQUEST_OPTIONS,
-      ...(changing ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIMES.keys()] : []),
+      ...(hasDetails ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIME_OPTIONS.keys()] : []),
     ]);
     const id = parseNameId(singleArgument(positional, `say which event: event ${kind} <id>`), 'event');
-    const action = changing ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
+    const action = hasDetails ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
@@ -114,8 +113,8 @@ export const event = {
   }),
 } as const satisfies LoggedDefinition;
 
-/** Options with a time, and their fields. */
-const TIMES = new Map([
+/** Maps each time option to its field of the event. */
+const TIME_OPTIONS = new Map([
   ['starts', 'starts'],
   ['ends', 'ends'],
   ['sales-end', 'salesEnd'],
@@ -128,38 +127,38 @@ function parseEventDetails(
   options: ReadonlyMap<string, string>,
   currency: string | null,
 ): EventAction {
-  const size = options.get('capacity');
+  const capacityText = options.get('capacity');
   const price = options.get('price');
-  const limits = parseQuotas(options.get('quota'));
-  const times = <T>(read: (text: string, option: string) => T) =>
+  const quotas = parseQuotas(options.get('quota'));
+  const parseTimes = <T>(parse: (text: string, option: string) => T) =>
     Object.fromEntries(
-      [...TIMES].flatMap(([option, field]) => {
-        const given = options.get(option);
-        return given === undefined ? [] : [[field, read(given, option)]];
+      [...TIME_OPTIONS].flatMap(([option, field]) => {
+        const value = options.get(option);
+        return value === undefined ? [] : [[field, parse(value, option)]];
       }),
     );
   const keep = options.get('keep');
   const settings = { ...parseReentry(options), ...(keep === undefined ? {} : { keep: parseInteger(keep, '--keep', 0, MAX_KEEP) }) };
-  const changed = times((given, option) => (given === 'none' ? null : parseEventTime(given, option)));
-  const capacity = size === undefined ? undefined : parseInteger(size, '--capacity', 1, MAX_CAPACITY);
+  const timeChanges = parseTimes((value, option) => (value === 'none' ? null : parseEventTime(value, option)));
+  const capacity = capacityText === undefined ? undefined : parseInteger(capacityText, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
     if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
-    const priced = price === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(price, currency);
-    const stray = limits.find(({ category }) => !priced.some((each) => each.category === category));
-    if (stray !== undefined) throw new ParseError(`--quota names the category ${stray.category}, but --price does not`);
-    const categories = priced.map((each) => {
-      const quota = limits.find(({ category }) => category === each.category)?.quota ?? null;
-      return { id: each.category, name: titleCase(each.category), price: each.price, ...(quota === null ? {} : { quota }) };
+    const prices = price === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(price, currency);
+    const unpricedQuota = quotas.find(({ category }) => !prices.some((entry) => entry.category === category));
+    if (unpricedQuota !== undefined) throw new ParseError(`--quota names the category ${unpricedQuota.category}, but --price does not`);
+    const categories = prices.map((entry) => {
+      const quota = quotas.find(({ category }) => category === entry.category)?.quota ?? null;
+      return { id: entry.category, name: titleCase(entry.category), price: entry.price, ...(quota === null ? {} : { quota }) };
     });
-    const created = { id, name: text ?? titleCase(id), capacity, categories };
-    return { kind, event: { ...created, ...settings, ...times((text, option) => parseEventTime(text, option)) } };
+    const spec = { id, name: text ?? titleCase(id), capacity, categories };
+    return { kind, event: { ...spec, ...settings, ...parseTimes((text, option) => parseEventTime(text, option)) } };
   }
   if (
     text === undefined &&
     capacity === undefined &&
     price === undefined &&
-    limits.length === 0 &&
-    Object.keys({ ...changed, ...settings }).length === 0
+    quotas.length === 0 &&
+    Object.keys({ ...timeChanges, ...settings }).length === 0
   )
     throw new ParseError(
       'say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry, --keep or --name',
@@ -170,24 +169,23 @@ function parseEventDetails(
     ...(text === undefined ? {} : { name: text }),
     ...(capacity === undefined ? {} : { capacity }),
     ...(price === undefined ? {} : { prices: parsePrices(price, currency) }),
-    ...(limits.length === 0 ? {} : { quotas: limits }),
-    ...changed,
+    ...(quotas.length === 0 ? {} : { quotas }),
+    ...timeChanges,
     ...settings,
   };
 }
 
-/** Whether people may leave and come back. */
 function parseReentry(options: ReadonlyMap<string, string>): { reentry?: boolean } {
-  const given = options.get('reentry');
-  if (given === undefined) return {};
-  if (given !== 'yes' && given !== 'no') throw new ParseError(`--reentry is yes or no, not ${quote(given)}`);
-  return { reentry: given === 'yes' };
+  const value = options.get('reentry');
+  if (value === undefined) return {};
+  if (value !== 'yes' && value !== 'no') throw new ParseError(`--reentry is yes or no, not ${quote(value)}`);
+  return { reentry: value === 'yes' };
 }
 
 function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
   return text.split(',').map((pair) => {
-    const [category = '', price, ...more] = pair.split('=');
-    if (price === undefined || more.length > 0)
+    const [category = '', price, ...extra] = pair.split('=');
+    if (price === undefined || extra.length > 0)
       throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12.50,child=5, not ${quote(pair)}`);
     return { category: parseNameId(category, 'category'), price: parseAmount(price, `the price of ${category}`, currency) };
   });
@@ -195,8 +193,8 @@ function parsePrices(text: string, currency: string | null): { category: string;
 
 function parseQuotas(text: string | undefined): { category: string; quota: number | null }[] {
   return (text?.split(',') ?? []).map((pair) => {
-    const [category = '', quota, ...more] = pair.split('=');
-    if (quota === undefined || more.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quote(pair)}`);
+    const [category = '', quota, ...extra] = pair.split('=');
+    if (quota === undefined || extra.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quote(pair)}`);
     return {
       category: parseNameId(category, 'category'),
       quota: quota === 'none' ? null : parseInteger(quota, '--quota', 1, MAX_CAPACITY),

@@ -20,9 +20,9 @@ export const requestFields = {
 /** Fields of every command in the log. */
 export const commandFields = {
   requestId: requestIdSchema,
-  /** The kiosk where it was made. */
+  /** The kiosk that issued the command. */
   kiosk: kioskIdSchema,
-  /** Who made it; `operator` for the command-line client. */
+  /** The clerk who issued the command, or `operator` for the command-line client. */
   clerk: clerkSchema,
   /** The last applied slot when the request was first made. Retries keep it, so that very old requests can be recognized. */
   issued: slotSchema,
@@ -33,7 +33,6 @@ export const commandFields = {
 };
 
 const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
-/** At least one ticket. */
 export const ticketsSchema = anyTicketsSchema.min(1);
 
 /** Tickets to print, or the receipt instead. */

@@ -20,11 +20,11 @@ import {
 import { quote } from './typedText';
 
 /** A time of day such as 18:30, which means its next occurrence in the site's time zone. */
-const CLOCK = /^([01]\d|2[0-3]):[0-5]\d$/;
+const TIME_OF_DAY = /^([01]\d|2[0-3]):[0-5]\d$/;
 
 const op = z.literal('hold');
 const n = z.int().min(1).max(MAX_TICKETS_PER_BUY);
-const { until, for: person } = holdSchema.shape;
+const { until, for: holder } = holdSchema.shape;
 const release = z.strictObject({ kind: z.literal('release'), hold: saleIdSchema });
 const request = z.strictObject({
   op,
@@ -34,9 +34,9 @@ const request = z.strictObject({
       /** By default the first open event. */
       event: nameIdSchema.optional(),
       n,
-      for: person,
+      for: holder,
       /** A time with offset, or a time of day such as 18:30. */
-      until: z.union([until, z.string().regex(CLOCK, 'must be a time such as 18:30')]),
+      until: z.union([until, z.string().regex(TIME_OF_DAY, 'must be a time such as 18:30')]),
     }),
     release,
   ]),
@@ -44,7 +44,7 @@ const request = z.strictObject({
 });
 const command = z.strictObject({
   op,
-  action: z.discriminatedUnion('kind', [z.strictObject({ kind: z.literal('make'), event: nameIdSchema, n, for: person, until }), release]),
+  action: z.discriminatedUnion('kind', [z.strictObject({ kind: z.literal('make'), event: nameIdSchema, n, for: holder, until }), release]),
   ...commandFields,
   ...recallFields,
 });
@@ -53,7 +53,7 @@ export type HoldRequest = z.infer<typeof request>;
 export type HoldCommand = z.infer<typeof command>;
 export type HoldAction = HoldCommand['action'];
 export interface HoldResult extends Applied<'hold'> {
-  /** Its id, for example 12.1. */
+  /** The id of the hold, for example 12.1. */
   readonly hold: string;
   readonly event: string;
   /** The number of tickets that were held or released. */
@@ -86,15 +86,15 @@ export const hold = {
     }
     const { before, text } = splitFreeText(words, 'for', HOLDER_LENGTH_MAX);
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'until']);
-    const [count, event, ...more] = positional;
+    const [count, event, ...extra] = positional;
     const time = options.get('until');
-    if (count === undefined || time === undefined || text === undefined || more.length > 0)
+    if (count === undefined || time === undefined || text === undefined || extra.length > 0)
       throw new ParseError('say how many, until when and for whom: hold 4 match --until 18:30 --for Smith');
     if (!request.shape.action.options[0].shape.until.safeParse(time).success)
       throw new ParseError(`--until is a time such as 18:30 or 2026-11-28T18:30:00-08:00, not ${quote(time)}`);
     const tickets = parseInteger(count, 'the number of tickets', 1, MAX_TICKETS_PER_BUY);
-    const named = event === undefined ? {} : { event: parseNameId(event, 'event') };
-    return { op: 'hold', action: { kind: 'make', ...named, n: tickets, for: text, until: time }, ...parseRequestOptions(options) };
+    const eventField = event === undefined ? {} : { event: parseNameId(event, 'event') };
+    return { op: 'hold', action: { kind: 'make', ...eventField, n: tickets, for: text, until: time }, ...parseRequestOptions(options) };
   },
   formatResponse: ({ hold: id, event, n: tickets, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${tickets} of ${event} until ${time}, ${remaining} left for others (${requestId})`,

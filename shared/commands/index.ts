@@ -24,7 +24,6 @@ import { verify } from './verify';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
 
-/** All commands. */
 export const COMMANDS = [
   buy,
   cancel,
@@ -51,7 +50,6 @@ export const COMMANDS = [
   exit,
   help,
 ] as const;
-/** The commands that are written to the log. */
 export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), lend, settle];
 
 const [first, ...others] = LOGGED_COMMANDS.map(({ command }) => command);
@@ -59,17 +57,17 @@ export const commandSchema = z.discriminatedUnion('op', [first!, ...others]);
 /** A client's request in the log. */
 export type Command = z.infer<typeof commandSchema>;
 
-type Known = (typeof COMMANDS)[number];
+type KnownDefinition = (typeof COMMANDS)[number];
 export type KnownLogged = (typeof LOGGED_COMMANDS)[number];
 
 /** The union of all responses except refusals. */
-export type OkResponse = Parameters<Known['formatResponse']>[0];
+export type OkResponse = Parameters<KnownDefinition['formatResponse']>[0];
 
 const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
 const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
 
 /** Returns a command's definition. Its functions accept only values with the same `op`, which the compiler can't check. */
-export function findDefinition(op: Known['op']): Definition {
+export function findDefinition(op: KnownDefinition['op']): Definition {
   return byOp.get(op)!;
 }
 

@@ -15,7 +15,7 @@ const command = z.strictObject({
   certificate: reserveSchema.shape.certificate,
   /** The kiosk's newest reserve, or null. A delayed duplicate of the command names an older one, and so lends nothing. */
   after: reserveIdSchema.nullable(),
-  /** How many numbers of each event it asks for. It may still hold its last reserve. Absent before version 3, when the log decided. */
+  /** How many tickets of each event to lend, possibly while the last reserve is still open. Before version 3 the state machine decided. */
   wanted: z
     .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_KEEP) }))
     .max(MAX_RESERVE)
@@ -30,7 +30,7 @@ export interface LendResult extends Applied<'lend'> {
   readonly lent: readonly Numbers[];
 }
 
-/** A kiosk asks for a reserve. */
+/** Requests a reserve: ticket numbers that the kiosk can sell while it is offline. */
 export const lend = {
   op: 'lend',
   notDone: 'changed',

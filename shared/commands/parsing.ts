@@ -14,7 +14,7 @@ export const NAME_LENGTH_MAX = 120;
 /** The error for an invalid command line. `parseLine` catches it and returns its message. */
 export class ParseError extends Error {}
 
-/** Parses the options that all changing commands have. @throws ParseError */
+/** Parses `--id`, `--timeout` and `--clerk`. */
 export function parseRequestOptions(options: ReadonlyMap<string, string>): { id?: string; timeoutMs?: number; clerk?: string } {
   const id = options.get('id');
   const timeout = options.get('timeout');
@@ -29,8 +29,8 @@ export function parseRequestOptions(options: ReadonlyMap<string, string>): { id?
   };
 }
 
-/** Separates options (`--id x` or `--id=x`) from positional words. @throws ParseError for an unknown, repeated or empty option */
-export function splitOptions(words: readonly string[], known: readonly string[]): { positional: string[]; options: Map<string, string> } {
+/** Separates options (`--id x` or `--id=x`) from positional words. It throws a `ParseError` for an unknown, repeated or empty option. */
+export function splitOptions(words: readonly string[], allowed: readonly string[]): { positional: string[]; options: Map<string, string> } {
   const positional: string[] = [];
   const options = new Map<string, string>();
   for (let index = 0; index < words.length; index += 1) {
@@ -39,19 +39,19 @@ export function splitOptions(words: readonly string[], known: readonly string[])
       positional.push(word);
       continue;
     }
-    const [option = '', inline] = word.slice(2).split(/=(.*)/s);
-    if (!known.includes(option))
-      throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: ${known.map((other) => `--${other}`).join(' ')}`);
+    const [option = '', inlineValue] = word.slice(2).split(/=(.*)/s);
+    if (!allowed.includes(option))
+      throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: ${allowed.map((other) => `--${other}`).join(' ')}`);
     if (options.has(option)) throw new ParseError(`--${option} is given twice`);
-    if (inline === undefined) index += 1;
-    const value = inline ?? words[index];
+    if (inlineValue === undefined) index += 1;
+    const value = inlineValue ?? words[index];
     if (value === undefined || value === '') throw new ParseError(`--${option} needs a value`);
     options.set(option, value);
   }
   return { positional, options };
 }
 
-/** Parses an integer in [min, max]. `option` and `unit` appear in the error message. @throws ParseError */
+/** Parses an integer in [min, max]. `option` and `unit` are used in the error message. */
 export function parseInteger(text: string, option: string, min: number, max: number, unit = ''): number {
   const value = parseDigits(text);
   if (Number.isNaN(value) || value < min || value > max) {
@@ -61,9 +61,9 @@ export function parseInteger(text: string, option: string, min: number, max: num
   return value;
 }
 
-export function parseNameId(text: string, what: string): string {
+export function parseNameId(text: string, label: string): string {
   if (!nameIdSchema.safeParse(text).success)
-    throw new ParseError(`${quote(text)} is no ${what} id: 1 to 64 letters, digits, dots, dashes and underscores`);
+    throw new ParseError(`${quote(text)} is no ${label} id: 1 to 64 letters, digits, dots, dashes and underscores`);
   return text;
 }
 
@@ -82,50 +82,49 @@ export function parseHoldId(text: string): string {
 /** Thrown if a line contains an amount while the site's currency is not known yet. */
 export class CurrencyNeeded extends Error {}
 
-/** Parses an amount of money and returns it in cents. @throws ParseError or CurrencyNeeded */
-export function parseAmount(text: string, what: string, currency: string | null): number {
+/** Parses an amount of money into cents. It throws `CurrencyNeeded` if `currency` is null. */
+export function parseAmount(text: string, label: string, currency: string | null): number {
   if (currency === null) throw new CurrencyNeeded();
   const amount = centsSchema.safeParse(parseMoney(text, currency));
   if (amount.success) return amount.data;
-  const [most, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => plainMoney(cents, currency));
-  throw new ParseError(`${what} is an amount up to ${most}, for example ${example}, not ${quote(text)}`);
+  const [max, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => plainMoney(cents, currency));
+  throw new ParseError(`${label} is an amount up to ${max}, for example ${example}, not ${quote(text)}`);
 }
 
-/** The kinds of payment that take no amount. */
 const PAYMENTS = ['cash', 'card', 'free'] as const;
 
 /** Parses a kind of payment, or `cash=10,card` for a part in cash. */
 export function parsePaymentKind(text: string, currency: string | null): Payment {
-  const [, part] = /^cash=(.*),card$/.exec(text) ?? [];
-  if (part !== undefined) return { kind: 'split', cash: parseAmount(part, 'the part in cash', currency) };
-  const kind = PAYMENTS.find((known) => known === text);
+  const [, cashPart] = /^cash=(.*),card$/.exec(text) ?? [];
+  if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', currency) };
+  const kind = PAYMENTS.find((candidate) => candidate === text);
   if (kind === undefined) throw new ParseError(`a payment is ${PAYMENTS.join(', ')} or cash=MONEY,card, not ${quote(text)}`);
   return { kind };
 }
 
-/** Splits off an option such as `--reason`, whose value is the rest of the line. @throws ParseError */
+/** Splits off an option such as `--reason`, whose value is the rest of the line. */
 export function splitFreeText(
   words: readonly string[],
   option: string,
   maxLength: number,
 ): { readonly before: readonly string[]; readonly text: string | undefined } {
-  const at = words.findIndex((word) => word === `--${option}` || word.startsWith(`--${option}=`));
-  if (at === -1) return { before: words, text: undefined };
+  const index = words.findIndex((word) => word === `--${option}` || word.startsWith(`--${option}=`));
+  if (index === -1) return { before: words, text: undefined };
   const text = words
-    .slice(at)
+    .slice(index)
     .join(' ')
     .slice(`--${option}`.length + 1)
     .trim();
   if (text === '') throw new ParseError(`--${option} needs a text`);
   if (text.length > maxLength) throw new ParseError(`--${option} takes at most ${maxLength} letters`);
-  return { before: words.slice(0, at), text };
+  return { before: words.slice(0, index), text };
 }
 
-/** Returns the only positional word. @throws ParseError with the message `otherwise` if there is none, or more than one */
-export function singleArgument(positional: readonly string[], otherwise: string): string {
-  const [word, ...more] = positional;
-  if (word === undefined) throw new ParseError(otherwise);
-  if (more.length > 0) throw new ParseError(`${otherwise}; what is ${quote(more.join(' '))}?`);
+/** Returns the only positional word. It throws a `ParseError` with `usage` if there is not exactly one. */
+export function singleArgument(positional: readonly string[], usage: string): string {
+  const [word, ...extra] = positional;
+  if (word === undefined) throw new ParseError(usage);
+  if (extra.length > 0) throw new ParseError(`${usage}; what is ${quote(extra.join(' '))}?`);
   return word;
 }
 
@@ -135,7 +134,6 @@ export function parseTicketCode(positional: readonly string[], op: string): stri
   return text;
 }
 
-/** Parses `--event`, which selects the event that a gate admits. */
 export function parseGateOption(options: ReadonlyMap<string, string>): { gate?: string } {
   const event = options.get('event');
   return event === undefined ? {} : { gate: parseNameId(event, 'event') };
@@ -151,36 +149,35 @@ export function unexpectedWord(kind: string | undefined): string {
   return kind === undefined ? '' : `, not ${quote(kind)}`;
 }
 
-/** Parses a command without arguments. */
 export function parseWithoutArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
   if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quote(words.join(' '))}?`);
   return { op };
 }
 
-/** Parses a kiosk id and an optional host:port. `command` appears in error messages. @throws ParseError */
+/** Parses a kiosk id and an optional host:port. `command` is used in error messages. */
 export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
-  const [id, where, ...more] = positional;
+  const [id, address, ...extra] = positional;
   if (id === undefined) throw new ParseError(`say which kiosk: ${command} <kiosk_id>, a whole number from 1 to 255`);
-  if (more.length > 0) throw new ParseError(`${command} takes a kiosk id and host:port; what is ${quote(more.join(' '))}?`);
+  if (extra.length > 0) throw new ParseError(`${command} takes a kiosk id and host:port; what is ${quote(extra.join(' '))}?`);
   const kiosk = kioskIdSchema.safeParse(parseDigits(id));
   if (!kiosk.success) throw new ParseError(`a kiosk id is a whole number from 1 to 255, not ${quote(id)}`);
-  return where === undefined ? { kiosk: kiosk.data } : { kiosk: kiosk.data, ...parseAddress(where) };
+  return address === undefined ? { kiosk: kiosk.data } : { kiosk: kiosk.data, ...parseAddress(address) };
 }
 
 /** Parses host:port. An IPv6 address is in brackets. */
 function parseAddress(text: string): { host: string; port: number } {
-  const [, six, plain, digits = ''] = /^(?:\[([^\]]*)\]|([^:]*)):([^:]*)$/.exec(text) ?? [];
-  const host = six ?? plain ?? '';
+  const [, ipv6, hostname, digits = ''] = /^(?:\[([^\]]*)\]|([^:]*)):([^:]*)$/.exec(text) ?? [];
+  const host = ipv6 ?? hostname ?? '';
   const port = portSchema.safeParse(parseDigits(digits));
-  const good = six === undefined ? hostSchema.safeParse(host).success : hostSchema.safeParse(host).success && six.includes(':');
-  if (!good || !port.success)
+  const isValidHost = ipv6 === undefined ? hostSchema.safeParse(host).success : hostSchema.safeParse(host).success && ipv6.includes(':');
+  if (!isValidHost || !port.success)
     throw new ParseError(
       `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not ${quote(text)}`,
     );
   return { host, port: port.data };
 }
 
-/** Parses `event=N`, which names an event and a ticket number. @throws ParseError */
+/** Parses `event=N`, where N is a ticket number. */
 export function parseEventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
   return { event: parseNameId(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };

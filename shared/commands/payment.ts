@@ -30,8 +30,8 @@ export const payment = {
   help: [{ use: 'payment <sale> cash|card|cash=MONEY,card', does: 'correct how a sale was paid, until its shift is closed' }],
   parse(words, currency): PaymentRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const [sale, kind, ...more] = positional;
-    if (sale === undefined || kind === undefined || more.length > 0)
+    const [sale, kind, ...extra] = positional;
+    if (sale === undefined || kind === undefined || extra.length > 0)
       throw new ParseError('say which sale, and how it was paid: payment <sale> cash|card, for example payment 12.1 card');
     return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, currency), ...parseRequestOptions(options) };
   },

@@ -47,10 +47,10 @@ export const recover = {
   ],
   parse([site, ...words]): RecoverRequest {
     if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
-    const meant = { op: 'recover', site: parseNameId(site, 'site') } as const;
-    if (words.join() === 'nothing-since') return { ...meant, nothingSince: true };
+    const base = { op: 'recover', site: parseNameId(site, 'site') } as const;
+    if (words.join() === 'nothing-since') return { ...base, nothingSince: true };
     const heldBack = words.map(parseEventUpTo);
-    return heldBack.length === 0 ? meant : { ...meant, heldBack };
+    return heldBack.length === 0 ? base : { ...base, heldBack };
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>
     `generation ${generation} of the site has begun at this kiosk${away.length === 0 ? '' : `; end kiosk ${away.join(' and ')} if one still runs, then start each with --rejoin and add it again`}`,

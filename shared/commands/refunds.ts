@@ -8,7 +8,7 @@ const request = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.o
 
 export type RefundsRequest = z.infer<typeof request>;
 
-/** Tickets of a cancelled event in one sale. */
+/** The tickets of one sale that must be refunded because their event was cancelled. */
 export interface DueRefund {
   readonly sale: string;
   readonly event: string;
@@ -32,7 +32,6 @@ export interface RefundsResponse {
   readonly cash: number;
 }
 
-/** Lists the tickets of cancelled events that have not been refunded yet. */
 export const refunds = {
   op: 'refunds',
   permission: 'sell',
@@ -48,13 +47,13 @@ export const refunds = {
   formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
     if (sales === 0) return 'nothing is left to refund';
     const lines = due.map(
-      (one) =>
-        `void ${one.sale} --ticket ${one.tickets.map((number) => `${one.event}/${number}`).join(',')}${one.used ? ' --manager' : ''}  ${plainMoney(one.total, currency)} ${one.payment}`,
+      (refund) =>
+        `void ${refund.sale} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${plainMoney(refund.total, currency)} ${refund.payment}`,
     );
-    const more = sales - due.length;
+    const omitted = sales - due.length;
     return [
       ...lines,
-      ...(more > 0 ? [`and ${more} more`] : []),
+      ...(omitted > 0 ? [`and ${omitted} more`] : []),
       `left to refund: ${sales} sales, ${tickets} tickets, ${plainMoney(total, currency)}; ${plainMoney(cash, currency)} of it in cash`,
     ].join('\n');
   },

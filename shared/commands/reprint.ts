@@ -23,7 +23,6 @@ export interface ReprintResponse {
   readonly copies: readonly number[];
 }
 
-/** Prints tickets of a sale again, marked COPY n. */
 export const reprint = {
   op: 'reprint',
   permission: 'reprint',

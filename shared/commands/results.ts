@@ -27,9 +27,7 @@ export type AppliedReason =
   | 'not_paid'
   /** The amount differs from the one that the customer was quoted. */
   | 'price_changed'
-  /** The shift is not open. */
   | 'no_shift'
-  /** Somebody was already admitted with this ticket. */
   | 'already_used'
   /** Nobody is inside with this ticket. */
   | 'not_inside'
@@ -37,7 +35,6 @@ export type AppliedReason =
   | 'too_late'
   /** The ticket is for an event that this gate is not admitting now. It stays valid. */
   | 'wrong_event'
-  /** Not a ticket code of this site. */
   | 'bad_code'
   | 'unknown_clerk';
 
@@ -59,6 +56,6 @@ export type CommandResult =
       /** For `wrong_event`: the event on the ticket. */
       readonly event?: string;
       readonly duplicate?: true;
-      /** The kiosk's ledger has refused it, not the log. */
+      /** Set if the kiosk refused the command offline, from its ledger rather than the log. */
       readonly offline?: true;
     };

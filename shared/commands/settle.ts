@@ -29,7 +29,7 @@ export interface ReportedSale {
   /** The id of the client's original request. */
   readonly requestId: RequestId;
   readonly items: readonly SoldItem[];
-  /** Cents. */
+  /** The total price in cents. */
   readonly total: number;
 }
 
@@ -58,8 +58,8 @@ export const settle = {
 } as const satisfies EntryDefinition;
 
 export function reportText({ sales, notes }: Report): string {
-  const sold = sales.map(
+  const saleTexts = sales.map(
     ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${ticketRanges(tickets)}`).join(' + ')}`,
   );
-  return [sold.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeNote(note))}]`)].join(' ');
+  return [saleTexts.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeNote(note))}]`)].join(' ');
 }

@@ -34,7 +34,7 @@ const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   ]);
 
 const op = z.literal('shift');
-/** By default for the clerk's open shift at this kiosk. */
+/** If the action names no shift, it applies to the clerk's open shift at this kiosk. */
 const request = z.strictObject({ op, action: actionSchema(shiftNumberSchema.optional()), ...requestFields });
 const command = z.strictObject({ op, ...commandFields, ...offlineFields, action: actionSchema(shiftNumberSchema) });
 
@@ -51,11 +51,10 @@ export interface ShiftResult extends Applied<'shift'> {
 }
 export type ShiftResponse = ResponseTo<ShiftResult>;
 
-/** Opens or closes a shift, or notes that cash was put into the drawer or taken out. */
 export const shift = {
   op: 'shift',
-  permission: ({ action }: ShiftRequest, who) =>
-    action.kind !== 'open' && action.shift !== undefined && action.shift !== who.shift ? 'clerks' : 'sell',
+  permission: ({ action }: ShiftRequest, context) =>
+    action.kind !== 'open' && action.shift !== undefined && action.shift !== context.shift ? 'clerks' : 'sell',
   notDone: 'changed',
   request,
   command,
@@ -103,8 +102,8 @@ export const shift = {
   }),
 } as const satisfies LoggedDefinition;
 
-function parseCash(positional: readonly string[], otherwise: string, currency: string | null): number {
-  return parseAmount(singleArgument(positional, otherwise), 'that', currency);
+function parseCash(positional: readonly string[], usage: string, currency: string | null): number {
+  return parseAmount(singleArgument(positional, usage), 'that', currency);
 }
 
 function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: number } {
@@ -113,6 +112,6 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
 }
 
 function countedText({ z: report, expected, counted, difference }: DrawerCount, currency: string): string {
-  const [due, there, odd] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
-  return `closed, Z report ${report}: ${due} expected, ${there} counted, difference ${odd}`;
+  const [expectedText, countedAmount, differenceText] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
+  return `closed, Z report ${report}: ${expectedText} expected, ${countedAmount} counted, difference ${differenceText}`;
 }

@@ -7,7 +7,6 @@ import type { Definition } from './definition';
 import { ParseError, parseInteger, parseNameId, splitOptions } from './parsing';
 import { quote } from './typedText';
 
-/** The maximum number of log entries in one response. */
 export const SHOW_ENTRIES_MAX = 10_000;
 
 const request = z.strictObject({
@@ -21,7 +20,6 @@ const request = z.strictObject({
 
 export type ShowRequest = z.infer<typeof request>;
 
-/** The response to `show` without its log entries. */
 export interface ShowSummary {
   readonly ok: true;
   readonly op: 'show';
@@ -50,8 +48,8 @@ export const show = {
   help: [{ use: 'show [event] [--from SLOT] [--last N]', does: 'the state, then the committed log' }],
   parse(words): ShowRequest {
     const { positional, options } = splitOptions(words, ['from', 'last']);
-    const [event, ...more] = positional;
-    if (more.length > 0) throw new ParseError(`show takes one event; what is ${quote(more.join(' '))}?`);
+    const [event, ...extra] = positional;
+    if (extra.length > 0) throw new ParseError(`show takes one event; what is ${quote(extra.join(' '))}?`);
     const from = options.get('from');
     const last = options.get('last');
     return {
@@ -69,7 +67,7 @@ export const show = {
           `${event.id}: ${event.remaining} of ${event.capacity} left${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}${event.inside === undefined ? '' : `, ${event.inside} inside`}`,
       )
       .join('; ');
-    const truth = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;
-    return `${pools || 'no events yet'} | members ${members.join(' ') || 'none'}, leader ${leader ?? 'none'}, applied ${applied}, ${truth}`;
+    const freshness = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;
+    return `${pools || 'no events yet'} | members ${members.join(' ') || 'none'}, leader ${leader ?? 'none'}, applied ${applied}, ${freshness}`;
   },
 } as const satisfies Definition;

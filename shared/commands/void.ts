@@ -56,7 +56,6 @@ export type VoidRequest = z.infer<typeof request>;
 export type VoidCommand = z.infer<typeof command>;
 export interface VoidResult extends Applied<'void'> {
   readonly sale: string;
-  /** The refunded tickets. */
   readonly items: readonly SoldItem[];
   /** The refunded tickets that had been used. Their numbers stay out of sale, while all others return to the pool. */
   readonly used: readonly SoldItem[];
@@ -88,9 +87,9 @@ export const voidSale = {
       before.filter((word) => word !== '--manager'),
       [...REQUEST_OPTIONS, 'ticket'],
     );
-    const [sale, ...more] = positional;
+    const [sale, ...extra] = positional;
     if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12.1');
-    if (more.length > 0) throw new ParseError(`void takes one sale; what is ${quote(more.join(' '))}?`);
+    if (extra.length > 0) throw new ParseError(`void takes one sale; what is ${quote(extra.join(' '))}?`);
     const tickets = options.get('ticket');
     return {
       op: 'void',
@@ -115,11 +114,10 @@ export const voidSale = {
   }),
 } as const satisfies LoggedDefinition;
 
-/** Parses a number, or event/number. */
 function parseTicket(text: string): { event?: string; number: number } {
-  const [last = '', event, ...more] = text.split('/').reverse();
-  if (more.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
-  const number = parseInteger(last, '--ticket', 1, MAX_CAPACITY);
+  const [digits = '', event, ...extra] = text.split('/').reverse();
+  if (extra.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
+  const number = parseInteger(digits, '--ticket', 1, MAX_CAPACITY);
   return event === undefined ? { number } : { event: parseNameId(event, 'event'), number };
 }
 

@@ -33,5 +33,4 @@ export const clerkRecordSchema = z.strictObject({
 });
 export type Clerk = Readonly<z.infer<typeof clerkRecordSchema>>;
 
-/** A clerk without the PIN, for screens. */
 export type ClerkView = Omit<Clerk, 'pin'>;

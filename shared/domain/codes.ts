@@ -3,7 +3,6 @@ import type { LocalizedMessage } from '../i18n/messages';
 /** Every ticket code begins with this. Like the rest of the code, it has only capital letters and digits. */
 export const CODE_PREFIX = 'QK2';
 
-/** The contents of a valid ticket code. */
 export interface TicketCode {
   readonly event: string;
   readonly number: number;

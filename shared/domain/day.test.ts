@@ -21,7 +21,7 @@ describe('a day of the site', () => {
 describe('a date field', () => {
   it('is a day at the site, or nothing while it is incomplete', () => {
     expect(parseDay('2026-11-01', ZONE)).toEqual({ from: at('2026-11-01T00:00:00-07:00'), to: at('2026-11-02T00:00:00-08:00') });
-    for (const half of ['', '2026-11', '2026-13-01', 'today']) expect(parseDay(half, ZONE)).toBeNull();
+    for (const incomplete of ['', '2026-11', '2026-13-01', 'today']) expect(parseDay(incomplete, ZONE)).toBeNull();
     expect(toDateInput(at('2026-11-29T03:30:00Z'), ZONE)).toBe('2026-11-28');
     expect(parseDay(toDateInput(at('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(dayRange(at('2026-11-29T03:30:00Z'), ZONE, 0));
   });

@@ -1,12 +1,12 @@
 const MS_PER_DAY = 86_400_000;
 
 /** A cache of formatters by time zone, because they are slow to create. */
-const clocks = new Map<string, Intl.DateTimeFormat>();
+const formatters = new Map<string, Intl.DateTimeFormat>();
 
 function zoneFormat(timeZone: string): Intl.DateTimeFormat {
-  const known = clocks.get(timeZone);
-  if (known !== undefined) return known;
-  const clock = new Intl.DateTimeFormat('en-US', {
+  const cached = formatters.get(timeZone);
+  if (cached !== undefined) return cached;
+  const formatter = new Intl.DateTimeFormat('en-US', {
     timeZone,
     hourCycle: 'h23',
     year: 'numeric',
@@ -16,14 +16,14 @@ function zoneFormat(timeZone: string): Intl.DateTimeFormat {
     minute: 'numeric',
     second: 'numeric',
   });
-  clocks.set(timeZone, clock);
-  return clock;
+  formatters.set(timeZone, formatter);
+  return formatter;
 }
 
 /** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
 export function wallClock(at: number, timeZone: string): number {
   const parts = zoneFormat(timeZone).formatToParts(at);
-  const part = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((one) => one.type === type)?.value);
+  const part = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
   return Date.UTC(part('year'), part('month') - 1, part('day'), part('hour'), part('minute'), part('second'));
 }
 
@@ -82,6 +82,6 @@ export function fromDateTimeInput(local: string, timeZone: string): string {
   const wall = Date.parse(`${local}:00Z`);
   const at = wallTimeToEpoch(wall, timeZone);
   const minutes = Math.round((wall - at) / 60_000);
-  const two = (n: number) => String(Math.floor(n)).padStart(2, '0');
-  return `${local}:00${minutes < 0 ? '-' : '+'}${two(Math.abs(minutes) / 60)}:${two(Math.abs(minutes) % 60)}`;
+  const pad = (n: number) => String(Math.floor(n)).padStart(2, '0');
+  return `${local}:00${minutes < 0 ? '-' : '+'}${pad(Math.abs(minutes) / 60)}:${pad(Math.abs(minutes) % 60)}`;
 }

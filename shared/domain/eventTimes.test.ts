@@ -34,8 +34,8 @@ describe('the life of an event', () => {
   });
 
   it('lists the next event first, and past ones last', () => {
-    const on = (day: string) => ({ id: day, starts: `2026-12-${day}T19:00:00-08:00` });
-    const events: ({ id: string } & EventTimes)[] = [on('01'), on('10'), { id: 'parking' }, on('30'), on('18')];
+    const eventOn = (day: string) => ({ id: day, starts: `2026-12-${day}T19:00:00-08:00` });
+    const events: ({ id: string } & EventTimes)[] = [eventOn('01'), eventOn('10'), { id: 'parking' }, eventOn('30'), eventOn('18')];
     expect(sortByDate(events, at('18T12:00:00')).map(({ id }) => id)).toEqual(['18', '30', 'parking', '10', '01']);
   });
 });
@@ -51,7 +51,7 @@ describe('a gate that lets in the events of a day', () => {
     ['one that begins at midnight, once its doors may open', midnight, '18', '18T23:20:00', true],
     ['a pass without an end', {}, '18', '18T12:00:00', true],
     ['a pass that has ended', { ends: '2026-11-30T22:00:00-08:00' }, '18', '18T12:00:00', false],
-  ])('knows %s', (_, event, date, now, isIn) => {
-    expect(isOnDay(event, day(date), at(now))).toBe(isIn);
+  ])('knows %s', (_, event, date, now, expected) => {
+    expect(isOnDay(event, day(date), at(now))).toBe(expected);
   });
 });

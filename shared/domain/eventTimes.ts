@@ -3,9 +3,8 @@ import type { Day } from './day';
 // This file must not import schemas, because the page loads it at start-up.
 
 const HOUR_MS = 60 * 60 * 1_000;
-const LASTS_MS = 3 * HOUR_MS;
-/** The doors open this long before the start. */
-const DOORS_MS = HOUR_MS;
+const DEFAULT_DURATION_MS = 3 * HOUR_MS;
+const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 
 /** When an event takes place and until when it is sold: ISO 8601 with offset. */
 export interface EventTimes {
@@ -25,7 +24,7 @@ export const parseTime = Date.parse;
 /** Returns when an event ends, in ms since 1970, or null if it has no date. */
 export function eventEnd({ starts, ends }: EventTimes): number | null {
   if (ends !== undefined) return Date.parse(ends);
-  return starts === undefined ? null : Date.parse(starts) + LASTS_MS;
+  return starts === undefined ? null : Date.parse(starts) + DEFAULT_DURATION_MS;
 }
 
 /** Returns when an event's sales end automatically, in ms since 1970, or null if they never do. */
@@ -35,7 +34,7 @@ export function salesEndTime(event: EventTimes): number | null {
 
 /** When its doors open, in ms since 1970; null without a start. */
 export function doorsOpenTime({ starts }: EventTimes): number | null {
-  return starts === undefined ? null : Date.parse(starts) - DOORS_MS;
+  return starts === undefined ? null : Date.parse(starts) - DOORS_OPEN_BEFORE_MS;
 }
 
 /** Reports whether an event is over at `now`, which is in ms since 1970. */
@@ -49,16 +48,16 @@ export function eventPhase(event: EventTimes & { readonly open: boolean; readonl
   const doors = doorsOpenTime(event) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
   if (isOver(event, now)) return 'over';
-  if (now >= doors + DOORS_MS) return 'started';
+  if (now >= doors + DOORS_OPEN_BEFORE_MS) return 'started';
   if (now >= doors) return 'doors_open';
   return event.open ? 'on_sale' : 'upcoming';
 }
 
 /** Sorts events for display at `now` (ms since 1970): upcoming ones by date, then undated ones, then past ones with the latest first. */
 export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
-  const place = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
+  const group = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
   const start = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
-  return [...events].sort((a, b) => place(a) - place(b) || (place(a) === 2 ? start(b) - start(a) : start(a) - start(b)));
+  return [...events].sort((a, b) => group(a) - group(b) || (group(a) === 2 ? start(b) - start(a) : start(a) - start(b)));
 }
 
 /** What a gate admits: the event with this id, or all events of a day. */

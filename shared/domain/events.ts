@@ -30,7 +30,6 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly inside?: number;
   /** Set if sales have ended automatically. */
   readonly ended?: true;
-  /** Set if the event was cancelled. */
   readonly cancelled?: true;
   /** Tickets that are held for somebody, the oldest first; absent for none. They do not count as remaining. */
   readonly holds?: readonly Hold[];

@@ -3,7 +3,7 @@ import { MESSAGE_CODES } from '../i18n/messages';
 
 /** A reason not to sell that a kiosk has learned outside its log, for example from a handshake. It is kept in the data folder. */
 export const fenceSchema = z.object({
-  /** What the kiosk tells its clerk. A removal has `removedFrom` instead. */
+  /** The message for the clerk. It is absent for a removal, which has `removedFrom` instead. */
   reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
   /** The slot from which the removal of this kiosk is in force. */
   removedFrom: z.int().optional(),

@@ -6,7 +6,7 @@ export type PaymentKind = (typeof PAYMENT_KINDS)[number];
  * Decimal places of the currencies that don't have two (ISO 4217). Intl has such a list, too, but it changes with its version, and
  * an amount must mean the same at every kiosk.
  */
-const PLACES: Readonly<Record<string, number>> = {
+const DECIMAL_PLACES: Readonly<Record<string, number>> = {
   ...Object.fromEntries('BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF'.split(' ').map((code) => [code, 0])),
   ...Object.fromEntries('BHD IQD JOD KWD LYD OMR TND'.split(' ').map((code) => [code, 3])),
 };
@@ -15,7 +15,7 @@ const PLACES: Readonly<Record<string, number>> = {
 export const NO_CURRENCY = 'XXX';
 
 function decimalPlaces(currency: string): number {
-  return PLACES[currency] ?? 2;
+  return DECIMAL_PLACES[currency] ?? 2;
 }
 
 /**
@@ -64,7 +64,7 @@ export function plainMoney(cents: number, currency: string): string {
 
 /** Parses an amount such as 12, 12.5 or 12,50 into cents. Returns null if it is invalid or has too many decimal places. */
 export function parseMoney(text: string, currency: string): number | null {
-  const [, whole, part = ''] = /^\s*(\d{1,10})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
-  if (whole === undefined || part.length > decimalPlaces(currency)) return null;
-  return Number(whole + part.padEnd(decimalPlaces(currency), '0'));
+  const [, whole, fraction = ''] = /^\s*(\d{1,10})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
+  if (whole === undefined || fraction.length > decimalPlaces(currency)) return null;
+  return Number(whole + fraction.padEnd(decimalPlaces(currency), '0'));
 }

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { PaymentKind } from './money';
 
-/** The highest amount of money, in cents. */
 export const MAX_AMOUNT_CENTS = 2_000_000_000;
 /** An amount in cents of the site's currency. */
 export const centsSchema = z.int().min(0).max(MAX_AMOUNT_CENTS);

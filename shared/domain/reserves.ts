@@ -77,7 +77,7 @@ export const reserveSaleSchema = z.strictObject({
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
 
-/** The items of the buy that made a sale. */
+/** Reconstructs the items of the buy request from an offline sale. */
 export function askedItems({ items }: ReserveSale): { event: string; category: string; n: number }[] {
   return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
 }
@@ -101,7 +101,7 @@ const noteSchema = z.discriminatedUnion('kind', [
 ]);
 export type Note = z.infer<typeof noteSchema>;
 
-/** The reserves in the head of a snapshot. */
+/** The state of the reserves, as stored in a snapshot's header. */
 export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),

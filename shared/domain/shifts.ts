@@ -4,14 +4,13 @@ import type { KioskId, Slot } from '../ballot';
 export const SHIFT_KINDS = ['cash', 'card', 'free'] as const;
 export type SumsByKind = Readonly<Record<(typeof SHIFT_KINDS)[number], Sums>>;
 
-/** Sums over some sales. */
 export interface Sums {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
 }
 
-/** What happened in a shift. Amounts are in cents. */
+/** The totals of a shift. Amounts are in cents. */
 export interface ShiftTotals {
   /** The sales of this shift, before cash rounding. */
   readonly sold: SumsByKind;
@@ -41,7 +40,7 @@ export interface ShiftView {
     readonly z: number;
     readonly at: number;
     readonly slot: Slot;
-    /** Who closed it. */
+    /** The clerk who closed the shift. */
     readonly clerk: string;
     readonly counted: number;
     /** counted - expected; negative if money is missing. */

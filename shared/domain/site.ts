@@ -19,13 +19,13 @@ export type CategorySpec = z.infer<typeof categorySchema>;
 export const eventSchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().min(1).max(120),
-  /** Start time, ISO 8601 with offset. Optional. */
+  /** The start time, in ISO 8601 with offset. */
   starts: z.iso.datetime({ offset: true }).optional(),
   /** By default three hours after the start. */
   ends: z.iso.datetime({ offset: true }).optional(),
   /** When sales end. By default this is when the event is over; without a date, they never end automatically. */
   salesEnd: z.iso.datetime({ offset: true }).optional(),
-  /** People may leave and come back. */
+  /** Whether ticket holders may leave and re-enter. */
   reentry: z.boolean().optional(),
   /** How many tickets each kiosk keeps in reserve, to sell while it is cut off. By default none. */
   keep: z.int().min(0).max(MAX_KEEP).optional(),
@@ -51,23 +51,29 @@ const kioskSpecSchema = z.strictObject({
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 
-function unique<T>(items: readonly T[], key: (item: T) => string | number, what: string, path: string, context: z.RefinementCtx): void {
+function checkUnique<T>(
+  items: readonly T[],
+  key: (item: T) => string | number,
+  label: string,
+  path: string,
+  context: z.RefinementCtx,
+): void {
   const seen = new Set<string | number>();
   items.forEach((item, index) => {
     const id = key(item);
-    if (seen.has(id)) context.addIssue({ code: 'custom', path: [path, index], message: `${what} ${id} appears twice` });
+    if (seen.has(id)) context.addIssue({ code: 'custom', path: [path, index], message: `${label} ${id} appears twice` });
     seen.add(id);
   });
 }
 
 /** The last name that `isTimeZone` accepted. A site has one time zone, and asking the system about it is slow. */
-let knownTimeZone = 'UTC';
+let lastValidTimeZone = 'UTC';
 
 function isTimeZone(name: string): boolean {
-  if (name === knownTimeZone) return true;
+  if (name === lastValidTimeZone) return true;
   try {
     new Intl.DateTimeFormat('en', { timeZone: name });
-    knownTimeZone = name;
+    lastValidTimeZone = name;
     return true;
   } catch {
     return false;
@@ -101,10 +107,10 @@ export const siteSchema = z
     revoked: z.array(z.string().regex(/^[0-9A-F]{1,40}$/, "must be a certificate's serial number")).optional(),
   })
   .superRefine((site, context) => {
-    unique(site.kiosks, (kiosk) => kiosk.id, 'kiosk', 'kiosks', context);
-    unique(site.kiosks, (kiosk) => `${kiosk.host}:${kiosk.port}`, 'address', 'kiosks', context);
-    unique(site.members, (member) => member, 'member', 'members', context);
-    unique(site.events, (event) => event.id, 'event', 'events', context);
+    checkUnique(site.kiosks, (kiosk) => kiosk.id, 'kiosk', 'kiosks', context);
+    checkUnique(site.kiosks, (kiosk) => `${kiosk.host}:${kiosk.port}`, 'address', 'kiosks', context);
+    checkUnique(site.members, (member) => member, 'member', 'members', context);
+    checkUnique(site.events, (event) => event.id, 'event', 'events', context);
     site.events.forEach((event, index) => {
       const ids = event.categories.map((category) => category.id);
       if (new Set(ids).size !== ids.length) {
@@ -144,16 +150,14 @@ export function parseSite(text: string): SiteResult {
   return { ok: false, message: parsed.error.issues.map(describeIssue).join('; ') };
 }
 
-/** Formats a validation error, with the path of the invalid field. */
 export function describeIssue(issue: z.core.$ZodIssue): string {
-  const place = issue.path.reduce<string>(
+  const location = issue.path.reduce<string>(
     (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${String(step)}` : String(step)),
     '',
   );
-  return place ? `${place}: ${issue.message}` : issue.message;
+  return location ? `${location}: ${issue.message}` : issue.message;
 }
 
-/** The common name in a kiosk's certificate. */
 export function certificateName(kiosk: KioskId): string {
   return `kiosk-${kiosk}`;
 }

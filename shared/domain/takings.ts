@@ -21,8 +21,8 @@ export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, to
  * that all refunds of a sale add up to exactly what was paid, despite rounding.
  */
 export function computeRefund(paid: Pick<Paid, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
-  const [had, keeps] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];
-  return { cash: had.cash - keeps.cash, card: had.card - keeps.card, rounding: had.rounding - keeps.rounding };
+  const [original, remaining] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];
+  return { cash: original.cash - remaining.cash, card: original.card - remaining.card, rounding: original.rounding - remaining.rounding };
 }
 
 /** Computes the change and rounding of a payment. `given` is the cash that the customer handed over; amounts are in cents. */

@@ -12,15 +12,15 @@ import { localized, type MessageCode, toEnglish } from './messages';
 type Leaf = string | ((...values: never[]) => string);
 
 /** Every text of a language by its path, for example `sell.left`. */
-function leaves(node: unknown, at = ''): Map<string, Leaf> {
-  if (typeof node === 'string' || typeof node === 'function') return new Map([[at, node as Leaf]]);
-  return new Map(Object.entries(node as object).flatMap(([key, child]) => [...leaves(child, at === '' ? key : `${at}.${key}`)]));
+function leaves(node: unknown, prefix = ''): Map<string, Leaf> {
+  if (typeof node === 'string' || typeof node === 'function') return new Map([[prefix, node as Leaf]]);
+  return new Map(Object.entries(node as object).flatMap(([key, child]) => [...leaves(child, prefix === '' ? key : `${prefix}.${key}`)]));
 }
 
 const english = leaves(CATALOGUES.en);
 
 /** Texts whose parameters are not plain numbers or strings. They are tested with real values below. */
-const STRUCTURED = new Set([
+const STRUCTURED_KEYS = new Set([
   'notSelling',
   'formatMessage',
   'openSales.what',
@@ -46,7 +46,7 @@ const STRUCTURED = new Set([
 ]);
 
 /** Messages that quote an untranslated text. By convention it is their last value, `detail`. */
-const WITH_DETAIL = [
+const CODES_WITH_DETAIL = [
   ...readFileSync(path.resolve(import.meta.dirname, 'en/errors.ts'), 'utf8').matchAll(
     /^ {2}(\w+): \([^)]*\bdetail: (?:LocalizedMessage \| )?string\)/gm,
   ),
@@ -62,32 +62,32 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
 
   it('show the same values as in English', () => {
     for (const [key, text] of english) {
-      if (typeof text !== 'function' || STRUCTURED.has(key)) continue;
-      const other = texts.get(key) as typeof text;
-      expect(other.length, key).toBe(text.length);
+      if (typeof text !== 'function' || STRUCTURED_KEYS.has(key)) continue;
+      const translation = texts.get(key) as typeof text;
+      expect(translation.length, key).toBe(text.length);
       const markers = Array.from({ length: text.length }, (_, index) => 7001 + index);
-      const show = (of: typeof text) => {
-        const shown = String(of(...(markers as never[])));
-        return markers.filter((marker) => shown.includes(String(marker)));
+      const render = (template: typeof text) => {
+        const output = String(template(...(markers as never[])));
+        return markers.filter((marker) => output.includes(String(marker)));
       };
-      expect(show(other), key).toEqual(show(text));
+      expect(render(translation), key).toEqual(render(text));
     }
   });
 
   it('are translated if they are the kiosk’s messages', () => {
     const markers = Array.from({ length: 5 }, (_, index) => 7001 + index);
-    const same = [...texts].filter(([key, text]) => {
-      if (!key.startsWith('errors.') || STRUCTURED.has(key) || typeof text !== 'function') return false;
-      const show = (of: Leaf) => (of as (...values: unknown[]) => string)(...markers);
-      return show(text) === show(english.get(key)!);
+    const untranslated = [...texts].filter(([key, text]) => {
+      if (!key.startsWith('errors.') || STRUCTURED_KEYS.has(key) || typeof text !== 'function') return false;
+      const render = (template: Leaf) => (template as (...values: unknown[]) => string)(...markers);
+      return render(text) === render(english.get(key)!);
     });
-    expect(same.map(([key]) => key)).toEqual([]);
+    expect(untranslated.map(([key]) => key)).toEqual([]);
   });
 
   it('translate every message of the kiosk with all its values', () => {
     const { formatMessage } = CATALOGUES[language];
     const why: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
-    for (const [what, figures] of [
+    for (const [message, fragments] of [
       [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
       [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
       [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
@@ -114,22 +114,22 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       ...PERMISSIONS.map((permission) => [localized('not_permitted', permission), []] as const),
       ...LOGGED_COMMANDS.map(({ notDone }) => [localized('expired', notDone), []] as const),
     ] as const) {
-      const text = formatMessage(what);
-      expect(text).not.toBe(toEnglish(what));
+      const text = formatMessage(message);
+      expect(text).not.toBe(toEnglish(message));
       expect(text).not.toContain('undefined');
-      for (const figure of figures) expect(text, what.code).toContain(figure);
+      for (const fragment of fragments) expect(text, message.code).toContain(fragment);
     }
   });
 
   it('quote texts that can’t be translated', () => {
-    const alien = 'the cover is open';
-    for (const code of WITH_DETAIL) {
+    const systemText = 'the cover is open';
+    for (const code of CODES_WITH_DETAIL) {
       const { length } = CATALOGUES.en.errors[code];
-      const text = CATALOGUES[language].formatMessage({ code, values: [...Array<string>(length - 1).fill('office'), alien] });
-      expect(text, code).toContain(`Meldung des Systems: „${alien}“`);
+      const text = CATALOGUES[language].formatMessage({ code, values: [...Array<string>(length - 1).fill('office'), systemText] });
+      expect(text, code).toContain(`Meldung des Systems: „${systemText}“`);
     }
     for (const reason of ['not_taken', 'aborted'] as const)
-      expect(CATALOGUES[language].print.reasons[reason](CATALOGUES[language].print.systemMessage(alien))).toContain(`„${alien}“`);
+      expect(CATALOGUES[language].print.reasons[reason](CATALOGUES[language].print.systemMessage(systemText))).toContain(`„${systemText}“`);
   });
 
   it('name the kiosk and the code for the phone', () => {
@@ -138,15 +138,16 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   });
 
   it('are translated if they have words', () => {
-    const same = [...texts].filter(([key, text]) => typeof text === 'string' && text === english.get(key) && /[a-z]{4,}/.test(text));
+    const untranslated = [...texts].filter(
+      ([key, text]) => typeof text === 'string' && text === english.get(key) && /[a-z]{4,}/.test(text),
+    );
     // Skip the locale, the name of the system theme, and words that are the same in both languages.
     const allowed = /^(locale|theme\.system|.*\.(kiosk|tickets?|status)$)/;
-    expect(same.map(([key]) => key).filter((key) => !allowed.test(key))).toEqual([]);
+    expect(untranslated.map(([key]) => key).filter((key) => !allowed.test(key))).toEqual([]);
   });
 });
 
-/** Finds texts for users that are hard-coded in a component. */
-function wordsIn(source: string): readonly string[] {
+function findHardCodedTexts(source: string): readonly string[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '');
   const attributes = [...code.matchAll(/\b(?:aria-label|title|placeholder|alt|label|text)="([^"]*[A-Za-z]{2}[^"]*)"/g)];
   const words = `([^<>{}()=;:]*[A-Za-z]{2,}[^<>{}()=;:]*)`;
@@ -158,14 +159,14 @@ function wordsIn(source: string): readonly string[] {
 
 describe('refusals', () => {
   /** Messages that are only an instruction, and the message for unexpected errors. */
-  const WHOLE = new Set<string>(['file_first', 'unexpected']);
+  const EXEMPT_CODES = new Set<string>(['file_first', 'unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
     const errors = CATALOGUES[language].errors as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
-    const without = Object.entries(errors).filter(([code, text]) => {
-      if (WHOLE.has(code) || STRUCTURED.has(`errors.${code}`)) return false;
+    const withoutRemedy = Object.entries(errors).filter(([code, text]) => {
+      if (EXEMPT_CODES.has(code) || STRUCTURED_KEYS.has(`errors.${code}`)) return false;
       return !/[;:] \S/.test(text(...Array.from({ length: text.length }, (_, index) => 7001 + index)));
     });
-    expect(without.map(([code]) => code)).toEqual([]);
+    expect(withoutRemedy.map(([code]) => code)).toEqual([]);
     for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
       expect(CATALOGUES[language].formatMessage(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
   });
@@ -178,10 +179,10 @@ describe('components', () => {
     .filter((name) => name.endsWith('.tsx'));
 
   it('the check finds texts between tags and in attributes', () => {
-    expect(wordsIn('<p>Sold out</p>')).toEqual(['Sold out']);
-    expect(wordsIn('<input aria-label="Go to slot" className="field" />')).toEqual(['Go to slot']);
-    expect(wordsIn('<p>\n  Only {n} left\n</p>')).toEqual(['Only', 'left']);
-    expect(wordsIn('<p className="x">{messages.sell.left(3)}</p> // Sold out')).toEqual([]);
+    expect(findHardCodedTexts('<p>Sold out</p>')).toEqual(['Sold out']);
+    expect(findHardCodedTexts('<input aria-label="Go to slot" className="field" />')).toEqual(['Go to slot']);
+    expect(findHardCodedTexts('<p>\n  Only {n} left\n</p>')).toEqual(['Only', 'left']);
+    expect(findHardCodedTexts('<p className="x">{messages.sell.left(3)}</p> // Sold out')).toEqual([]);
   });
 
   it.each(files)('%s has no refusals of its own, which would lack a code', (name) => {
@@ -193,7 +194,7 @@ describe('components', () => {
   });
 
   it.each(files)('%s has no texts of its own', (name) => {
-    expect(wordsIn(readFileSync(path.join(folder, name), 'utf8'))).toEqual([]);
+    expect(findHardCodedTexts(readFileSync(path.join(folder, name), 'utf8'))).toEqual([]);
   });
 });
 
@@ -214,16 +215,15 @@ describe('main', () => {
     'signing',
   ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
-  const elsewhere =
+  const operatorFiles =
     /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
   const files = folders.flatMap((folder) =>
     readdirSync(folder)
-      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !elsewhere.test(name))
+      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !operatorFiles.test(name))
       .map((name) => path.join(folder, name)),
   );
 
-  /** Finds hard-coded English messages. */
-  function sentencesIn(source: string): readonly string[] {
+  function findMessages(source: string): readonly string[] {
     const code = source
       .replace(/\/\*[\s\S]*?\*\//g, '')
       .replace(/\/\/.*$/gm, '')
@@ -232,9 +232,9 @@ describe('main', () => {
   }
 
   it('the check finds messages', () => {
-    expect(sentencesIn("throw new Error('sign in first');")).toEqual(["'sign in first"]);
-    expect(sentencesIn(`return { ok: false, message: \`there is no \${x}\` }`)).toEqual(['`there is no …']);
-    expect(sentencesIn("throw appError('tickets_hidden'); // new Error('sign in first')")).toEqual([]);
+    expect(findMessages("throw new Error('sign in first');")).toEqual(["'sign in first"]);
+    expect(findMessages(`return { ok: false, message: \`there is no \${x}\` }`)).toEqual(['`there is no …']);
+    expect(findMessages("throw appError('tickets_hidden'); // new Error('sign in first')")).toEqual([]);
   });
 
   it('uses every message', () => {
@@ -243,19 +243,19 @@ describe('main', () => {
         .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|i18n.\w+.errors\.ts$/.test(name))
         .map((name) => readFileSync(path.resolve(import.meta.dirname, '../..', folder, name), 'utf8')),
     );
-    const all = sources.join('\n');
-    expect(Object.keys(CATALOGUES.en.errors).filter((code) => !all.includes(`'${code}'`))).toEqual([]);
+    const allSources = sources.join('\n');
+    expect(Object.keys(CATALOGUES.en.errors).filter((code) => !allSources.includes(`'${code}'`))).toEqual([]);
   });
 
   it('only quotes other texts in these messages', () => {
-    const made = new RegExp(`\\b(?:localized|messageFields|appError)\\(\\s*'(${WITH_DETAIL.join('|')})'`, 'g');
+    const callPattern = new RegExp(`\\b(?:localized|messageFields|appError)\\(\\s*'(${CODES_WITH_DETAIL.join('|')})'`, 'g');
     const main = path.resolve(import.meta.dirname, '../../main');
-    const found = readdirSync(main, { recursive: true, encoding: 'utf8' })
+    const matches = readdirSync(main, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
       .flatMap((name) =>
-        [...readFileSync(path.join(main, name), 'utf8').matchAll(made)].map(([, code]) => `${withSlashes(name)}: ${code}`),
+        [...readFileSync(path.join(main, name), 'utf8').matchAll(callPattern)].map(([, code]) => `${withSlashes(name)}: ${code}`),
       );
-    expect(found.sort()).toEqual([
+    expect(matches.sort()).toEqual([
       'printing/cups.ts: spooler_silent',
       'requests/routes.ts: misunderstood',
       'requests/routes.ts: misunderstood',
@@ -269,18 +269,18 @@ describe('main', () => {
   it('only stops a running kiosk with messages from the list', () => {
     // The files listed here only throw such errors at start-up: the kiosk then refuses to start, or skips the damaged data.
     const storage = path.resolve(import.meta.dirname, '../../main/storage');
-    const found = readdirSync(storage).filter(
+    const matches = readdirSync(storage).filter(
       (name) =>
         name.endsWith('.ts') &&
         !name.endsWith('.test.ts') &&
         /new StorageError\(\s*'\w+',\s*['`]/.test(readFileSync(path.join(storage, name), 'utf8')),
     );
-    expect(found).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
+    expect(matches).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
   });
 
   it('uses codes for all messages on the screen', () => {
     expect(files.length).toBeGreaterThan(40);
-    const found = files.flatMap((file) => sentencesIn(readFileSync(file, 'utf8')).map((text) => `${path.basename(file)}: ${text}`));
-    expect(found).toEqual([]);
+    const matches = files.flatMap((file) => findMessages(readFileSync(file, 'utf8')).map((text) => `${path.basename(file)}: ${text}`));
+    expect(matches).toEqual([]);
   });
 });

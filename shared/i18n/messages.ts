@@ -5,7 +5,6 @@ export { type LocalizedMessage, type MessageCode, toEnglish };
 
 export const MESSAGE_CODES = Object.keys(errors) as readonly MessageCode[];
 
-/** The values that the message with this code takes. */
 type Values<C extends MessageCode> = Parameters<(typeof errors)[C]>;
 
 /** The two fields in which a response carries a message. */

@@ -4,7 +4,7 @@ import { ticketRanges } from './ticketText';
 
 // This file imports no schemas, because the page loads it at start-up.
 
-/** A note as a message for people. The notes about scans give times, in this zone. */
+/** Converts a note to a message. Scan times are formatted in `timeZone`. */
 export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
   const time = ({ at }: { at: number }) => new Date(at).toLocaleTimeString('en-GB', { timeZone });
   switch (note.kind) {
@@ -44,14 +44,14 @@ export function numbersText(items: readonly Numbers[]): string {
   return items.map(({ event, tickets }) => `${tickets.length} of ${event} (${ticketRanges(tickets)})`).join(', ') || 'nothing';
 }
 
-const STATES: Readonly<Record<ReserveView['state'], string>> = {
+const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
   open: '',
   lost: ', lost',
   written_off: ', written off',
   stolen: ', stolen',
 };
 
-/** A reserve as a line of `show` and `status`. */
+/** Formats a reserve as a line of `show` or `status`. */
 export function reserveLine({ id, kiosk, since, state, items }: ReserveView): string {
-  return `reserve ${id}: kiosk ${kiosk} holds ${numbersText(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATES[state]}`;
+  return `reserve ${id}: kiosk ${kiosk} holds ${numbersText(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
 }

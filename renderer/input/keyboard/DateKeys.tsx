@@ -5,8 +5,7 @@ import { useLayoutEffect } from '../../ui/effects';
 import { writeField } from '../writeField';
 import { Key } from './Key';
 
-/** An empty field starts from this time today. */
-const EVENING = 'T19:00';
+const DEFAULT_TIME = 'T19:00';
 const FORMATS = {
   month: { month: 'short', year: 'numeric' },
   day: { weekday: 'short', month: 'short', day: 'numeric' },
@@ -14,18 +13,18 @@ const FORMATS = {
   minute: { timeStyle: 'short' },
 } as const;
 
-/** Keys for a `DateField`: the browser's own calendar is too small for a finger. @param children the last keys of the bottom row */
+/** Touch keys for a `DateField`, whose native picker is too small for a finger. `children` are appended to the bottom row. */
 export function DateKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
   const [value, setValue] = useState('');
   useLayoutEffect(() => {
-    const read = () => setValue(field.value);
-    read();
-    field.addEventListener('input', read);
-    return () => field.removeEventListener('input', read);
+    const syncValue = () => setValue(field.value);
+    syncValue();
+    field.addEventListener('input', syncValue);
+    return () => field.removeEventListener('input', syncValue);
   }, [field]);
   const { today = '' } = field.dataset;
   const [day, time] = value.split(/(?=T)/);
-  const local = (day || today) + (time ?? EVENING);
+  const localTime = (day || today) + (time ?? DEFAULT_TIME);
   const hasTime = field.type !== 'date';
   const units = hasTime ? UNITS : UNITS.slice(0, 2);
   const write = (next: string) => writeField(field, hasTime ? next : next.split('T')[0]!);
@@ -33,7 +32,7 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   const row = (sign: 1 | -1, name: string, icon: ReactNode) => (
     <div>
       {units.map((unit) => (
-        <Key key={unit} name={`${texts.units[unit]}: ${name}`} icon={icon} onPress={() => write(stepTime(local, unit, sign))} />
+        <Key key={unit} name={`${texts.units[unit]}: ${name}`} icon={icon} onPress={() => write(stepTime(localTime, unit, sign))} />
       ))}
     </div>
   );
@@ -44,13 +43,13 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
         {units.map((unit) => (
           <strong key={unit}>
             <span className="label">{texts.units[unit]}</span>
-            {value !== '' && new Date(`${local}Z`).toLocaleString(messages.locale, { timeZone: 'UTC', ...FORMATS[unit] })}
+            {value !== '' && new Date(`${localTime}Z`).toLocaleString(messages.locale, { timeZone: 'UTC', ...FORMATS[unit] })}
           </strong>
         ))}
       </div>
       {row(-1, texts.earlier, <ChevronDown />)}
       <div>
-        <Key name={messages.sales.periods.today} onPress={() => write(today + (time ?? EVENING))} />
+        <Key name={messages.sales.periods.today} onPress={() => write(today + (time ?? DEFAULT_TIME))} />
         <Key name={messages.keypad.erase} onPress={() => write('')} />
         {children}
       </div>
@@ -62,15 +61,15 @@ const UNITS = ['month', 'day', 'hour', 'minute'] as const;
 
 const STEP_MINUTES = { day: 24 * 60, hour: 60, minute: 5 } as const;
 
-/** A local time (`2026-11-28T19:00`) one step later or earlier. An invalid one becomes empty. */
-export function stepTime(local: string, unit: (typeof UNITS)[number], sign: 1 | -1): string {
-  const at = new Date(`${local}Z`);
-  if (Number.isNaN(at.getTime())) return '';
+/** Moves a local time such as `2026-11-28T19:00` by one step. Returns an empty string if the time is invalid. */
+export function stepTime(localTime: string, unit: (typeof UNITS)[number], sign: 1 | -1): string {
+  const date = new Date(`${localTime}Z`);
+  if (Number.isNaN(date.getTime())) return '';
   if (unit === 'month') {
-    const day = at.getUTCDate();
-    at.setUTCMonth(at.getUTCMonth() + sign);
+    const day = date.getUTCDate();
+    date.setUTCMonth(date.getUTCMonth() + sign);
     // The month is too short for that day: take its last one.
-    if (at.getUTCDate() !== day) at.setUTCDate(0);
-  } else at.setUTCMinutes(at.getUTCMinutes() + sign * STEP_MINUTES[unit]);
-  return at.toISOString().slice(0, local.length);
+    if (date.getUTCDate() !== day) date.setUTCDate(0);
+  } else date.setUTCMinutes(date.getUTCMinutes() + sign * STEP_MINUTES[unit]);
+  return date.toISOString().slice(0, localTime.length);
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 interface KeyProps {
   readonly name: string;
   readonly icon?: ReactNode;
-  /** For keys that stay pressed. */
+  /** Whether a toggle key, such as Shift, is active. */
   readonly on?: boolean;
   readonly wide?: boolean;
   readonly onPress: () => void;

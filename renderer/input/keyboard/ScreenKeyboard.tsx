@@ -8,7 +8,7 @@ import { Key } from './Key';
 import { useTypingField } from './useTypingField';
 import './keyboard.css';
 
-/** Three rows of keys for each layer, by the label of its key. */
+/** The keyboard layers, by the label of the key that selects them. Spaces separate the three rows. */
 const LAYERS = {
   abc: () => messages.keyboard.letters,
   '123': () => '1234567890 -/:=()[]&@ .,?!\'"_+#',
@@ -54,7 +54,7 @@ function startsName({ autocapitalize, value, selectionStart }: HTMLInputElement)
   return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
 }
 
-/** @param children the last keys of the bottom row */
+/** The character keys. `children` are appended to the bottom row. */
 function TextKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
   const [layer, setLayer] = useState<Layer>('abc');
   const [shift, setShift] = useState(false);
@@ -76,9 +76,9 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
   const [top, middle, bottom] = LAYERS[layer]()
     .split(' ')
     .map((row) =>
-      [...row].map((small) => {
-        const letter = shift && small !== 'ß' ? small.toUpperCase() : small;
-        return <Key key={small} name={letter} onPress={() => edit('insertText', letter)} />;
+      [...row].map((character) => {
+        const letter = shift && character !== 'ß' ? character.toUpperCase() : character;
+        return <Key key={character} name={letter} onPress={() => edit('insertText', letter)} />;
       }),
     );
   return (

@@ -56,12 +56,11 @@ function amount(cents: number, currency: string): string {
   return plainMoney(cents, currency).replace('.', ',');
 }
 
-/** Quotes a text that has no translation. */
 export function systemMessage(text: string): string {
   return `Meldung des Systems: „${text}“`;
 }
 
-function listed(names: readonly string[], more: number): string {
+function joinNames(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} und ${more} weitere`;
 }
 
@@ -91,12 +90,13 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
 export const errors: Catalogue['errors'] = {
   lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',
   sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${holders(kiosks, n)}`,
-  not_enough_but_lent: (name, left, kiosks, n) => `nur noch ${left} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
+  not_enough_but_lent: (name, remaining, kiosks, n) =>
+    `nur noch ${remaining} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
   below_lent: (smallest, name) =>
     `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und die Vorräte getrennter Kioske; verbinden Sie diese wieder, oder schreiben Sie ihre Vorräte ab`,
   none_left_here: (name) =>
     `dieser Kiosk ist getrennt und hat keine Tickets für ${name} mehr; schicken Sie die Kundschaft zu einem anderen Kiosk`,
-  few_left_here: (name, left) => `dieser Kiosk ist getrennt und hat für ${name} nur noch ${left}; wählen Sie weniger`,
+  few_left_here: (name, remaining) => `dieser Kiosk ist getrennt und hat für ${name} nur noch ${remaining}; wählen Sie weniger`,
   needs_network: () =>
     'dieser Kiosk ist getrennt, und Reservierungen und Kategorien mit Kontingent brauchen das Netzwerk; verkaufen Sie andere Tickets oder warten Sie',
   sale_unreported: (sale, kiosk) =>
@@ -150,19 +150,20 @@ export const errors: Catalogue['errors'] = {
     `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
 
   no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
-  unknown_event: (event, known, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${listed(known, more)}`,
-  unknown_category: (event, category, known, more) =>
-    `die Veranstaltung ${event} hat keine Kategorie „${category}“; es gibt: ${listed(known, more)}`,
+  unknown_event: (event, knownIds, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${joinNames(knownIds, more)}`,
+  unknown_category: (event, category, knownIds, more) =>
+    `die Veranstaltung ${event} hat keine Kategorie „${category}“; es gibt: ${joinNames(knownIds, more)}`,
   sold_out: (name) => `${name} ist ausverkauft; eine andere Veranstaltung wählen oder die Leitung um mehr Tickets bitten`,
-  not_enough: (name, left, asked) => `nur noch ${left} für ${name} übrig, angefragt waren ${asked}; die Anzahl verringern`,
+  not_enough: (name, remaining, requested) =>
+    `nur noch ${remaining} für ${name} übrig, angefragt waren ${requested}; die Anzahl verringern`,
   category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; eine andere Kategorie wählen`,
-  category_not_enough: (category, name, left, asked) =>
-    `nur noch ${left} Tickets „${category}“ für ${name}, angefragt waren ${asked}; die Anzahl verringern`,
+  category_not_enough: (category, name, remaining, requested) =>
+    `nur noch ${remaining} Tickets „${category}“ für ${name}, angefragt waren ${requested}; die Anzahl verringern`,
   closed: (name) => `${name} ist geschlossen; eine andere Veranstaltung wählen oder sie von der Leitung öffnen lassen`,
   sales_ended: (name) => `der Verkauf für ${name} ist beendet; eine andere Veranstaltung wählen oder die Leitung bitten, sie zu öffnen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
   not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren',
-  expired: (undone) => `die Anfrage ist abgelaufen; ${NOT_DONE[undone]}, bitte neu beginnen`,
+  expired: (notDone) => `die Anfrage ist abgelaufen; ${NOT_DONE[notDone]}, bitte neu beginnen`,
   unknown_hold: (hold) => `Reservierung ${hold} gilt nicht mehr oder ist schon verkauft; ohne sie verkaufen`,
   hold_past: () => 'dieser Zeitpunkt liegt in der Vergangenheit; einen späteren wählen',
   hold_after_sales: (name) => `der Verkauf für ${name} endet schon vorher; einen früheren Zeitpunkt wählen`,
@@ -232,11 +233,11 @@ export const errors: Catalogue['errors'] = {
   event_exists: (event) => `die Veranstaltung ${event} gibt es schon; einen anderen Namen wählen oder diese ändern`,
   events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; eine Kategorie einer vorhandenen verwenden`,
   category_twice: (category) => `die Kategorie ${category} kommt zweimal vor; jede nur einmal nennen`,
-  below_sold: (least, event) =>
-    `${least} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${least} betragen`,
+  below_sold: (minimum, event) =>
+    `${minimum} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,
   categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Kategorien erreicht; eine vorhandene verwenden`,
 
-  unable: (undone, why, kiosk) => `${NOT_DONE[undone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,
+  unable: (notDone, why, kiosk) => `${NOT_DONE[notDone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,
   majority_away: (kiosks, site) =>
     `nichts wurde geändert: ohne einige der Kioske ${kiosks.join(', ')} gibt es keine Mehrheit; sie starten oder, wenn sie für immer verloren sind, in der Konsole: recover ${site}`,
   unknown_yet: (id) =>
@@ -271,21 +272,21 @@ export const errors: Catalogue['errors'] = {
   no_window: (sale) => `dieser Kiosk hat kein Fenster zum Drucken; ${sale} an einem Kiosk drucken, der eines hat`,
   being_cancelled: (sale) =>
     `der Verkauf ${sale} wird an diesem Kiosk gerade abgebrochen und lässt sich nicht drucken; das Ergebnis abwarten`,
-  other_site: (own, site) => `dieser Kiosk gehört zum Standort ${own}, nicht zu ${site}; den Standort nennen, zu dem er gehört`,
+  other_site: (ownSite, site) => `dieser Kiosk gehört zum Standort ${ownSite}, nicht zu ${site}; den Standort nennen, zu dem er gehört`,
   no_log: () => 'dieser Kiosk hat noch kein Protokoll zum Wiederherstellen; mit einem anderen Kiosk verbinden',
   recover_removed: () =>
     'dieser Kiosk wurde entfernt und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
-  recover_asks: (site, events, away) =>
+  recover_asks: (site, events, absentIds) =>
     `nichts wurde geändert: Tickets, die andere ohne diesen Kiosk verkauft haben, würden erneut verkauft; ${events
       .map(({ id, downward }) => `für ${id} die ${downward ? 'niedrigste' : 'höchste'} bekannte Nummer`)
       .join(
         ', ',
-      )} nennen, oder 0 für keine: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Nicht erreichbar: Kiosk ${away.join(', ')}. Läuft einer davon noch, verkauft er vielleicht gerade: ihn erst beenden`,
+      )} nennen, oder 0 für keine: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Nicht erreichbar: Kiosk ${absentIds.join(', ')}. Läuft einer davon noch, verkauft er vielleicht gerade: ihn erst beenden`,
   nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske entfernen',
-  kiosk_nowhere: (kiosk, op, known) =>
-    `die Adresse von Kiosk ${kiosk} ist unbekannt: ihn mit seiner Adresse aufnehmen (${op} ${kiosk} host:port) oder in die Standortdatei schreiben (dort stehen ${known.join(', ')})`,
+  kiosk_nowhere: (kiosk, op, knownIds) =>
+    `die Adresse von Kiosk ${kiosk} ist unbekannt: ihn mit seiner Adresse aufnehmen (${op} ${kiosk} host:port) oder in die Standortdatei schreiben (dort stehen ${knownIds.join(', ')})`,
   say_where: (kiosk) => `die neue Adresse von Kiosk ${kiosk} fehlt: als host:port angeben`,
   still_joining: (kiosk, step, address) =>
     `${
@@ -348,8 +349,8 @@ export const errors: Catalogue['errors'] = {
   snapshot_damaged: (file) => `die Snapshot-Datei ${file} ist beschädigt oder fehlt; diesen Kiosk mit --rejoin neu starten`,
   history_contradicts: (slot) =>
     `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein: ihn mit --rejoin starten, dann legt er seine Daten beiseite`,
-  journal_miscounted: (file, held, read) =>
-    `das Journal ${file} hat ${held} Einträge, die Datenbank liest aber ${read}; dieser Kiosk darf nicht mitstimmen`,
+  journal_miscounted: (file, recordsInFile, recordsLoaded) =>
+    `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
   too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>
@@ -357,14 +358,14 @@ export const errors: Catalogue['errors'] = {
   start_again: (why, kiosk) =>
     `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
-  older_generation: (kiosk, generation, own) =>
-    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${own} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
-  recovery_was_needless: (alive, own) =>
-    `Kiosk ${own} wurde wiederhergestellt, aber die Kioske ${alive.join(' und ')} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: aufschreiben, was er seit der Wiederherstellung verkauft hat (show), ihn mit --rejoin starten, dann an Kiosk ${alive[0]} change readmit ${own} eingeben`,
-  states_differ: (own, others) =>
-    `Kiosk ${own} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen mit --rejoin starten`,
-  recovered_twice: (kiosk, own) =>
-    `die Kioske ${kiosk} und ${own} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${own} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen`,
+  older_generation: (kiosk, generation, self) =>
+    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
+  recovery_was_needless: (runningKiosks, self) =>
+    `Kiosk ${self} wurde wiederhergestellt, aber die Kioske ${runningKiosks.join(' und ')} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: aufschreiben, was er seit der Wiederherstellung verkauft hat (show), ihn mit --rejoin starten, dann an Kiosk ${runningKiosks[0]} change readmit ${self} eingeben`,
+  states_differ: (self, others) =>
+    `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen mit --rejoin starten`,
+  recovered_twice: (kiosk, self) =>
+    `die Kioske ${kiosk} und ${self} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${self} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen`,
 
   clock_ahead: (hours, minutes) =>
     `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. vor; bitte Uhr und Zeitzone richtig einstellen. Bis dahin gilt die Zeit der anderen`,
@@ -405,8 +406,8 @@ export const errors: Catalogue['errors'] = {
     `diese Einrichtungsdatei lässt sich hier nicht verwenden: die Uhr dieses Geräts prüfen, sonst beim Betreiber eine neue Datei anfordern; ${systemMessage(detail)}`,
   site_in_the_way: (site, folder, uid) =>
     `in ${folder} liegt ein anderer Standort namens ${site} (uid ${uid}): diesen Ordner zuerst verschieben`,
-  packed_for_other_site: (site, own) =>
-    `diese Datei ist für den Standort ${site}, und dieses Programm wurde für ${own} erstellt: die Datei dieses Kiosks holen`,
+  packed_for_other_site: (site, packagedSite) =>
+    `diese Datei ist für den Standort ${site}, und dieses Programm wurde für ${packagedSite} erstellt: die Datei dieses Kiosks holen`,
   file_first: () => 'bitte zuerst die Einrichtungsdatei öffnen',
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,

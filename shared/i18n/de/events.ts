@@ -24,7 +24,7 @@ export const events: Catalogue['events'] = {
   closeThis: (name) => `Verkauf stoppen: ${name}`,
   openThis: (name) => `${name} öffnen`,
   stocks: { plenty: 'Im Verkauf', low: 'Fast ausverkauft', sold_out: 'Ausverkauft', closed: 'Geschlossen' },
-  sold: (n, of) => `${n} von ${of} verkauft`,
+  sold: (n, capacity) => `${n} von ${capacity} verkauft`,
   left: (n) => `${n} übrig`,
   times: { starts: 'Beginn', ends: 'Ende', salesEnd: 'Verkauf bis' },
   timesHint: (zone) => `Zeitzone: ${zone}. Ohne Endzeit endet die Veranstaltung nach drei Stunden, und mit ihr der Verkauf.`,

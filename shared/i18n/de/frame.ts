@@ -51,7 +51,7 @@ export const majority: Catalogue['majority'] = {
   notMember: 'nicht mehr Teil des Standorts',
   faulty: 'Gestoppt',
   startAgain: 'diesen Kiosk neu starten',
-  reached: (n, m) => `${n} von ${m} ${m === 1 ? 'Kiosk' : 'Kiosken'}`,
+  reached: (n, total) => `${n} von ${total} ${total === 1 ? 'Kiosk' : 'Kiosken'}`,
   leader: (id) => `Hauptkiosk ${id}`,
   noLeader: 'kein Hauptkiosk',
 };
@@ -196,7 +196,7 @@ export const menu: Catalogue['menu'] = {
   fullScreen: 'Vollbild',
 };
 
-/** A full list may leave sales out. */
+/** The list of unprinted sales is capped, so a full list is reported as "at least". */
 function unprintedCount(n: number): string {
   return n < UNPRINTED_LISTED_MAX ? `${n}` : `Mindestens ${n}`;
 }

@@ -55,7 +55,7 @@ export const kiosks: Catalogue['kiosks'] = {
   addOther: 'Weiteren Kiosk aufnehmen',
   start: 'Starten',
   startThis: (id) => `Kiosk ${id} starten`,
-  agreed: (n, of) => `Bestätigungen: ${n} von ${of}`,
+  agreed: (n, total) => `Bestätigungen: ${n} von ${total}`,
   latest: 'Letzte Ereignisse',
   news: {
     online: (id) => `Kiosk ${id} ist online`,

@@ -14,7 +14,7 @@ export interface LocalizedMessage {
 /** What a kiosk waits for before the site is founded. */
 export type BootstrapWait =
   | { readonly kind: 'connecting' }
-  /** It has lost its data, and can't reach a kiosk that has them. */
+  /** The kiosk has lost its data, and can't reach a peer that has a copy. */
   | { readonly kind: 'no_sales' }
   | { readonly kind: 'founding'; readonly awaited: readonly number[] }
   /** The founders have signed different lists. */
@@ -24,7 +24,7 @@ export type BootstrapWait =
 export type NotSelling =
   | BootstrapWait
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
-  /** It can't link until the network, the clock or a port is fixed.   */
+  /** The kiosk can't connect to its peers until the network, the clock or a port is fixed. */
   | { readonly kind: 'linkError'; readonly said: LocalizedMessage }
   | { readonly kind: 'removed'; readonly slot: number }
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
@@ -32,7 +32,7 @@ export type NotSelling =
   | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
 
 /** Joins names with commas. `more` is the number of names that are left out. */
-function listed(names: readonly string[], more: number): string {
+function joinNames(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
 }
 
@@ -54,7 +54,6 @@ const NOT_DONE: Readonly<Record<NotDone, string>> = {
   changed: 'nothing was changed',
 };
 
-/** The file operation that failed. */
 export type FileWork = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'history';
 
 const FILE_WORK: Readonly<Record<FileWork, string>> = {
@@ -86,10 +85,9 @@ const NOT_ALLOWED: Readonly<Record<ChangeKind, (kiosk: number) => string>> = {
   address: (kiosk) => `kiosk ${kiosk} can't have this address; see its current one with status`,
 };
 
-/** How far a kiosk is on its way to membership. */
+/** The steps by which a kiosk becomes a member. */
 type JoiningStep = 'contacting' | 'catching_up' | 'voting';
 
-/** What a permission allows. */
 const PERMITTED_ACTIONS = {
   sell: 'selling',
   void: 'refunding a sale',
@@ -109,12 +107,12 @@ export const errors = {
   // Reserves.
   lent: () => 'reserves have to come back first; the kiosk tries again by itself',
   sold_out_but_lent: (name: string, kiosks: readonly number[], n: number) => `${name} is sold out; ${holders(kiosks, n)}`,
-  not_enough_but_lent: (name: string, left: number, kiosks: readonly number[], n: number) =>
-    `only ${left} of ${name} left (${holders(kiosks, n)}); choose fewer`,
+  not_enough_but_lent: (name: string, remaining: number, kiosks: readonly number[], n: number) =>
+    `only ${remaining} of ${name} left (${holders(kiosks, n)}); choose fewer`,
   below_lent: (smallest: number, name: string) =>
     `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
-  few_left_here: (name: string, left: number) => `this kiosk is cut off and has only ${left} of ${name} left; choose fewer`,
+  few_left_here: (name: string, remaining: number) => `this kiosk is cut off and has only ${remaining} of ${name} left; choose fewer`,
   needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
   sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
   only_selling: (notDone: NotDone) =>
@@ -166,14 +164,16 @@ export const errors = {
 
   // Refusals from the log.
   no_events: () => 'this site has no events yet; ask a manager to add one',
-  unknown_event: (event: string, known: readonly string[], more: number) => `there is no event "${event}"; events: ${listed(known, more)}`,
-  unknown_category: (event: string, category: string, known: readonly string[], more: number) =>
-    `event ${event} has no category "${category}"; categories: ${listed(known, more)}`,
+  unknown_event: (event: string, knownIds: readonly string[], more: number) =>
+    `there is no event "${event}"; events: ${joinNames(knownIds, more)}`,
+  unknown_category: (event: string, category: string, knownIds: readonly string[], more: number) =>
+    `event ${event} has no category "${category}"; categories: ${joinNames(knownIds, more)}`,
   sold_out: (name: string) => `${name} is sold out; choose another event, or ask a manager to raise its capacity`,
-  not_enough: (name: string, left: number, asked: number) => `only ${left} of ${name} left, but ${asked} requested; choose fewer`,
+  not_enough: (name: string, remaining: number, requested: number) =>
+    `only ${remaining} of ${name} left, but ${requested} requested; choose fewer`,
   category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another category`,
-  category_not_enough: (category: string, name: string, left: number, asked: number) =>
-    `only ${left} ${category} tickets left for ${name}, but ${asked} requested; choose fewer`,
+  category_not_enough: (category: string, name: string, remaining: number, requested: number) =>
+    `only ${remaining} ${category} tickets left for ${name}, but ${requested} requested; choose fewer`,
   closed: (name: string) => `${name} is closed; choose another event, or ask a manager to open it`,
   sales_ended: (name: string) => `sales for ${name} have ended; choose another event, or ask a manager to open it`,
   event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
@@ -233,7 +233,8 @@ export const errors = {
   event_exists: (event: string) => `event ${event} already exists; use another id, or change that one`,
   events_full: (max: number) => `this site already has the maximum of ${max} events; use a category of an existing one`,
   category_twice: (category: string) => `category ${category} appears twice; list each one once`,
-  below_sold: (least: number, event: string) => `${least} tickets of ${event} are sold or held; choose a capacity of at least ${least}`,
+  below_sold: (minimum: number, event: string) =>
+    `${minimum} tickets of ${event} are sold or held; choose a capacity of at least ${minimum}`,
   categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
 
   // Refusals of this kiosk.
@@ -269,20 +270,20 @@ export const errors = {
   which_ticket: (number: number, sale: string) => `sale ${sale} has several tickets ${number}: add the event, for example match/${number}`,
   no_window: (sale: string) => `this kiosk has no window and can't print; use reprint ${sale} at another kiosk`,
   being_cancelled: (sale: string) => `sale ${sale} is being cancelled at this kiosk, so it can't be printed; wait for the result`,
-  other_site: (own: string, site: string) => `this is a kiosk of site ${own}, not of ${site}; use that name`,
+  other_site: (ownSite: string, site: string) => `this is a kiosk of site ${ownSite}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
   recover_removed: () =>
     'this kiosk was removed, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
-  recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], away: readonly number[]) =>
+  recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], absentIds: readonly number[]) =>
     `nothing was changed: tickets that others have sold without this kiosk would be sold again; give ${events
       .map(({ id, downward }) => `for ${id} the ${downward ? 'lowest' : 'highest'} number that anybody has seen`)
       .join(
         ', ',
-      )}, or 0 for none: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Not reached from here: kiosk ${away.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
+      )}, or 0 for none: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
-  kiosk_nowhere: (kiosk: number, op: string, known: readonly number[]) =>
-    `the address of kiosk ${kiosk} is unknown: use ${op} ${kiosk} host:port, or add it to the site file (which has ${known.join(', ')})`,
+  kiosk_nowhere: (kiosk: number, op: string, knownIds: readonly number[]) =>
+    `the address of kiosk ${kiosk} is unknown: use ${op} ${kiosk} host:port, or add it to the site file (which has ${knownIds.join(', ')})`,
   say_where: (kiosk: number) => `the new address of kiosk ${kiosk} is missing: change address ${kiosk} host:port`,
   still_joining: (kiosk: number, step: JoiningStep, address: string | null) =>
     `${
@@ -348,8 +349,8 @@ export const errors = {
   snapshot_damaged: (file: string) => `the snapshot file ${file} is damaged or missing; restart this kiosk with --rejoin`,
   history_contradicts: (slot: number) =>
     `the log and the history of this kiosk differ up to slot ${slot}: restart it with --rejoin, which sets its data aside`,
-  journal_miscounted: (file: string, held: number, read: number) =>
-    `the journal ${file} holds ${held} records, but the database reads ${read}; this kiosk must not vote`,
+  journal_miscounted: (file: string, recordsInFile: number, recordsLoaded: number) =>
+    `the journal ${file} holds ${recordsInFile} records, but the database reads ${recordsLoaded}; this kiosk must not vote`,
   data_newer: (file: string) => `${file} was written by a newer version of this program: update this kiosk`,
   too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
   disk_forgot: (peer: number, heardRound: number, heardSlot: number, hadRound: number, hadSlot: number) =>
@@ -357,14 +358,14 @@ export const errors = {
   start_again: (why: LocalizedMessage, kiosk: number): string =>
     `${formatMessage(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
 
-  older_generation: (kiosk: number, generation: number, own: number) =>
-    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${own}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
-  recovery_was_needless: (alive: readonly number[], own: number) =>
-    `kiosk ${own} was recovered, but kiosks ${alive.join(' and ')} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${own} at kiosk ${alive[0]}`,
-  states_differ: (own: number, others: readonly number[]) =>
-    `kiosk ${own} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
-  recovered_twice: (kiosk: number, own: number) =>
-    `kiosks ${kiosk} and ${own} were recovered separately, kiosk ${kiosk} first, so kiosk ${own} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}`,
+  older_generation: (kiosk: number, generation: number, self: number) =>
+    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
+  recovery_was_needless: (runningKiosks: readonly number[], self: number) =>
+    `kiosk ${self} was recovered, but kiosks ${runningKiosks.join(' and ')} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${self} at kiosk ${runningKiosks[0]}`,
+  states_differ: (self: number, others: readonly number[]) =>
+    `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
+  recovered_twice: (kiosk: number, self: number) =>
+    `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}`,
 
   // Warnings.
   clock_ahead: (hours: number, minutes: number) =>
@@ -407,8 +408,8 @@ export const errors = {
   file_unusable: (detail: string) => `this provisioning file can't be used: ${detail}`,
   site_in_the_way: (site: string, folder: string, uid: string) =>
     `there is another site named ${site} in ${folder} (uid ${uid}): move that folder away first`,
-  packed_for_other_site: (site: string, own: string) =>
-    `this file is for site ${site}, but this program was made for ${own}: get this kiosk's own file`,
+  packed_for_other_site: (site: string, packagedSite: string) =>
+    `this file is for site ${site}, but this program was made for ${packagedSite}: get this kiosk's own file`,
   file_first: () => 'open the provisioning file first',
   page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
     `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : formatMessage(detail)}`}`,

@@ -23,7 +23,7 @@ export const events = {
   closeThis: (name: string) => `Stop sales for ${name}`,
   openThis: (name: string) => `Open ${name}`,
   stocks: { plenty: 'On sale', low: 'Nearly sold out', sold_out: 'Sold out', closed: 'Closed' },
-  sold: (n: string, of: string) => `${n} of ${of} sold`,
+  sold: (n: string, capacity: string) => `${n} of ${capacity} sold`,
   left: (n: string) => `${n} left`,
   times: { starts: 'Starts', ends: 'Ends', salesEnd: 'Sales end' },
   timesHint: (zone: string) => `Times are in ${zone}. Without an end time, the event ends after three hours, and sales end with it.`,

@@ -4,7 +4,6 @@ import { UNPRINTED_LISTED_MAX } from '../../constants';
 import { formatAge } from '../age';
 import { ticketCount } from './plurals';
 
-/** Labels that many screens use. */
 export const common = {
   cancel: 'Cancel',
   close: 'Close',
@@ -51,7 +50,7 @@ export const majority = {
   notMember: 'no longer part of the site',
   faulty: 'Stopped',
   startAgain: 'restart this kiosk',
-  reached: (n: number, m: number) => `${n} of ${m} ${m === 1 ? 'kiosk' : 'kiosks'}`,
+  reached: (n: number, total: number) => `${n} of ${total} ${total === 1 ? 'kiosk' : 'kiosks'}`,
   leader: (id: number) => `kiosk ${id} leads`,
   noLeader: 'no leader',
 };
@@ -169,7 +168,6 @@ export const demo = {
   allRunning: 'after a crash',
 };
 
-/** The application menu. */
 export const menu = {
   stop: 'Exit this kiosk',
   edit: 'Edit',
@@ -184,7 +182,7 @@ export const menu = {
   fullScreen: 'Full screen',
 };
 
-/** A full list may leave sales out. */
+/** The list of unprinted sales is capped, so a full list is reported as "at least". */
 function unprintedCount(n: number): string {
   return n < UNPRINTED_LISTED_MAX ? `${n}` : `At least ${n}`;
 }

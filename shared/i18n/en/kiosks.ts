@@ -53,7 +53,7 @@ export const kiosks = {
   addThis: (id: number) => `Add kiosk ${id}`,
   start: 'Start',
   startThis: (id: number) => `Start kiosk ${id}`,
-  agreed: (n: number, of: number) => `Kiosks that agree: ${n} of ${of}`,
+  agreed: (n: number, total: number) => `Kiosks that agree: ${n} of ${total}`,
   latest: 'Latest activity',
   news: {
     online: (id: number) => `Kiosk ${id} is online`,
