@@ -14,7 +14,7 @@ it('the page cannot choose a channel', () => {
 it('the page gets updates without any object of Electron', () => {
   const listener = vi.fn();
   expect(bridge.onUpdate(listener)).toBeUndefined();
-  const [channel, receive] = on.mock.lastCall as unknown as [string, (...given: unknown[]) => void];
+  const [channel, receive] = on.mock.lastCall as unknown as [string, (...args: unknown[]) => void];
   receive({ sender: 'Electron' }, 'view', 1);
   expect([channel, listener.mock.calls]).toEqual([UPDATE_CHANNEL, [['view', 1]]]);
 });

@@ -34,8 +34,8 @@ export function define(command: Command, installedSite?: string): void {
     .configureOutput({ writeOut: (text) => process.stderr.write(text) })
     .addHelpText('after', `\nExit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`)
     .action(async (id: string, words: readonly string[], options: Options) => {
-      const unknown = [id, words[0]].find((word) => word?.startsWith('--'));
-      if (unknown !== undefined) throw new UsageError(`unknown option '${unknown}'`);
+      const unknownOption = [id, words[0]].find((word) => word?.startsWith('--'));
+      if (unknownOption !== undefined) throw new UsageError(`unknown option '${unknownOption}'`);
       const line = words.length === 0 ? null : words.join(' ');
       if (line?.trim() === '') throw new UsageError('the command is empty; leave it out for a prompt, or try help');
       process.exitCode = await runClient(parseKioskId(id), line, options).catch((error: Error) => {
@@ -44,7 +44,7 @@ export function define(command: Command, installedSite?: string): void {
     });
 }
 
-/** Sends one line or, if `line` is null, all lines of standard input. @returns the exit status */
+/** Sends `line`, or every line of standard input if it is null, and returns the exit status. */
 async function runClient(kiosk: KioskId, line: string | null, options: Options): Promise<number> {
   // Exit quietly if the reader closes the pipe, as in `show | head`.
   process.stdout.on('error', () => process.exit());
@@ -72,7 +72,6 @@ async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<Dat
   return location.ok ? { ok: true, data: location.value.data } : location;
 }
 
-/** Returns the command that starts this kiosk. */
 function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string {
   // An installed kiosk needs no arguments.
   if (isInstalled()) return ownCommand('kiosk');
@@ -83,17 +82,17 @@ function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string
 async function prompt(client: Client, kiosk: number): Promise<void> {
   const interactive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: interactive, prompt: `kiosk ${kiosk}> ` });
-  const running = new Set<Promise<void>>();
+  const inFlight = new Set<Promise<void>>();
   let line = 0;
   if (interactive) lines.prompt();
   for await (const text of lines) {
     line += 1;
     const run = client.run(line, text).finally(() => {
-      running.delete(run);
+      inFlight.delete(run);
       if (interactive) lines.prompt();
     });
-    running.add(run);
-    if (running.size >= IN_FLIGHT_MAX) await Promise.race(running);
+    inFlight.add(run);
+    if (inFlight.size >= IN_FLIGHT_MAX) await Promise.race(inFlight);
   }
-  await Promise.all(running);
+  await Promise.all(inFlight);
 }

@@ -1,17 +1,15 @@
 import { Command, CommanderError } from 'commander';
 import { ownCommand } from '../site/remedies';
 
-/** What all command lines share: how they print, how they fail, and their exit statuses. */
+/** Output, error handling and exit statuses that all command-line programs share. */
 
 /** The exit status if the work was not done, or a check did not pass. */
 export const FAILURE_STATUS = 1;
-/** The exit status if the arguments are wrong. */
 export const USAGE_STATUS = 2;
 
 /** Ends a command because its arguments are wrong. The message is printed with a pointer to `--help`. */
 export class UsageError extends Error {}
 
-/** Ends a command with a message on standard error, and without a stack trace. */
 export class CommandError extends Error {
   constructor(
     message: string,
@@ -21,7 +19,7 @@ export class CommandError extends Error {
   }
 }
 
-/** Returns the value of a result. @throws CommandError with the result's message and this exit status if there is none */
+/** Returns the value of a successful result. Otherwise it throws a CommandError with the result's message and `status`. */
 export function unwrap<T>(
   result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string },
   status = FAILURE_STATUS,
@@ -30,12 +28,10 @@ export function unwrap<T>(
   return result.value;
 }
 
-/** Writes a line to standard output. */
 export function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-/** Writes a line to standard error. */
 export function printError(line: string): void {
   process.stderr.write(`${line}\n`);
 }
@@ -75,7 +71,7 @@ export async function runProgram(program: Command, args: readonly string[] = pro
   return Number(process.exitCode ?? 0);
 }
 
-/** Says in one sentence what is wrong with the arguments. @throws the error itself if it is not about the arguments */
+/** Returns the message of a usage error. Any other error is rethrown. */
 export function describeUsageError(error: unknown): string {
   if (error instanceof UsageError) return error.message;
   if (error instanceof CommanderError) return error.message.replace(/^error: |\.$/g, '').replace('. Expected', ': expected');

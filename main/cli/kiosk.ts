@@ -18,17 +18,16 @@ export function define(command: Command): void {
     .action((kiosk: KioskId, options: KioskOptions) => runHeadless({ kiosk, ...resolveKioskOptions(options) }));
 }
 
-/** Runs a kiosk until it stops, and then ends the process. */
 async function runHeadless(args: KioskArguments): Promise<never> {
   failStop();
   const onFolder = (folder: string) => attachLogFile(new LogFile(folder));
-  const started = await startKiosk({ ...args, log, onFolder, onStopping: limitShutdown });
-  if (!started.ok) {
-    printError(started.message);
+  const startResult = await startKiosk({ ...args, log, onFolder, onStopping: limitShutdown });
+  if (!startResult.ok) {
+    printError(startResult.message);
     flushLog();
     process.exit(FAILURE_STATUS);
   }
-  const { kiosk } = started;
+  const { kiosk } = startResult;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
   print(`ready ${JSON.stringify(kiosk.ready)}`);
   const status = await kiosk.stopped;

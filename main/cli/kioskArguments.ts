@@ -6,8 +6,6 @@ import { type MetricsAddress, readMetricsAddress } from '../status/metricsAddres
 import { createProgram, describeUsageError, UsageError } from './command';
 import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
 
-/** The arguments of a kiosk, with or without a window. */
-
 export interface KioskArguments {
   readonly kiosk: KioskId;
   readonly sitePath: string;
@@ -15,7 +13,7 @@ export interface KioskArguments {
   readonly dataPath: string | null;
   /** Whether to put the data in quarantine and join the site as a new kiosk. */
   readonly rejoin: boolean;
-  /** Where metrics are served; null for nowhere. */
+  /** The address at which metrics are served, or null to serve none. */
   readonly metrics: MetricsAddress | null;
 }
 
@@ -62,15 +60,15 @@ export function readKioskArguments(args: readonly string[]): KioskArgumentsResul
     // The setup of an installed kiosk reads these two. They are declared so that their values are not taken for a kiosk id.
     .option('--provision <file>', '', parsePath)
     .option('--code-file <file>', '', parsePath);
-  const isOwn = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
+  const isRecognized = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
   const usage = `use: ${command.name()} ${USAGE}`;
   try {
-    command.parse(args.filter(isOwn), { from: 'user' });
+    command.parse(args.filter(isRecognized), { from: 'user' });
   } catch (error) {
     return { ok: false, message: `${describeUsageError(error)}; ${usage}`, unnamed: null };
   }
   const kiosk: KioskId | undefined = command.processedArgs[0];
-  const { sitePath, ...others } = resolveKioskOptions(command.opts());
-  if (kiosk === undefined) return { ok: false, message: `give the kiosk's number; ${usage}`, unnamed: others };
-  return { ok: true, value: { kiosk, sitePath, ...others } };
+  const { sitePath, ...otherArguments } = resolveKioskOptions(command.opts());
+  if (kiosk === undefined) return { ok: false, message: `give the kiosk's number; ${usage}`, unnamed: otherArguments };
+  return { ok: true, value: { kiosk, sitePath, ...otherArguments } };
 }

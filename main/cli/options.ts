@@ -6,7 +6,7 @@ import { UsageError } from './command';
 
 /** The options and value parsers that several commands share. Every parser throws a `UsageError` if its text is invalid. */
 
-/** Returns a parser of whole numbers in a range. It accepts only digits, not "1e3" or "1.5". @param name the subject of its error message */
+/** Returns a parser for integers from `min` to `max`, written in plain digits. `name` is used in its error message. */
 export function wholeNumber(name: string, min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
   return (text) => {
     const value = Number(text);
@@ -17,7 +17,7 @@ export function wholeNumber(name: string, min: number, max = Number.MAX_SAFE_INT
 
 export const parseKioskId: (text: string) => KioskId = wholeNumber('a kiosk id', 1, KIOSK_ID_MAX);
 
-/** Makes a path absolute, counting from the folder in which the user typed the command. */
+/** Resolves a path relative to the folder in which the user typed the command. */
 export function parsePath(text: string): string {
   if (text === '') throw new UsageError('the name of a file or folder is empty');
   // Commander takes whatever follows an option as its value, as in `--data --rejoin`.
@@ -25,7 +25,7 @@ export function parsePath(text: string): string {
   return fromCaller(text);
 }
 
-/** @param installedSite the site file that this machine was set up with, if that is the default */
+/** Returns the `--site` option. On an installed kiosk it defaults to `installedSite`. */
 export function siteOption(installedSite?: string, description = "the site's site.json (default: the demo site of npm start)"): Option {
   const option = new Option('--site <file>', installedSite === undefined ? description : "the site's site.json").argParser(parsePath);
   return installedSite === undefined ? option : option.default(installedSite, 'the site that this machine was set up for');

@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import { createProgram, runProgram } from './command';
 
 export interface Subcommand {
-  /** One line for the program's help. */
   readonly summary: string;
   /** Loads the module whose `define` gives the subcommand its arguments, its help and its action. */
   readonly load: () => Promise<{ define(command: Command, installedSite?: string): void }>;
@@ -33,10 +32,10 @@ export async function runCli(
   program.description(
     "Runs one of the operator's programs. Each has its own --help. Run it as the user who sells: only that user can read the data.",
   );
-  const selected = args.find((word) => word !== 'help');
+  const selectedName = args.find((word) => word !== 'help');
   for (const [name, { summary, load }] of Object.entries(subcommands)) {
     const command = program.command(name).summary(summary);
-    if (name === selected) (await load()).define(command, installedSite);
+    if (name === selectedName) (await load()).define(command, installedSite);
   }
   return runProgram(program, args);
 }

@@ -59,7 +59,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
     const reserves = inReserves === 0 ? '' : `, nor the next ${inReserves}, which may be in reserves`;
     print(`free numbers up to ${upTo} of ${event} are no longer for sale${reserves}`);
   }
-  const others = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
-  const then = `; then each of kiosks ${others.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
-  print(`next: start kiosk ${kiosk}${others.length === 0 ? '' : then}`);
+  const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
+  const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
+  print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
 }

@@ -51,7 +51,7 @@ export function define(site: Command): void {
   subcommand('stolen', 'shut out a stolen kiosk: revoke its certificates, make a new key for signing tickets, and list the remaining steps')
     .argument('[kiosk_id]', "the stolen kiosk's number", parseKioskId)
     .option('--kiosk <id>', 'another way to give that number', parseKioskId)
-    .action(stolen);
+    .action(handleStolenKiosk);
   subcommand('revoke', 'revoke all certificates of a kiosk. Copy site.json to every kiosk')
     .requiredOption('--kiosk <id>', "the kiosk's number", parseKioskId)
     .action(revoke);
@@ -82,8 +82,8 @@ export function define(site: Command): void {
     });
 }
 
-/** Like `unwrap`, and also turns the system's error about a file into a message. */
-async function complete<T>(work: Promise<Result<T>>): Promise<T> {
+/** Like `unwrap`, but also turns a file system error into a CommandError. */
+async function unwrapFileResult<T>(work: Promise<Result<T>>): Promise<T> {
   try {
     return unwrap(await work);
   } catch (error) {
@@ -107,7 +107,7 @@ interface CreateOptions {
 
 async function create(folder: string, options: CreateOptions): Promise<void> {
   const { host, basePort, currency = null, timeZone = null } = options;
-  const from = options.from === undefined ? null : await complete(loadSite(options.from));
+  const from = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from));
   const site = options.site ?? from?.site;
   if (site === undefined) throw new UsageError('give the site a name: --site ID');
   const kiosks = options.kiosks ?? from?.kiosks.length ?? DEFAULT_KIOSKS;
@@ -116,29 +116,33 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   if (basePort + kiosks - 1 > PORT_MAX)
     throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
   const events = options.event ?? from?.events ?? [parseEvent(DEFAULT_EVENT)];
-  const { site: made } = await complete(createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from }));
-  const eventIds = made.events.map(({ id }) => id).join(' ');
-  print(`made site ${made.site} in ${folder}: ${made.kiosks.length} kiosks, members ${made.members.join(' ')}, events ${eventIds}`);
+  const { site: newSite } = await unwrapFileResult(
+    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from }),
+  );
+  const eventIds = newSite.events.map(({ id }) => id).join(' ');
+  print(
+    `made site ${newSite.site} in ${folder}: ${newSite.kiosks.length} kiosks, members ${newSite.members.join(' ')}, events ${eventIds}`,
+  );
   print(`start its kiosks with: ${ownCommand('kiosk')} 1 --site ${siteFileIn(folder)}`);
 }
 
 async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
-  const { id, host, port } = await complete(addKiosk({ folder, host: null, port: null, ...options }));
+  const { id, host, port } = await unwrapFileResult(addKiosk({ folder, host: null, port: null, ...options }));
   const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
   print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }
 
 async function renew(folder: string, options: { kiosk?: KioskId; days?: number }): Promise<void> {
-  const { kiosks, until } = await complete(renewSite({ folder, kiosk: null, days: null, ...options }));
+  const { kiosks, until } = await unwrapFileResult(renewSite({ folder, kiosk: null, days: null, ...options }));
   print(
     `made new certificates for ${kiosks.length === 1 ? 'kiosk' : 'kiosks'} ${kiosks.join(' ')}, valid until ${until.toISOString().slice(0, 10)}; copy each new bundle (certificates/kiosk-N) to its kiosk`,
   );
 }
 
-async function stolen(folder: string, argument: KioskId | undefined, options: { kiosk?: KioskId }): Promise<void> {
+async function handleStolenKiosk(folder: string, argument: KioskId | undefined, options: { kiosk?: KioskId }): Promise<void> {
   const kiosk = argument ?? options.kiosk;
   if (kiosk === undefined) throw new UsageError('say which kiosk was stolen');
-  const { certificates, others } = await complete(fenceStolen(folder, kiosk));
+  const { certificates, others } = await unwrapFileResult(fenceStolen(folder, kiosk));
   print(`site.json revokes every certificate that kiosk ${kiosk} ever had (${certificates}), and there is a new key for signing tickets
 now do this, in this order:
 1. at a running kiosk: change remove ${kiosk}
@@ -149,40 +153,40 @@ now do this, in this order:
 }
 
 async function revoke(folder: string, { kiosk }: { kiosk: KioskId }): Promise<void> {
-  const { certificates } = await complete(revokeKiosk(folder, kiosk));
+  const { certificates } = await unwrapFileResult(revokeKiosk(folder, kiosk));
   print(
     `every certificate that kiosk ${kiosk} ever had (${certificates}) is revoked; copy site.json to every kiosk, and remove kiosk ${kiosk} with change remove ${kiosk}`,
   );
 }
 
 async function rotate(folder: string): Promise<void> {
-  const validKeys = await complete(changeTicketKeys(folder, false));
+  const validKeys = await unwrapFileResult(changeTicketKeys(folder, false));
   print(`made a new key for signing tickets; ${validKeys} keys are valid now
 copy tickets.pub to every kiosk first, then each new bundle (certificates/kiosk-N) to its kiosk
 when no tickets signed with the old keys are needed any more: ${ownCommand('site')} drop-old-keys ${folder}`);
 }
 
 async function dropOldKeys(folder: string): Promise<void> {
-  await complete(changeTicketKeys(folder, true));
+  await unwrapFileResult(changeTicketKeys(folder, true));
   print(
     'only tickets signed with the newest key are valid now; copy tickets.pub to every kiosk. The old keys are in tickets.old.pub, for checking old backups',
   );
 }
 
 async function provision(folder: string, options: { kiosk?: KioskId; to?: string }): Promise<void> {
-  const files = await complete(writeProvisioning(folder, options.to ?? path.join(folder, 'provisioning'), options.kiosk ?? null));
+  const files = await unwrapFileResult(writeProvisioning(folder, options.to ?? path.join(folder, 'provisioning'), options.kiosk ?? null));
   for (const { kiosk, name, file, code } of files) print(`kiosk ${kiosk}  ${name}  ${file}  code ${code}`);
   print('bring each file to its kiosk, and send the code separately: whoever has both can act as that kiosk');
 }
 
 async function check(folder: string): Promise<void> {
-  const { problems, bundles } = await complete(checkSite(folder));
+  const { problems, bundles } = await unwrapFileResult(checkSite(folder));
   if (problems.length > 0) throw new CommandError(problems.join('\n'));
   print(`site in ${folder}: no problems found (site.json and ${bundles} ${bundles === 1 ? 'bundle' : 'bundles'})`);
 }
 
 async function list(folder: string): Promise<void> {
-  const site = await complete(loadSite(siteFileIn(folder)));
+  const site = await unwrapFileResult(loadSite(siteFileIn(folder)));
   print(`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`);
   for (const { id, name, host, port } of site.kiosks)
     print(`kiosk ${id}  ${name}  ${host}:${port}${site.members.includes(id) ? '  founding member' : ''}`);

@@ -5,24 +5,23 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { install, readInstallation, writeInstallation } from '../site/installation';
 import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
 import { toolArguments } from '../window/commandLine';
+import { unwrap } from './command';
 import { capture, cli } from './testing/run';
 import { runTool } from './tool';
 
 let root: string;
 let home: string;
-let made: string;
+let siteFolder: string;
 beforeAll(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-tools-'));
   home = path.join(root, 'home');
-  made = path.join(root, 'site');
-  expect(await cli('site', 'create', made, '--site', 'arena', '--kiosks', '1', '--members', '1')).toMatchObject({ status: 0 });
-  const contents = await gatherProvisioning(made, 1);
-  if (!contents.ok) throw new Error(contents.message);
-  await install(contents.value, { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false }, home);
+  siteFolder = path.join(root, 'site');
+  expect(await cli('site', 'create', siteFolder, '--site', 'arena', '--kiosks', '1', '--members', '1')).toMatchObject({ status: 0 });
+  const contents = unwrap(await gatherProvisioning(siteFolder, 1));
+  await install(contents, { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false }, home);
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 
-/** Runs a tool. @returns everything it printed, on both streams */
 async function run(...words: string[]): Promise<{ status: number; text: string }> {
   const { status, out, error } = await capture(() => runTool(words, home));
   return { status, text: out + error };
@@ -60,23 +59,21 @@ describe("the operator's programs of an installed kiosk", () => {
   });
 
   it('install renewed certificates from a new provisioning file, and change nothing else', async () => {
-    expect(await cli('site', 'renew', made)).toMatchObject({ status: 0 });
-    const written = await writeProvisioning(made, path.join(root, 'stick'), 1);
-    if (!written.ok) throw new Error(written.message);
-    const { file, code } = written.value[0]!;
+    expect(await cli('site', 'renew', siteFolder)).toMatchObject({ status: 0 });
+    const { file, code } = unwrap(await writeProvisioning(siteFolder, path.join(root, 'stick'), 1))[0]!;
     const codeFile = path.join(root, 'stick-code');
     await writeFile(codeFile, `${code}\n`);
     const certificate = (folder: string) => readFile(path.join(folder, 'certificates/kiosk-1/kiosk.crt'), 'utf8');
-    const installed = path.join(home, 'arena');
-    expect(await certificate(installed)).not.toBe(await certificate(made));
+    const installedFolder = path.join(home, 'arena');
+    expect(await certificate(installedFolder)).not.toBe(await certificate(siteFolder));
     expect(await run('provision', file, '--code-file', codeFile)).toEqual({ status: 0, text: 'this machine is kiosk 1 of site arena\n' });
-    expect(await certificate(installed)).toBe(await certificate(made));
+    expect(await certificate(installedFolder)).toBe(await certificate(siteFolder));
     const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-    const before = await readInstallation(home);
-    expect(before).toMatchObject({ ok: true, value: { kiosk: 1, ...choices } });
-    if (!before.ok || before.value === null) throw new Error('nothing is installed');
+    const installation = await readInstallation(home);
+    expect(installation).toMatchObject({ ok: true, value: { kiosk: 1, ...choices } });
+    if (!installation.ok || installation.value === null) throw new Error('nothing is installed');
     const metrics = { host: '127.0.0.1', port: 9100 };
-    await writeInstallation({ ...before.value, metrics }, home);
+    await writeInstallation({ ...installation.value, metrics }, home);
     await run('provision', file, '--code-file', codeFile, '--start-at-login');
     expect(await readInstallation(home)).toMatchObject({ ok: true, value: { ...choices, startAtLogin: true, metrics } });
     await writeFile(codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');

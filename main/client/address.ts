@@ -9,7 +9,7 @@ const PATH_BYTES_MAX = 100;
 const PRIVATE_FOLDER_MODE = 0o700;
 const GROUP_AND_OTHERS_MODE = 0o077;
 const SOCKET = 'client.sock';
-/** This file has the socket's path if the socket is not in the data folder. */
+/** The file that records the socket's path when the socket is outside the data folder. */
 const ADDRESS_FILE = 'endpoint';
 const HASH_DIGITS = 24;
 
@@ -17,7 +17,7 @@ function hashFolder(folder: string): string {
   return createHash('sha256').update(path.resolve(folder)).digest('hex').slice(0, HASH_DIGITS);
 }
 
-function fits(file: string): boolean {
+function fitsSocketPath(file: string): boolean {
   return Buffer.byteLength(file) <= PATH_BYTES_MAX;
 }
 
@@ -27,18 +27,18 @@ function fits(file: string): boolean {
  */
 export async function endpointAddress(data: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(data);
-  const direct = path.join(data, SOCKET);
-  if (fits(direct)) return direct;
+  const socketPath = path.join(data, SOCKET);
+  if (fitsSocketPath(socketPath)) return socketPath;
   const folder = path.join(os.tmpdir(), `quorum-kiosk-${process.getuid?.() ?? 'user'}`);
   const file = path.join(folder, `${hashFolder(data)}.sock`);
-  if (!fits(file))
+  if (!fitsSocketPath(file))
     throw new Error(
-      `the paths ${direct} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
+      `the paths ${socketPath} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
     );
   await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER_MODE });
   // Other users can write to the parent folder, so one of them may have created this folder, or a symbolic link in its place.
-  const found = await lstat(folder);
-  if (!found.isDirectory() || found.uid !== process.getuid?.() || (found.mode & GROUP_AND_OTHERS_MODE) !== 0)
+  const stats = await lstat(folder);
+  if (!stats.isDirectory() || stats.uid !== process.getuid?.() || (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
     throw new Error(
       `the folder ${folder} is open to others or belongs to another user: remove it, or use a data folder with a shorter path`,
     );
@@ -46,11 +46,11 @@ export async function endpointAddress(data: string): Promise<string> {
   return file;
 }
 
-/** Finds the socket of the kiosk with this data folder. @throws the system's error (ENOENT) if no kiosk has ever run there */
+/** Returns the socket path for this data folder. It may throw ENOENT if no kiosk has ever run there. */
 export async function findEndpoint(data: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(data);
-  const direct = path.join(data, SOCKET);
-  return fits(direct) ? direct : (await readFile(path.join(data, ADDRESS_FILE), 'utf8')).trim();
+  const socketPath = path.join(data, SOCKET);
+  return fitsSocketPath(socketPath) ? socketPath : (await readFile(path.join(data, ADDRESS_FILE), 'utf8')).trim();
 }
 
 /** Windows ignores case in paths, so the name must not depend on it. */

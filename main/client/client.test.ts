@@ -46,7 +46,6 @@ function start(args: readonly string[], environment: Readonly<Record<string, str
   return client;
 }
 
-/** Starts the client of kiosk 1, with this test's data folder. */
 function prompt(...args: string[]): ProgramClient {
   return start(['1', '--data', data, ...args]);
 }
@@ -55,7 +54,6 @@ function run(...args: string[]): Promise<ProgramRun> {
   return prompt(...args).end();
 }
 
-/** Starts a server on the kiosk's socket, which passes each request to `onRequest`. */
 async function startRawServer(onRequest: (message: EndpointRequest, socket: net.Socket) => void): Promise<() => Promise<void>> {
   const sockets = new Set<net.Socket>();
   const server = net.createServer((socket) => {
@@ -97,18 +95,18 @@ describe('a single command', () => {
       /^sold ticket 1 match\/adult -> sale 2\.1, total 12\.00, 99 of match left \(c-[0-9a-f]{12}:1\)\n$/,
     );
     await run('buy', '2 + 1 gala', '--id', 'mine', '--clerk', 'ann');
-    expect(service.asked).toEqual([
+    expect(service.requests).toEqual([
       { op: 'buy', items: [{ n: 1, event: 'match', category: 'adult' }], timeoutMs: 250, id: expect.stringMatching(/^c-[0-9a-f]{12}:1$/) },
       { op: 'buy', items: [{ n: 2 }, { n: 1, event: 'gala' }], id: 'mine', clerk: 'ann' },
     ]);
-    for (const request of service.asked) expect(requestSchema.safeParse(request).success).toBe(true);
+    for (const request of service.requests) expect(requestSchema.safeParse(request).success).toBe(true);
   });
 
   it("has amounts in the kiosk's currency, which it asks for if it needs it", async () => {
     const service = await serve(createHealthyService());
     service.currency = 'KWD';
     expect((await run('buy', '1', '--given', '12.500', '--id', 'mine')).stdout).toContain('total 1.200, ');
-    expect(service.asked).toEqual([
+    expect(service.requests).toEqual([
       { op: 'status' },
       { op: 'buy', items: [{ n: 1 }], payment: { kind: 'cash', given: 12_500 }, id: 'mine' },
     ]);
@@ -137,17 +135,17 @@ describe('a single command', () => {
     [4, 'buy 1', { ok: false, op: 'buy', requestId: 'a', reason: 'timeout', message: 'not known yet' }],
   ])('ends with status %i after %s', async (status, command, response) => {
     await serve(new FakeService(() => response));
-    const ended = await run('--json', ...command.split(' '));
-    expect(ended.status).toBe(status);
-    expect(parseResponses(ended)).toEqual([{ ...response, line: 1 }]);
+    const result = await run('--json', ...command.split(' '));
+    expect(result.status).toBe(status);
+    expect(parseResponses(result)).toEqual([{ ...response, line: 1 }]);
   });
 
   it('is refused with a message if it is invalid, and not sent', async () => {
     const service = await serve(createHealthyService());
-    const zero = await run('--json', 'buy', '0', '--id', 'mine');
-    expect(zero.status).toBe(2);
+    const zeroTickets = await run('--json', 'buy', '0', '--id', 'mine');
+    expect(zeroTickets.status).toBe(2);
     const message = 'the number of tickets is a whole number from 1 to 100, not "0"';
-    expect(parseResponses(zero)).toEqual([{ ok: false, line: 1, op: 'buy', requestId: 'mine', reason: 'bad_request', message }]);
+    expect(parseResponses(zeroTickets)).toEqual([{ ok: false, line: 1, op: 'buy', requestId: 'mine', reason: 'bad_request', message }]);
     expect(parseResponses(await run('--json', 'change', 'add'))[0]).toMatchObject({
       requestId: expect.stringMatching(/^c-[0-9a-f]{12}:1$/),
     });
@@ -162,7 +160,7 @@ describe('a single command', () => {
       status: 2,
       stdout: expect.stringMatching(/^buy: bad_request: .* not "two" \(c-.*:1\)\n$/),
     });
-    expect(service.asked).toEqual([]);
+    expect(service.requests).toEqual([]);
   });
 
   it('reports progress, as text on another stream than the answers', async () => {
@@ -203,10 +201,10 @@ describe('wrong arguments', () => {
     [['--slow', '1'], /unknown option '--slow'/],
     [['1', '--slow', 'status'], /unknown option '--slow'/],
     [['1', ' '], /the command is empty/],
-  ])('%j: status 2, and nothing on standard output', async (args, words) => {
+  ])('%j: status 2, and nothing on standard output', async (args, pattern) => {
     const { status, stdout, stderr } = await start(args).end();
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toMatch(words);
+    expect(stderr).toMatch(pattern);
   });
 
   it('--help explains the usage', async () => {
@@ -216,9 +214,9 @@ describe('wrong arguments', () => {
 
 describe('no kiosk', () => {
   it('is unreachable: the client says how to start it, and ends with status 3', async () => {
-    const ended = await run('--json', 'buy', '1', '--id', 'mine');
-    expect(ended.status).toBe(3);
-    expect(parseResponses(ended)).toEqual([
+    const result = await run('--json', 'buy', '1', '--id', 'mine');
+    expect(result.status).toBe(3);
+    expect(parseResponses(result)).toEqual([
       {
         ok: false,
         line: 1,
@@ -244,11 +242,11 @@ describe('no kiosk', () => {
     const file = path.join(folder, 'site.json');
     await writeFile(file, JSON.stringify(site));
     const home = path.join(folder, 'home');
-    const at = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: folder }).end();
+    const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: folder }).end();
     const message = async (...args: string[]) => {
-      const ended = await at(...args);
-      expect(ended.status).toBe(3);
-      const [response] = parseResponses(ended);
+      const result = await runInHome(...args);
+      expect(result.status).toBe(3);
+      const [response] = parseResponses(result);
       return response !== undefined && !response.ok ? response.message : '';
     };
     expect(await message('--site', 'site.json', '1', 'status')).toBe(
@@ -262,34 +260,34 @@ describe('no kiosk', () => {
     await mkdir(data, { recursive: true });
     await serve(createHealthyService());
     await writeFile(file, JSON.stringify(site));
-    expect(await at('--site', 'site.json', '1', 'status')).toMatchObject({ status: 0 });
+    expect(await runInHome('--site', 'site.json', '1', 'status')).toMatchObject({ status: 0 });
   });
 });
 
 describe('a prompt', () => {
   it('prints answers as they come, with their line numbers, and waits for all at the end of input', async () => {
-    const waiting = new Map<string, (response: Response) => void>();
+    const resolvers = new Map<string, (response: Response) => void>();
     const service = await serve(
       new FakeService((request) =>
-        request.op === 'buy' ? new Promise((resolve) => waiting.set(request.id!, resolve)) : { ok: true, op: 'stop' },
+        request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : { ok: true, op: 'stop' },
       ),
     );
     const client = prompt('--json');
     for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
-    const early = await client.lines(2);
-    expect(early.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
+    const earlyLines = await client.lines(2);
+    expect(earlyLines.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
     await service.waitForRequests(3);
-    const ended = client.end();
-    waiting.get('b')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'b' }, 2));
+    const result = client.end();
+    resolvers.get('b')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'b' }, 2));
     await client.lines(3);
-    waiting.get('a')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }, 1));
-    expect(parseResponses(await ended).map(({ line, op, ok }) => [line, op, ok])).toEqual([
-      ...early.map((line) => JSON.parse(line) as { line: number; op: string; ok: boolean }).map(({ line, op, ok }) => [line, op, ok]),
+    resolvers.get('a')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }, 1));
+    expect(parseResponses(await result).map(({ line, op, ok }) => [line, op, ok])).toEqual([
+      ...earlyLines.map((line) => JSON.parse(line) as { line: number; op: string; ok: boolean }).map(({ line, op, ok }) => [line, op, ok]),
       [4, 'buy', true],
       [1, 'buy', true],
     ]);
-    expect((await ended).status).toBe(2);
-    expect((await ended).stderr).toBe('');
+    expect((await result).status).toBe(2);
+    expect((await result).stderr).toBe('');
   });
 
   it('sends lines in order, numbers the ids that it makes, and ends with the highest status', async () => {
@@ -302,12 +300,12 @@ describe('a prompt', () => {
     );
     const client = prompt();
     for (const n of [1, 2, 1]) client.type(`buy ${n}`);
-    const ended = await client.end();
-    expect(ended.status).toBe(4);
-    const ids = service.asked.map((request) => ('id' in request ? request.id! : ''));
+    const result = await client.end();
+    expect(result.status).toBe(4);
+    const ids = service.requests.map((request) => ('id' in request ? request.id! : ''));
     const [name] = ids[0]!.split(':');
     expect(ids).toEqual([`${name}:1`, `${name}:2`, `${name}:3`]);
-    expect(ended.stdout.split('\n')).toHaveLength(4);
+    expect(result.stdout.split('\n')).toHaveLength(4);
   });
 
   it('takes thousands of lines', async () => {
@@ -315,23 +313,23 @@ describe('a prompt', () => {
     const service = await serve(createHealthyService());
     const client = prompt('--json');
     for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n}`);
-    const ended = await client.end();
-    expect(ended.status).toBe(0);
+    const result = await client.end();
+    expect(result.status).toBe(0);
     expect(
-      parseResponses(ended)
+      parseResponses(result)
         .map(({ line }) => line)
         .sort((a, b) => a - b),
     ).toEqual(Array.from({ length: count }, (_, index) => index + 1));
-    expect(service.asked).toHaveLength(count);
+    expect(service.requests).toHaveLength(count);
   });
 });
 
 describe('show as text', () => {
-  function showing(applied: number, grow = 0): FakeService {
-    let now = applied;
+  function createGrowingLogService(applied: number, growthPerRequest = 0): FakeService {
+    let currentApplied = applied;
     return new FakeService((request) => {
-      const response = showResponse(request as Extract<Request, { op: 'show' }>, now);
-      now += grow;
+      const response = showResponse(request as Extract<Request, { op: 'show' }>, currentApplied);
+      currentApplied += growthPerRequest;
       return response;
     });
   }
@@ -354,12 +352,12 @@ describe('show as text', () => {
     ['show --from 2501', []],
     ['show match --last 5', range(2_496, 2_500)],
   ])('%s, reads pages of at most 250 entries, up to the slot of its first line', async (command, expected) => {
-    const service = await serve(showing(2_500, 10));
-    const ended = await run(...command.split(' '));
-    expect(ended.status).toBe(0);
-    expect(ended.stdout).toMatch(/^match: 97501 of 100000 left \| members 1 2 3, leader 2, applied 2500, confirmed\n/);
-    expect(slots(ended)).toEqual(expected);
-    for (const request of service.asked)
+    const service = await serve(createGrowingLogService(2_500, 10));
+    const result = await run(...command.split(' '));
+    expect(result.status).toBe(0);
+    expect(result.stdout).toMatch(/^match: 97501 of 100000 left \| members 1 2 3, leader 2, applied 2500, confirmed\n/);
+    expect(slots(result)).toEqual(expected);
+    for (const request of service.requests)
       expect(request).toMatchObject({ op: 'show', last: expect.toSatisfy((last: number) => last >= 1 && last <= 250) });
   });
 
@@ -368,10 +366,10 @@ describe('show as text', () => {
     await serve(
       new FakeService((request) => {
         const { from = 1, last = 1_000 } = request as Extract<Request, { op: 'show' }>;
-        const all = showResponse({ op: 'show' }, 2_500);
-        const log = all.log.filter(({ slot }) => slot % 10 === 0 && slot >= from);
+        const fullResponse = showResponse({ op: 'show' }, 2_500);
+        const log = fullResponse.log.filter(({ slot }) => slot % 10 === 0 && slot >= from);
         const next = log[last];
-        return { ...all, log: log.slice(0, last), ...(next === undefined ? {} : { nextSlot: next.slot }) };
+        return { ...fullResponse, log: log.slice(0, last), ...(next === undefined ? {} : { nextSlot: next.slot }) };
       }),
     );
     expect(slots(await run('show', 'gala', '--from', '95', '--last', '26'))).toEqual([100, 110, 120]);
@@ -387,13 +385,13 @@ describe('show as text', () => {
     ['show --from 12000', range(12_000, 12_500), undefined],
     ['show --from 12501', [], undefined],
   ])('as JSON, %s is one answer for the state at its first page, and is read by page too', async (command, expected, nextSlot) => {
-    const service = await serve(showing(12_500, 10));
+    const service = await serve(createGrowingLogService(12_500, 10));
     const response = parseResponses(await run('--json', ...command.split(' ')))[0] as unknown as ShowResponse & { line: number };
     expect(response).toMatchObject({ line: 1, confirmed: true, state: { applied: 12_500 }, firstSlot: 1 });
     expect(response.log.map(({ slot }) => slot)).toEqual(expected);
     expect(response.nextSlot).toBe(nextSlot);
     // Only the first page is confirmed by a majority.
-    const [first, ...others] = service.asked as Extract<Request, { op: 'show' }>[];
+    const [first, ...others] = service.requests as Extract<Request, { op: 'show' }>[];
     expect(first).not.toHaveProperty('confirm');
     for (const other of others) expect(other).toMatchObject({ confirm: false, last: expect.toSatisfy((last: number) => last <= 250) });
   });
@@ -406,7 +404,7 @@ describe('show as text', () => {
     client.type('show');
     for (let n = 0; n < 20; n += 1) client.type('buy 1');
     const { stdout } = await client.end();
-    expect(service.asked.length).toBe(40);
+    expect(service.requests.length).toBe(40);
     const lines = stdout.trim().split('\n');
     const first = lines.findIndex((line) => line.startsWith('match: '));
     expect(lines.slice(first + 1, first + 5_001).map((line) => Number(line.split(' ')[0]))).toEqual(range(1, 5_000));
@@ -418,10 +416,10 @@ describe('show as text', () => {
       if (request.op === 'show' && (request.from ?? 1) > 1) socket.destroy();
       else socket.write(`${JSON.stringify({ seq, answer: showResponse(request as Extract<Request, { op: 'show' }>, 2_500) })}\n`);
     });
-    const ended = await run('show');
-    expect(ended.status).toBe(3);
-    expect(ended.stdout.trim().split('\n')).toHaveLength(252);
-    expect(ended.stdout).toMatch(/\nshow: unreachable: the kiosk ended before it answered\n$/);
+    const result = await run('show');
+    expect(result.status).toBe(3);
+    expect(result.stdout.trim().split('\n')).toHaveLength(252);
+    expect(result.stdout).toMatch(/\nshow: unreachable: the kiosk ended before it answered\n$/);
   });
 });
 
@@ -434,9 +432,9 @@ describe('a kiosk that dies', () => {
     });
     const client = prompt('--json');
     for (const line of ['buy 1', 'change remove 2 --id c', 'status', 'show', 'exit']) client.type(line);
-    const ended = await client.end();
+    const result = await client.end();
     expect(received).toHaveLength(5);
-    const [buy, change, status, show, exit] = parseResponses(ended).sort((a, b) => a.line - b.line);
+    const [buy, change, status, show, exit] = parseResponses(result).sort((a, b) => a.line - b.line);
     const id = buy !== undefined && 'requestId' in buy ? buy.requestId : undefined;
     expect(id).toMatch(/^c-[0-9a-f]{12}:1$/);
     expect(buy).toEqual({
@@ -457,15 +455,15 @@ describe('a kiosk that dies', () => {
     expect(status).toMatchObject({ ok: false, reason: 'unreachable' });
     expect(show).toMatchObject({ ok: false, reason: 'unreachable' });
     expect(exit).toEqual({ ok: true, line: 5, op: 'exit' });
-    expect(ended.status).toBe(4);
+    expect(result.status).toBe(4);
   });
 
   it('is found again by the same prompt when it has restarted', async () => {
-    const die = await startRawServer((_, socket) => socket.destroy());
+    const stopServer = await startRawServer((_, socket) => socket.destroy());
     const client = prompt('--json');
     client.type('buy 1 --id a');
     await client.lines(1);
-    await die();
+    await stopServer();
     client.type('buy 1 --id a');
     await client.lines(2);
     await serve(createHealthyService());

@@ -14,10 +14,8 @@ import { formatResponse, progressText } from './format';
 import { showText, showWhole } from './show';
 
 const CLIENT_ID_BYTES = 6;
-/** Interval of `status --watch`. */
 const WATCH_MS = 500;
 
-/** The kiosk's data folder, or why it is unknown. */
 export type DataFolder = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
 
 type OpenResult = { readonly ok: true; readonly connection: Connection } | { readonly ok: false; readonly message: string };
@@ -25,10 +23,8 @@ type OpenResult = { readonly ok: true; readonly connection: Connection } | { rea
 export interface ClientOptions {
   readonly json: boolean;
   readonly dataFolder: DataFolder;
-  /** The command that starts the kiosk. */
   readonly startCommand: string;
   readonly output: Output;
-  /** Prints progress as text, line by line. */
   readonly printProgress: (text: string) => void;
 }
 
@@ -36,18 +32,17 @@ export interface ClientOptions {
 export class Client {
   private status: number = 0;
   private counter = 0;
-  private opened: Promise<OpenResult> | null = null;
+  private pendingOpen: Promise<OpenResult> | null = null;
   private currency: Promise<string> | null = null;
-  private readonly name = `c-${randomBytes(CLIENT_ID_BYTES).toString('hex')}`;
+  private readonly clientId = `c-${randomBytes(CLIENT_ID_BYTES).toString('hex')}`;
 
   constructor(private readonly options: ClientOptions) {}
 
-  /** The highest exit status of all responses so far. */
   get exitStatus(): number {
     return this.status;
   }
 
-  /** Runs one line of input, and resolves when its last response is printed. @param line the line's number, from 1 */
+  /** Runs one line of input and resolves when its last response is printed. `line` is the line number, starting at 1. */
   async run(line: number, text: string): Promise<void> {
     const parsed = await this.parse(text);
     if (parsed === null) return;
@@ -58,35 +53,35 @@ export class Client {
     }
     const request = this.withId(parsed.request);
     if (request.op === 'help') return this.printResponse(line, { ok: true, op: 'help', text: HELP_TEXT });
-    const opened = await this.connect();
-    if (!opened.ok) return this.printResponse(line, refusal(request, 'unreachable', opened.message));
-    if (request.op === 'show') return this.show(opened.connection, line, request);
+    const openResult = await this.connect();
+    if (!openResult.ok) return this.printResponse(line, refusal(request, 'unreachable', openResult.message));
+    if (request.op === 'show') return this.show(openResult.connection, line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
-    const response = await opened.connection.execute(request, (progress) => this.printProgress(line, progress));
-    return this.printResponse(line, response, opened.connection.currency);
+    const response = await openResult.connection.execute(request, (progress) => this.printProgress(line, progress));
+    return this.printResponse(line, response, openResult.connection.currency);
   }
 
-  /** Prints the status whenever it changes, also when the kiosk ends or returns, until the client ends. */
+  /** Polls the status forever and prints every change, including when the kiosk stops or restarts. */
   private async watch(line: number): Promise<never> {
-    let last = '';
+    let previousText = '';
     for (;;) {
-      const opened = await this.connect();
-      const response = opened.ok
-        ? await opened.connection.execute({ op: 'status' })
-        : refusal({ op: 'status' }, 'unreachable', opened.message);
+      const openResult = await this.connect();
+      const response = openResult.ok
+        ? await openResult.connection.execute({ op: 'status' })
+        : refusal({ op: 'status' }, 'unreachable', openResult.message);
       const text = JSON.stringify(response);
-      if (text !== last) await this.printResponse(line, response);
-      last = text;
+      if (text !== previousText) await this.printResponse(line, response);
+      previousText = text;
       await new Promise((resolve) => setTimeout(resolve, WATCH_MS));
     }
   }
 
   async close(): Promise<void> {
-    const opened = await this.opened;
-    if (opened?.ok) opened.connection.close();
+    const openResult = await this.pendingOpen;
+    if (openResult?.ok) openResult.connection.close();
   }
 
-  /** Parses a line. One with an amount needs the kiosk's currency first; later lines then wait for it too, so that they stay in order. */
+  /** Parses a line. Amounts need the kiosk's currency; once it is being fetched, later lines wait too, to preserve their order. */
   private async parse(text: string): Promise<ParsedLine | null> {
     try {
       return parseLine(text, this.currency === null ? null : await this.currency);
@@ -98,10 +93,10 @@ export class Client {
   }
 
   private async fetchCurrency(): Promise<string> {
-    const opened = await this.connect();
-    if (!opened.ok) return NO_CURRENCY;
-    await opened.connection.execute({ op: 'status' });
-    return opened.connection.currency;
+    const openResult = await this.connect();
+    if (!openResult.ok) return NO_CURRENCY;
+    await openResult.connection.execute({ op: 'status' });
+    return openResult.connection.currency;
   }
 
   /** Adds an id to a request that has none, so that the user can retry it even if the kiosk dies. */
@@ -111,18 +106,18 @@ export class Client {
 
   private newId(): string {
     this.counter += 1;
-    return `${this.name}:${this.counter}`;
+    return `${this.clientId}:${this.counter}`;
   }
 
   /** Returns the connection that all lines share, so that they arrive in order. It reconnects after the kiosk has restarted. */
   private async connect(): Promise<OpenResult> {
     for (;;) {
-      this.opened ??= this.open();
-      const tried = this.opened;
-      const opened = await tried;
-      if (opened.ok && !opened.connection.closed) return opened;
-      if (this.opened === tried) this.opened = null;
-      if (!opened.ok) return opened;
+      this.pendingOpen ??= this.open();
+      const attempt = this.pendingOpen;
+      const openResult = await attempt;
+      if (openResult.ok && !openResult.connection.closed) return openResult;
+      if (this.pendingOpen === attempt) this.pendingOpen = null;
+      if (!openResult.ok) return openResult;
     }
   }
 
@@ -139,11 +134,11 @@ export class Client {
   /** Prints the state and the log: as one line of JSON, or as text, page by page. */
   private async show(connection: Connection, line: number, request: ShowRequest): Promise<void> {
     const { json, output } = this.options;
-    const ask = (page: ShowRequest) => connection.execute(page);
-    if (json) return this.printResponse(line, await showWhole(ask, request));
-    const pages = showText(ask, request, connection);
+    const execute = (page: ShowRequest) => connection.execute(page);
+    if (json) return this.printResponse(line, await showWhole(execute, request));
+    const pages = showText(execute, request, connection);
     let next = await pages.next();
-    const release = await output.claim();
+    const release = await output.acquire();
     try {
       for (; !next.done; next = await pages.next()) await output.write(next.value);
     } finally {
@@ -170,33 +165,32 @@ function describeConnectError(code: string | undefined, data: string, startComma
   return `the kiosk at ${data} can't be reached (${code ?? 'unknown error'}); start it with: ${startCommand}`;
 }
 
-/** Writes the responses of many commands to one stream without mixing them, at the stream's own speed. */
+/** Writes the responses of concurrent commands to one stream without interleaving them, and respects backpressure. */
 export class Output {
-  private turn: Promise<void> = Promise.resolve();
+  private lockQueue: Promise<void> = Promise.resolve();
 
   constructor(private readonly stream: Writable) {}
 
   /** Waits for exclusive use of the stream. Nobody else writes until the returned function is called. */
-  async claim(): Promise<() => void> {
-    const before = this.turn;
+  async acquire(): Promise<() => void> {
+    const previousLock = this.lockQueue;
     let release = (): void => {};
-    const mine = new Promise<void>((resolve) => {
+    const released = new Promise<void>((resolve) => {
       release = resolve;
     });
-    this.turn = before.then(() => mine);
-    await before;
+    this.lockQueue = previousLock.then(() => released);
+    await previousLock;
     return release;
   }
 
-  /** Writes lines to the stream. The caller must hold the claim. */
+  /** Writes lines to the stream. The caller must hold the lock from `acquire`. */
   async write(lines: readonly string[]): Promise<void> {
     if (lines.length === 0) return;
     if (!this.stream.write(`${lines.join('\n')}\n`)) await once(this.stream, 'drain');
   }
 
-  /** Writes one response, after all earlier claims are released. */
   async print(line: string): Promise<void> {
-    const release = await this.claim();
+    const release = await this.acquire();
     try {
       await this.write([line]);
     } finally {

@@ -38,13 +38,13 @@ afterEach(async () => {
 describe('a kiosk that runs but does not answer', () => {
   it("is given the request's own timeout and a little more", async () => {
     const responses: string[] = [];
-    const note = (name: string) => (response: { ok: boolean }) =>
+    const recordAs = (name: string) => (response: { ok: boolean }) =>
       responses.push(`${name} ${'reason' in response ? String(response.reason) : ''}`);
-    const all = [
-      connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'a', timeoutMs: 100 }).then(note('buy 100')),
-      connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'b' }).then(note('buy')),
-      connection.execute({ op: 'status' }).then(note('status')),
-      connection.execute({ op: 'change', change: 'remove', kiosk: 2, id: 'c' }).then(note('change')),
+    const requests = [
+      connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'a', timeoutMs: 100 }).then(recordAs('buy 100')),
+      connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'b' }).then(recordAs('buy')),
+      connection.execute({ op: 'status' }).then(recordAs('status')),
+      connection.execute({ op: 'change', change: 'remove', kiosk: 2, id: 'c' }).then(recordAs('change')),
     ];
     await vi.advanceTimersByTimeAsync(3_099);
     expect(responses).toEqual([]);
@@ -53,7 +53,7 @@ describe('a kiosk that runs but does not answer', () => {
     await vi.advanceTimersByTimeAsync(4_900);
     expect(responses).toEqual(['buy 100 timeout', 'buy timeout']);
     await vi.advanceTimersByTimeAsync(25_000);
-    await Promise.all(all);
+    await Promise.all(requests);
     expect(responses).toEqual(['buy 100 timeout', 'buy timeout', 'status unreachable', 'change timeout']);
   });
 

@@ -11,9 +11,8 @@ import { LineReader } from './protocol';
 
 /** The longest response, in bytes. `show` with 10,000 full entries stays far below it. */
 const REPLY_LINE_MAX = 256 * 1024 * 1024;
-/** Added to the request's own timeout before the kiosk counts as not answering. */
+/** How long the client waits for a response beyond the request's own timeout. */
 const GRACE_MS = 3_000;
-/** How long a request that changes nothing waits for its response. */
 const READ_TIMEOUT_MS = 15_000;
 /** Connecting needs a time limit, because on Windows a named pipe waits for its server. */
 const CONNECT_TIMEOUT_MS = 5_000;
@@ -32,13 +31,13 @@ export class Connection {
   private siteCurrency = NO_CURRENCY;
 
   private constructor(private readonly socket: net.Socket) {
-    const lines = new LineReader(REPLY_LINE_MAX, { onLine: (line) => this.read(line), onTooLong: () => socket.destroy() });
+    const lines = new LineReader(REPLY_LINE_MAX, { onLine: (line) => this.onLine(line), onTooLong: () => socket.destroy() });
     socket.on('data', (chunk: Buffer) => lines.add(chunk));
     socket.on('error', () => socket.destroy());
-    socket.on('close', () => this.end());
+    socket.on('close', () => this.onClose());
   }
 
-  /** @throws the system's error if no process listens there, or TimeoutError */
+  /** Connects to a kiosk. Throws a system error if nothing is listening, or a TimeoutError. */
   static async open(address: string): Promise<Connection> {
     const socket = net.connect(address);
     try {
@@ -77,7 +76,7 @@ export class Connection {
     this.socket.destroy();
   }
 
-  private read(line: string): void {
+  private onLine(line: string): void {
     const reply = tryParseJson(line) as EndpointReply | undefined;
     // Invalid JSON means that this is not a kiosk, or that it died in the middle of the line.
     if (reply === undefined) this.socket.destroy();
@@ -95,7 +94,7 @@ export class Connection {
     pending.resolve(response);
   }
 
-  private end(): void {
+  private onClose(): void {
     this.isClosed = true;
     for (const [seq, { request }] of this.pending) this.settle(seq, responseOnClose(request));
   }

@@ -28,7 +28,6 @@ afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** A plain socket client that reads replies as they come. */
 class RawClient {
   private readonly replies: EndpointReply[] = [];
 
@@ -55,7 +54,7 @@ class RawClient {
     this.socket.write(text);
   }
 
-  ask(seq: number, request: unknown): void {
+  sendRequest(seq: number, request: unknown): void {
     this.send(`${JSON.stringify({ seq, request })}\n`);
   }
 
@@ -64,7 +63,7 @@ class RawClient {
     return this.replies.splice(0, count);
   }
 
-  async answer(): Promise<Response & { seq: number }> {
+  async nextResponse(): Promise<Response & { seq: number }> {
     const [reply] = await this.next();
     if (reply === undefined || !('answer' in reply)) throw new Error(`${JSON.stringify(reply)} is no answer`);
     return { ...reply.answer, seq: reply.seq };
@@ -81,17 +80,17 @@ describe('the local endpoint', () => {
     skipOnWindows(context, 'Windows uses a named pipe, not a socket file');
     await open();
     expect(endpoint!.address).toBe(path.join(data, 'client.sock'));
-    const found = await stat(endpoint!.address);
-    expect(found.isSocket()).toBe(true);
-    expect(found.mode & 0o777).toBe(0o600);
+    const stats = await stat(endpoint!.address);
+    expect(stats.isSocket()).toBe(true);
+    expect(stats.mode & 0o777).toBe(0o600);
   });
 
   it('replaces the socket of a killed process, and is deleted when closed', async (context) => {
     skipOnWindows(context, 'Windows uses a named pipe, not a socket file');
     await writeFile(path.join(data, 'client.sock'), '');
     const client = await open();
-    client.ask(1, { op: 'status' });
-    expect(await client.answer()).toMatchObject({ seq: 1, ok: true, op: 'status' });
+    client.sendRequest(1, { op: 'status' });
+    expect(await client.nextResponse()).toMatchObject({ seq: 1, ok: true, op: 'status' });
     await endpoint!.close();
     await expect(stat(endpoint!.address)).rejects.toMatchObject({ code: 'ENOENT' });
   });
@@ -105,17 +104,19 @@ describe('the local endpoint', () => {
   });
 
   it('answers overlapping requests as they complete', async () => {
-    const waiting = new Map<string, (response: Response) => void>();
+    const resolvers = new Map<string, (response: Response) => void>();
     const client = await open(
       new FakeService((request) =>
-        request.op === 'buy' ? new Promise((resolve) => waiting.set(request.id!, resolve)) : { ok: true, op: 'help', text: '' },
+        request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : { ok: true, op: 'help', text: '' },
       ),
     );
-    for (const [seq, id] of ['a', 'b', 'c'].entries()) client.ask(seq, { op: 'buy', items: [{ n: 1 }], id });
-    client.ask(3, { op: 'help' });
-    expect((await client.answer()).seq).toBe(3);
-    for (const id of ['b', 'c', 'a']) waiting.get(id)!(soldResponse({ op: 'buy', items: [{ n: 1 }], id }));
-    expect([await client.answer(), await client.answer(), await client.answer()].map(({ seq }) => seq)).toEqual([1, 2, 0]);
+    for (const [seq, id] of ['a', 'b', 'c'].entries()) client.sendRequest(seq, { op: 'buy', items: [{ n: 1 }], id });
+    client.sendRequest(3, { op: 'help' });
+    expect((await client.nextResponse()).seq).toBe(3);
+    for (const id of ['b', 'c', 'a']) resolvers.get(id)!(soldResponse({ op: 'buy', items: [{ n: 1 }], id }));
+    expect([await client.nextResponse(), await client.nextResponse(), await client.nextResponse()].map(({ seq }) => seq)).toEqual([
+      1, 2, 0,
+    ]);
   });
 
   it('sends progress before the answer', async () => {
@@ -125,7 +126,7 @@ describe('the local endpoint', () => {
         return { ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, members: [1, 4] };
       }),
     );
-    client.ask(7, { op: 'add_kiosk', kiosk: 4, id: 'c' });
+    client.sendRequest(7, { op: 'add_kiosk', kiosk: 4, id: 'c' });
     const [progress, response] = await client.next(2);
     expect(progress).toMatchObject({ seq: 7, progress: { progress: 'voting', percent: 50 } });
     expect(response).toMatchObject({ seq: 7, answer: { ok: true, members: [1, 4] } });
@@ -136,8 +137,8 @@ describe('the local endpoint', () => {
     const client = await open(service);
     const line = Buffer.from(`${JSON.stringify({ seq: 1, request: { op: 'buy', items: [{ n: 1 }], clerk: 'Käthe 🎫' } })}\n`);
     for (const byte of line) client.send(Buffer.of(byte));
-    await client.answer();
-    expect(service.asked[0]).toMatchObject({ clerk: 'Käthe 🎫' });
+    await client.nextResponse();
+    expect(service.requests[0]).toMatchObject({ clerk: 'Käthe 🎫' });
     client.send(`\n${JSON.stringify({ seq: 2, request: { op: 'status' } })}\n \r\n`.repeat(3));
     expect(await client.next(3)).toHaveLength(3);
   });
@@ -173,10 +174,10 @@ describe('the local endpoint', () => {
     const service = createHealthyService();
     const client = await open(service);
     client.send(`${line}\n`);
-    expect(await client.answer()).toMatchObject({ ok: false, reason: 'bad_request', ...expected });
-    expect(service.asked).toEqual([]);
-    client.ask(10, { op: 'status' });
-    expect(await client.answer()).toMatchObject({ seq: 10, ok: true });
+    expect(await client.nextResponse()).toMatchObject({ ok: false, reason: 'bad_request', ...expected });
+    expect(service.requests).toEqual([]);
+    client.sendRequest(10, { op: 'status' });
+    expect(await client.nextResponse()).toMatchObject({ seq: 10, ok: true });
   });
 
   it('is not disturbed by a client that disconnects with requests in flight', async () => {
@@ -189,52 +190,52 @@ describe('the local endpoint', () => {
         : { ok: true, op: 'help', text: '' },
     );
     const client = await open(service);
-    client.ask(1, { op: 'buy', items: [{ n: 1 }] });
+    client.sendRequest(1, { op: 'buy', items: [{ n: 1 }] });
     await service.waitForRequests(1);
     client.socket.destroy();
     await once(client.socket, 'close');
-    finish(soldResponse(service.asked[0]!));
-    const other = await RawClient.open(endpoint!.address);
-    other.ask(1, { op: 'help' });
-    expect(await other.answer()).toMatchObject({ ok: true, op: 'help' });
+    finish(soldResponse(service.requests[0]!));
+    const otherClient = await RawClient.open(endpoint!.address);
+    otherClient.sendRequest(1, { op: 'help' });
+    expect(await otherClient.nextResponse()).toMatchObject({ ok: true, op: 'help' });
   });
 
   it('stops reading from a client with a thousand requests in flight until some are answered', async () => {
     const total = 6_000;
-    const waiting: (() => void)[] = [];
-    let most = 0;
+    const resolvers: (() => void)[] = [];
+    let maxInFlight = 0;
     let released = false;
     const service = new FakeService((request) => {
       if (released) return soldResponse(request);
-      most += 1;
-      return new Promise((resolve) => waiting.push(() => resolve(soldResponse(request))));
+      maxInFlight += 1;
+      return new Promise((resolve) => resolvers.push(() => resolve(soldResponse(request))));
     });
     const client = await open(service);
-    for (let seq = 0; seq < total; seq += 1) client.ask(seq, { op: 'buy', items: [{ n: 1 }], id: `r${seq}` });
+    for (let seq = 0; seq < total; seq += 1) client.sendRequest(seq, { op: 'buy', items: [{ n: 1 }], id: `r${seq}` });
     await service.waitForRequests(1_024);
     // Another client is still served. Once it has its response, everything that the first client sent has arrived.
-    const other = await RawClient.open(endpoint!.address);
-    other.ask(1, { op: 'nothing' });
-    await other.answer();
+    const otherClient = await RawClient.open(endpoint!.address);
+    otherClient.sendRequest(1, { op: 'nothing' });
+    await otherClient.nextResponse();
     released = true;
-    for (const finish of waiting) finish();
+    for (const finish of resolvers) finish();
     const replies = await client.next(total);
     expect(new Set(replies.map(({ seq }) => seq)).size).toBe(total);
     // The bound is loose, because the endpoint still handles the requests that it had already buffered.
-    expect(most).toBeLessThan(total / 2);
+    expect(maxInFlight).toBeLessThan(total / 2);
   });
 });
 
 describe('closing', () => {
   it('answers open requests before it closes', async () => {
-    const waiting: (() => void)[] = [];
-    const service = new FakeService((request) => new Promise((resolve) => waiting.push(() => resolve(soldResponse(request)))));
+    const resolvers: (() => void)[] = [];
+    const service = new FakeService((request) => new Promise((resolve) => resolvers.push(() => resolve(soldResponse(request)))));
     const client = await open(service);
-    client.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'a' });
+    client.sendRequest(1, { op: 'buy', items: [{ n: 1 }], id: 'a' });
     await service.waitForRequests(1);
     const closed = endpoint!.close();
-    waiting[0]!();
-    expect(await client.answer()).toMatchObject({ seq: 1, ok: true, requestId: 'a' });
+    resolvers[0]!();
+    expect(await client.nextResponse()).toMatchObject({ seq: 1, ok: true, requestId: 'a' });
     await once(client.socket, 'close');
     await closed;
     await expect(RawClient.open(endpoint!.address)).rejects.toMatchObject({ code: 'ENOENT' });
@@ -244,61 +245,61 @@ describe('closing', () => {
     const service = new FakeService(() => ({ ok: true, op: 'help', text: 'x'.repeat(4_000_000) }));
     const client = await open(service);
     client.socket.pause();
-    client.ask(1, { op: 'help' });
+    client.sendRequest(1, { op: 'help' });
     await service.waitForRequests(1);
     await endpoint!.close();
-    expect(service.asked).toHaveLength(1);
+    expect(service.requests).toHaveLength(1);
   });
 });
 
 describe.skipIf(process.platform === 'win32')('a data folder with a long path', () => {
-  const before = process.env.TMPDIR;
-  let deep: string;
+  const originalTmpdir = process.env.TMPDIR;
+  let deepFolder: string;
 
   beforeEach(async () => {
     process.env.TMPDIR = folder;
-    deep = path.join(data, 'x'.repeat(60), 'y'.repeat(60));
-    await mkdir(deep, { recursive: true });
+    deepFolder = path.join(data, 'x'.repeat(60), 'y'.repeat(60));
+    await mkdir(deepFolder, { recursive: true });
   });
   afterEach(() => {
-    if (before === undefined) delete process.env.TMPDIR;
-    else process.env.TMPDIR = before;
+    if (originalTmpdir === undefined) delete process.env.TMPDIR;
+    else process.env.TMPDIR = originalTmpdir;
   });
 
   it('has its socket in another, private folder, and notes where', async () => {
-    endpoint = await startEndpoint(deep, createHealthyService());
+    endpoint = await startEndpoint(deepFolder, createHealthyService());
     const parent = path.dirname(endpoint.address);
     expect(Buffer.byteLength(endpoint.address)).toBeLessThanOrEqual(100);
     expectMode(await stat(parent), 0o700);
     expectMode(await stat(endpoint.address), 0o600);
-    expect(await readFile(path.join(deep, 'endpoint'), 'utf8')).toBe(`${endpoint.address}\n`);
-    expect(await findEndpoint(deep)).toBe(endpoint.address);
+    expect(await readFile(path.join(deepFolder, 'endpoint'), 'utf8')).toBe(`${endpoint.address}\n`);
+    expect(await findEndpoint(deepFolder)).toBe(endpoint.address);
     const client = await RawClient.open(endpoint.address);
-    client.ask(1, { op: 'status' });
-    expect(await client.answer()).toMatchObject({ ok: true });
+    client.sendRequest(1, { op: 'status' });
+    expect(await client.nextResponse()).toMatchObject({ ok: true });
     expect(await endpointAddress(path.join(data, 'z'.repeat(60), 'y'.repeat(60))).catch((error: Error) => error.message)).toContain(
       'ENOENT',
     );
   });
 
   it('refuses a folder that others can use', async () => {
-    const shared = path.join(folder, `quorum-kiosk-${process.getuid!()}`);
-    await mkdir(shared);
-    await chmod(shared, 0o777);
-    await expect(startEndpoint(deep, createHealthyService())).rejects.toThrow(
+    const sharedFolder = path.join(folder, `quorum-kiosk-${process.getuid!()}`);
+    await mkdir(sharedFolder);
+    await chmod(sharedFolder, 0o777);
+    await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(
       /is open to others or belongs to another user: remove it, or use a data folder with a shorter path/,
     );
-    await rm(shared, { recursive: true });
+    await rm(sharedFolder, { recursive: true });
     await mkdir(path.join(folder, 'theirs'), { mode: 0o700 });
-    await symlink(path.join(folder, 'theirs'), shared);
-    await expect(startEndpoint(deep, createHealthyService())).rejects.toThrow(/is open to others/);
+    await symlink(path.join(folder, 'theirs'), sharedFolder);
+    await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(/is open to others/);
   });
 
   it('is refused with a message if no path is short enough, and not found if no kiosk has run there', async () => {
     process.env.TMPDIR = path.join(folder, 'z'.repeat(80));
-    await expect(startEndpoint(deep, createHealthyService())).rejects.toThrow(
+    await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(
       /both too long for a local socket \(100 bytes\): use a data folder with a shorter path/,
     );
-    await expect(findEndpoint(deep)).rejects.toMatchObject({ code: 'ENOENT' });
+    await expect(findEndpoint(deepFolder)).rejects.toMatchObject({ code: 'ENOENT' });
   });
 });

@@ -11,10 +11,10 @@ import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineRe
 
 /** Only the owner can use the socket. Until this mode is set, its private folder protects it. */
 const SOCKET_MODE = 0o600;
-/** Requests in flight per client. Above this, nothing more is read from it. */
+/** The maximum number of requests in flight per client. At this limit its socket is paused. */
 const IN_FLIGHT_MAX = 1_024;
 /** How long a closing endpoint waits for clients to read their last responses. */
-const CLOSE_MS = 1_000;
+const CLOSE_TIMEOUT_MS = 1_000;
 
 export interface Endpoint {
   readonly address: string;
@@ -52,7 +52,7 @@ export async function startEndpoint(data: string, service: KioskService): Promis
       new Promise((resolve) => {
         const deadline = setTimeout(() => {
           for (const client of clients) client.destroy();
-        }, CLOSE_MS);
+        }, CLOSE_TIMEOUT_MS);
         server.close(() => {
           clearTimeout(deadline);
           resolve();
@@ -62,7 +62,6 @@ export async function startEndpoint(data: string, service: KioskService): Promis
   };
 }
 
-/** One client of the endpoint. */
 class ClientLink {
   private inFlight = 0;
   private finishing = false;
@@ -131,16 +130,16 @@ class ClientLink {
   }
 }
 
-type ReadRequest =
+type ParsedRequest =
   { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly response: Response };
 
-function readRequest(line: string): ReadRequest {
+function readRequest(line: string): ParsedRequest {
   const value = tryParseJson(line);
   if (value === undefined) return { ok: false, seq: 0, response: badRequest('this line is not JSON') };
   const parsed = endpointRequestSchema.safeParse(value);
   if (parsed.success) return { ok: true, value: parsed.data };
-  const { seq, request } = fields(value);
-  const { op, id } = fields(request);
+  const { seq, request } = asRecord(value);
+  const { op, id } = asRecord(request);
   return {
     ok: false,
     seq: typeof seq === 'number' ? seq : 0,
@@ -148,7 +147,7 @@ function readRequest(line: string): ReadRequest {
   };
 }
 
-function fields(value: unknown): Readonly<Record<string, unknown>> {
+function asRecord(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 }
 

@@ -10,7 +10,7 @@ import { STATUS } from './testing/service';
 
 const pool = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
 
-function bought(over: Partial<LoggedCommand<'buy'>> = {}): LoggedCommand<'buy'> {
+function buyCommand(overrides: Partial<LoggedCommand<'buy'>> = {}): LoggedCommand<'buy'> {
   return {
     requestId: 'k1-9f3a:1',
     kiosk: 1,
@@ -21,7 +21,7 @@ function bought(over: Partial<LoggedCommand<'buy'>> = {}): LoggedCommand<'buy'> 
     clerk: 'operator',
     at: 0,
     result: soldResult('2.1', [1, 2, 3, 4]),
-    ...over,
+    ...overrides,
   };
 }
 
@@ -44,7 +44,7 @@ const SHOW: ShowResponse = {
   op: 'show',
   confirmed: true,
   state: { events: [{ ...pool, sold: 4, remaining: 96 }], members: [1, 2, 3], leader: 2, applied: 2, hash: 'abc' },
-  log: [BOOTSTRAP, batch(bought())],
+  log: [BOOTSTRAP, batch(buyCommand())],
   firstSlot: 1,
 };
 
@@ -60,30 +60,34 @@ describe('show', () => {
   });
 
   it('is made line by line', () => {
-    let read = 0;
-    const log = new Proxy([BOOTSTRAP, batch(bought())], {
+    let readCount = 0;
+    const log = new Proxy([BOOTSTRAP, batch(buyCommand())], {
       get: (target, key, receiver) => {
-        if (typeof key === 'string' && /^\d+$/.test(key)) read += 1;
+        if (typeof key === 'string' && /^\d+$/.test(key)) readCount += 1;
         return Reflect.get(target, key, receiver) as unknown;
       },
     });
     const lines = showLines({ ...SHOW, log }, 'USD');
     lines.next();
-    expect(read).toBe(0);
+    expect(readCount).toBe(0);
     lines.next();
-    expect(read).toBe(1);
+    expect(readCount).toBe(1);
   });
 
   it('says if the state is unconfirmed, and how old it is', () => {
     expect(show.formatResponse({ ...SHOW, confirmed: false, ageSeconds: 12 })).toBe(
       'match: 96 of 100 left | members 1 2 3, leader 2, applied 2, last known, not confirmed, 12 seconds old',
     );
-    const empty: ShowResponse = { ...SHOW, confirmed: false, state: { events: [], members: [], leader: null, applied: 0, hash: '' } };
-    expect(show.formatResponse(empty)).toBe(
+    const noEvents: ShowResponse = {
+      ...SHOW,
+      confirmed: false,
+      state: { events: [], members: [], leader: null, applied: 0, hash: '' },
+    };
+    expect(show.formatResponse(noEvents)).toBe(
       'no events yet | members none, leader none, applied 0, last known, not confirmed, 0 seconds old',
     );
-    const two = { ...SHOW.state, events: [...SHOW.state.events, { ...pool, id: 'gala', capacity: 5, sold: 5, remaining: 0 }] };
-    expect(show.formatResponse({ ...SHOW, state: two })).toMatch(/^match: 96 of 100 left; gala: 0 of 5 left \| /);
+    const twoEvents = { ...SHOW.state, events: [...SHOW.state.events, { ...pool, id: 'gala', capacity: 5, sold: 5, remaining: 0 }] };
+    expect(show.formatResponse({ ...SHOW, state: twoEvents })).toMatch(/^match: 96 of 100 left; gala: 0 of 5 left \| /);
   });
 
   it.each<[string, LogEntryView]>([
@@ -92,24 +96,24 @@ describe('show', () => {
       '1  1.0.2  founding  members 1 2 3, events match (100), gala (5)',
       { ...BOOTSTRAP, events: [...BOOTSTRAP.events!, { id: 'gala', capacity: 5 }] },
     ],
-    ['2  1.0.2  kiosk 12  buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)', batch(bought({ kiosk: 12 }))],
-    ['2  1.0.2  kiosk 255  buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)', batch(bought({ kiosk: 255 }))],
-    ['2  1.0.2  kiosk 1   buy 4 match -> sold_out (r)', batch(bought({ requestId: 'r', result: { ok: false, reason: 'sold_out' } }))],
+    ['2  1.0.2  kiosk 12  buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)', batch(buyCommand({ kiosk: 12 }))],
+    ['2  1.0.2  kiosk 255  buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)', batch(buyCommand({ kiosk: 255 }))],
+    ['2  1.0.2  kiosk 1   buy 4 match -> sold_out (r)', batch(buyCommand({ requestId: 'r', result: { ok: false, reason: 'sold_out' } }))],
     [
       '2  1.0.2  kiosk 1   buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1, duplicate)',
-      batch(bought({ result: { ...bought().result, duplicate: true } })),
+      batch(buyCommand({ result: { ...buyCommand().result, duplicate: true } })),
     ],
     [
       '2  1.0.2  kiosk 1   buy 1 match -> sale 2.1, ticket 7 (a); kiosk 2  buy 4 match -> not_enough (b)',
       batch(
-        bought({ requestId: 'a', items: [{ event: 'match', category: 'adult', n: 1 }], result: soldResult('2.1', [7]) }),
-        bought({ requestId: 'b', kiosk: 2, result: { ok: false, reason: 'not_enough' } }),
+        buyCommand({ requestId: 'a', items: [{ event: 'match', category: 'adult', n: 1 }], result: soldResult('2.1', [7]) }),
+        buyCommand({ requestId: 'b', kiosk: 2, result: { ok: false, reason: 'not_enough' } }),
       ),
     ],
     [
       '2  1.0.2  kiosk 1   buy 2 match + 1 gala -> sale 2.1, match tickets 3-4, gala ticket 1 (a)',
       batch(
-        bought({
+        buyCommand({
           requestId: 'a',
           n: 3,
           items: [
@@ -229,8 +233,8 @@ describe('answers', () => {
     expect(formatResponse({ ...status, lost: [2] }, 'USD')).toMatch(
       /\nkiosk 2 has lost its data, and has no vote until: change readmit 2$/,
     );
-    const selling = { role: 'leader', leader: 3, majority: true, connected: [1, 2], problem: null, notSelling: null } as const;
-    expect(formatResponse({ ...status, ...selling }, 'USD')).toMatch(
+    const leaderFields = { role: 'leader', leader: 3, majority: true, connected: [1, 2], problem: null, notSelling: null } as const;
+    expect(formatResponse({ ...status, ...leaderFields }, 'USD')).toMatch(
       /^kiosk 3 is leader; leader 3, ballot 1.0.1\n.*connected to 1 2\n[^\n]*$/,
     );
   });

@@ -5,7 +5,7 @@ import { show } from '../../shared/commands/show';
 import { reserveLine } from '../../shared/i18n/reserveText';
 
 /** Width of the column with `founding` or `kiosk 12`. */
-const WHO_WIDTH = 8;
+const ORIGIN_WIDTH = 8;
 
 /** Formats a response as text without a final newline. `currency` is the site's currency. */
 export function formatResponse(response: Response, currency: string): string {
@@ -15,13 +15,13 @@ export function formatResponse(response: Response, currency: string): string {
   return findDefinition(response.op).formatResponse(response as never, currency);
 }
 
-const PROGRESS_WORDS = { contacting: 'contacting', catching_up: 'catching up', voting: 'voting' } as const;
+const PROGRESS_LABELS = { contacting: 'contacting', catching_up: 'catching up', voting: 'voting' } as const;
 
 export function progressText(progress: ProgressResponse): string {
-  return `kiosk ${progress.kiosk}: ${PROGRESS_WORDS[progress.progress]} ${progress.percent} %`;
+  return `kiosk ${progress.kiosk}: ${PROGRESS_LABELS[progress.progress]} ${progress.percent} %`;
 }
 
-/** The lines of `show`: the state, then one per hold, reserve, alarm and entry. */
+/** Yields the lines of `show`: the state, then one line per hold, reserve, alarm and log entry. */
 export function* showLines(response: ShowResponse, currency: string): Generator<string> {
   yield show.formatResponse(response);
   for (const { id: event, holds = [] } of response.state.events)
@@ -31,36 +31,34 @@ export function* showLines(response: ShowResponse, currency: string): Generator<
   for (const entry of response.log) yield entryLine(entry, currency);
 }
 
-/** Formats a committed entry as one line. */
 export function entryLine(entry: LogEntryView, currency: string): string {
   const head = `${entry.slot}  ${entry.ballot}`;
-  const commands = entry.commands.map((command, index) => commandText(command, currency, index === 0 ? WHO_WIDTH : 0)).join('; ');
+  const commands = entry.commands.map((command, index) => commandText(command, currency, index === 0 ? ORIGIN_WIDTH : 0)).join('; ');
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {
     case 'founding': {
       const events = (entry.events ?? []).map(({ id, capacity }) => `${id} (${capacity})`).join(', ');
-      return `${head}  ${'founding'.padEnd(WHO_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
+      return `${head}  ${'founding'.padEnd(ORIGIN_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
     }
     case 'no-op':
       return `${head}  no-op`;
     case 'configuration':
       return `${head}  ${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
     case 'batch':
-      return `${head}  ${commands || `${'time'.padEnd(WHO_WIDTH)}  sales or a hold ended`}`;
+      return `${head}  ${commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended`}`;
     case 'version':
       return `${head}  version   commands of version ${entry.version ?? '?'} may follow`;
     case 'recovery': {
-      const held = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
-      return `${head}  recovery  generation ${entry.generation ?? '?'} begins, members ${members}${held}`;
+      const heldBackText = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
+      return `${head}  recovery  generation ${entry.generation ?? '?'} begins, members ${members}${heldBackText}`;
     }
   }
 }
 
-/** Formats a command and its outcome. The kiosk's name is padded to `width` characters. */
 function commandText(command: LoggedCommand, currency: string, width: number): string {
-  const who = `kiosk ${command.kiosk}`.padEnd(width);
+  const origin = `kiosk ${command.kiosk}`.padEnd(width);
   const { requestId, result } = command;
   const { view } = findLoggedDefinition(command.op);
   const outcome = result.ok ? (view.resultText?.(result, currency) ?? 'ok') : result.reason;
-  return `${who}  ${view.commandText(command, currency)}${command.offline ? ' (offline)' : ''} -> ${outcome} (${requestId}${result.duplicate ? ', duplicate' : ''})`;
+  return `${origin}  ${view.commandText(command, currency)}${command.offline ? ' (offline)' : ''} -> ${outcome} (${requestId}${result.duplicate ? ', duplicate' : ''})`;
 }

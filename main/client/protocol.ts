@@ -5,9 +5,9 @@ import type { ProgressResponse, Response } from '../../shared/api/responses';
 const NEWLINE = 0x0a;
 
 export interface LineHandlers {
-  /** A complete line, without its newline. */
+  /** Called with each complete line, without its newline. */
   readonly onLine: (line: string) => void;
-  /** A line is longer than `maxBytes`. It is dropped up to its newline. Called once per line, at once. */
+  /** Called once for a line that exceeds `maxBytes`. The rest of that line is discarded. */
   readonly onTooLong: () => void;
 }
 
@@ -25,14 +25,14 @@ export class LineReader {
   add(chunk: Buffer): void {
     let from = 0;
     for (let end = chunk.indexOf(NEWLINE); end !== -1; end = chunk.indexOf(NEWLINE, from)) {
-      this.keep(chunk.subarray(from, end));
-      this.finish();
+      this.append(chunk.subarray(from, end));
+      this.endLine();
       from = end + 1;
     }
-    this.keep(chunk.subarray(from));
+    this.append(chunk.subarray(from));
   }
 
-  private keep(piece: Buffer): void {
+  private append(piece: Buffer): void {
     if (this.dropping || piece.length === 0) return;
     if (this.bytes + piece.length > this.maxBytes) {
       this.dropping = true;
@@ -45,7 +45,7 @@ export class LineReader {
     this.bytes += piece.length;
   }
 
-  private finish(): void {
+  private endLine(): void {
     const { pieces, dropping } = this;
     this.pieces = [];
     this.bytes = 0;
@@ -54,7 +54,6 @@ export class LineReader {
   }
 }
 
-/** Longest request on the local socket, in bytes. */
 export const REQUEST_LINE_MAX = 64 * 1024;
 
 /** One line from a client to its kiosk. The response has the same `seq`. */

@@ -3,7 +3,7 @@ import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 import { entryLine, showLines } from './format';
 
 /** Entries per page of `show`. Small pages keep the kiosk responsive to sales. */
-const SHOW_PAGE = 250;
+const SHOW_PAGE_SIZE = 250;
 
 type Execute = (request: ShowRequest) => Promise<Response>;
 /** A page of the log. `first` is the response with the state. */
@@ -26,17 +26,17 @@ async function* fetchPages(execute: Execute, request: ShowRequest): AsyncGenerat
   const first = await fetchPage(execute, {
     ...query,
     ...(fromEnd ? {} : { from: requestedFrom ?? 1 }),
-    last: fromEnd ? 1 : Math.min(last ?? SHOW_PAGE, SHOW_PAGE),
+    last: fromEnd ? 1 : Math.min(last ?? SHOW_PAGE_SIZE, SHOW_PAGE_SIZE),
   });
   if (!first.ok) return first;
   const { applied } = first.state;
   const from = fromEnd ? Math.max(1, applied - last + 1) : (requestedFrom ?? 1);
   const end = Math.min(applied, last === undefined ? applied : from + last - 1);
-  yield { first, end, log: fromEnd ? [] : upTo(first, end) };
+  yield { first, end, log: fromEnd ? [] : entriesUpTo(first, end) };
   for (let next = fromEnd ? from : first.nextSlot; next !== undefined && next <= end; ) {
-    const response = await fetchPage(execute, { ...query, from: next, last: Math.min(SHOW_PAGE, end - next + 1), confirm: false });
+    const response = await fetchPage(execute, { ...query, from: next, last: Math.min(SHOW_PAGE_SIZE, end - next + 1), confirm: false });
     if (!response.ok) return response;
-    yield { first, end, log: upTo(response, end) };
+    yield { first, end, log: entriesUpTo(response, end) };
     next = response.nextSlot;
   }
   return null;
@@ -48,26 +48,26 @@ export async function* showText(
   request: ShowRequest,
   kiosk: { readonly currency: string },
 ): AsyncGenerator<readonly string[], Refusal | null> {
-  const read = fetchPages(execute, request);
-  let next = await read.next();
+  const pages = fetchPages(execute, request);
+  let next = await pages.next();
   if (!next.done) yield [...showLines({ ...next.value.first, log: [] }, kiosk.currency)];
-  for (; !next.done; next = await read.next()) yield next.value.log.map((entry) => entryLine(entry, kiosk.currency));
+  for (; !next.done; next = await pages.next()) yield next.value.log.map((entry) => entryLine(entry, kiosk.currency));
   return next.value;
 }
 
-/** Returns `show` as one response. By default it has the newest 10,000 slots. */
+/** Collects all pages of `show` into one response. By default it covers the newest 10,000 slots. */
 export async function showWhole(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {
-  const read = fetchPages(execute, { ...request, last: request.last ?? SHOW_ENTRIES_MAX });
+  const pages = fetchPages(execute, { ...request, last: request.last ?? SHOW_ENTRIES_MAX });
   const log: ShowResponse['log'][number][] = [];
-  let next = await read.next();
-  let last: Page | null = null;
-  for (; !next.done; next = await read.next()) {
-    last = next.value;
-    for (const entry of last.log) log.push(entry);
+  let next = await pages.next();
+  let lastPage: Page | null = null;
+  for (; !next.done; next = await pages.next()) {
+    lastPage = next.value;
+    for (const entry of lastPage.log) log.push(entry);
   }
-  if (next.value !== null || last === null) return next.value!;
-  const { nextSlot: _, ...first } = last.first;
-  return { ...first, log, ...(last.end < first.state.applied ? { nextSlot: last.end + 1 } : {}) };
+  if (next.value !== null || lastPage === null) return next.value!;
+  const { nextSlot: _, ...first } = lastPage.first;
+  return { ...first, log, ...(lastPage.end < first.state.applied ? { nextSlot: lastPage.end + 1 } : {}) };
 }
 
 async function fetchPage(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {
@@ -76,6 +76,6 @@ async function fetchPage(execute: Execute, request: ShowRequest): Promise<ShowRe
   return { ok: false, op: 'show', reason: 'unreachable', message: `the kiosk answered ${response.op} to show: is it another version?` };
 }
 
-function upTo(response: ShowResponse, end: number): ShowResponse['log'] {
+function entriesUpTo(response: ShowResponse, end: number): ShowResponse['log'] {
   return response.log.filter(({ slot }) => slot <= end);
 }

@@ -22,20 +22,20 @@ describe('status --watch', () => {
     const service = { handle: () => Promise.resolve({ ok: true, op: 'status', role } as unknown as Response) } as unknown as KioskService;
     endpoint = await startEndpoint(data, service);
     const lines: { line: number; role?: string; reason?: string }[] = [];
-    let look = (): void => undefined;
+    let onLine = (): void => undefined;
     const stream = new Writable({
       write(chunk: Buffer, _encoding, done) {
         lines.push(JSON.parse(String(chunk)) as (typeof lines)[number]);
-        look();
+        onLine();
         done();
       },
     });
-    const until = (count: number) =>
+    const waitForLines = (count: number) =>
       new Promise<void>((resolve) => {
-        look = () => {
+        onLine = () => {
           if (lines.length >= count) resolve();
         };
-        look();
+        onLine();
       });
     const client = new Client({
       json: true,
@@ -45,14 +45,14 @@ describe('status --watch', () => {
       printProgress: () => undefined,
     });
     void client.run(1, 'status --watch');
-    await until(1);
+    await waitForLines(1);
     role = 'follower';
-    await until(2);
+    await waitForLines(2);
     await endpoint.close();
-    await until(3);
+    await waitForLines(3);
     endpoint = await startEndpoint(data, service);
-    await until(4);
-    expect(lines.map(({ line, role: told, reason }) => [line, told ?? reason])).toEqual([
+    await waitForLines(4);
+    expect(lines.map(({ line, role: reportedRole, reason }) => [line, reportedRole ?? reason])).toEqual([
       [1, 'leader'],
       [1, 'follower'],
       [1, 'unreachable'],

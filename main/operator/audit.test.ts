@@ -2,6 +2,7 @@ import { generateKeyPairSync, sign } from 'node:crypto';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { unwrap } from '../cli/command';
@@ -17,23 +18,24 @@ import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
 const KEYS = generateKeyPairSync('ed25519');
 const SITE = { uid: UID, publicKeys: [KEYS.publicKey], droppedKeys: [] };
-const LAST = 60;
+const LAST_SLOT = 60;
+const HEAD = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
 
 let root: string;
 let entries: readonly AppliedEntry[];
 let tickets: Tickets;
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-audit-'));
-  ({ entries, tickets } = makeHistory(LAST));
+  ({ entries, tickets } = makeHistory(LAST_SLOT));
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-async function source(given: string): Promise<Source> {
-  return unwrap(await openSource(given));
+async function source(sourcePath: string): Promise<Source> {
+  return unwrap(await openSource(sourcePath));
 }
 
-async function auditOne(given: string, site: typeof SITE | null) {
-  return (await audit([await source(given)], site))[0]!;
+async function auditOne(sourcePath: string, site: typeof SITE | null) {
+  return (await audit([await source(sourcePath)], site))[0]!;
 }
 
 /** Returns the history with one changed entry. With `rehash`, all later hashes are recomputed, as a forger could do. */
@@ -63,10 +65,7 @@ async function auditFolder(forged: readonly AppliedEntry[], snapshot: Tickets | 
 
 async function writeBackup(file: string, key: typeof KEYS.privateKey | null = KEYS.privateKey): Promise<string> {
   const target = path.join(root, file);
-  async function* all() {
-    yield* entries;
-  }
-  expect(await writeExport(target, { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 }, all(), key)).toMatchObject({ ok: true });
+  expect(await writeExport(target, HEAD, Readable.from(entries), key)).toMatchObject({ ok: true });
   return target;
 }
 
@@ -80,25 +79,25 @@ describe('the audit of a data folder', () => {
     const result = await auditFolder(entries, tickets);
     expect(result).toMatchObject({ finding: null, problems: [], signature: 'none' });
     // Computed by hand: two tickets per sale, adults in even slots, and every seventh slot undoes the sale two slots before.
-    let taken = 0;
-    let back = 0;
+    let revenueCents = 0;
+    let refundedCents = 0;
     let sales = 0;
-    const priced = (slot: number) => 2 * (slot % 2 === 0 ? 1200 : 500);
+    const saleTotal = (slot: number) => 2 * (slot % 2 === 0 ? 1200 : 500);
     const isSale = (slot: number) => slot > 1 && slot % 10 !== 0 && slot % 7 !== 0;
-    for (let slot = 1; slot <= LAST; slot += 1) {
+    for (let slot = 1; slot <= LAST_SLOT; slot += 1) {
       if (isSale(slot)) {
         sales += 1;
-        taken += priced(slot);
-      } else if (slot % 7 === 0 && slot % 10 !== 0 && isSale(slot - 2)) back += priced(slot - 2);
+        revenueCents += saleTotal(slot);
+      } else if (slot % 7 === 0 && slot % 10 !== 0 && isSale(slot - 2)) refundedCents += saleTotal(slot - 2);
     }
-    expect(result.totals).toMatchObject({ slots: LAST, hash: tickets.hash, sales, taken, givenBack: back });
+    expect(result.totals).toMatchObject({ slots: LAST_SLOT, hash: tickets.hash, sales, taken: revenueCents, givenBack: refundedCents });
     const [event] = result.totals.events;
     expect(event!.sold).toBe(2 * sales - result.totals.returned);
     expect(event!.sold + event!.remaining).toBe(500);
     expect(formatReport(result)).toMatch(/verified: slots 1 to 60, generation 1, hash [0-9a-f]{64}\n.*THE HISTORY IS VERIFIED/s);
   });
 
-  it.each([2, 3, 33, LAST])('finds a changed result in slot %i', async (slot) => {
+  it.each([2, 3, 33, LAST_SLOT])('finds a changed result in slot %i', async (slot) => {
     const target =
       entries.find((entry) => entry.slot >= slot && JSON.stringify(entry).includes('"total"'))?.slot ??
       entries.findLast((entry) => JSON.stringify(entry).includes('"total"'))!.slot;
@@ -134,34 +133,34 @@ describe('the audit of a data folder', () => {
       [second!, 'a'],
     ] as const) {
       const what = expect.stringMatching(new RegExp(`^it differs here from .*${other}, which has: 33 .*One of the two was rewritten`));
-      expect(result).toMatchObject({ finding: { slot: 33, what }, totals: { slots: LAST } });
+      expect(result).toMatchObject({ finding: { slot: 33, what }, totals: { slots: LAST_SLOT } });
       expect(formatReport(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
     }
     const file = await writeBackup('season.export');
     const [folder, signed] = await audit([await source(path.join(root, 'a')), await source(file)], SITE);
     expect(signed).toMatchObject({ finding: { slot: 33 }, signature: 'checked' });
-    expect(folder).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST } });
+    expect(folder).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST_SLOT } });
   });
 
   it('finds a change in the first entry, and missing or extra results', async () => {
-    const renamed = (entry: AppliedEntry) => JSON.parse(JSON.stringify(entry).replace('"Match"', '"Mitch"')) as AppliedEntry;
-    expect(await auditFolder(forge(renamed, 1, false))).toMatchObject({ finding: { slot: 1 }, totals: { slots: 0 } });
-    const none = (entry: AppliedEntry) => ({ ...entry, results: [] });
-    const twice = (entry: AppliedEntry) => ({ ...entry, results: [...entry.results, ...entry.results] });
-    for (const change of [none, twice])
+    const renameEvent = (entry: AppliedEntry) => JSON.parse(JSON.stringify(entry).replace('"Match"', '"Mitch"')) as AppliedEntry;
+    expect(await auditFolder(forge(renameEvent, 1, false))).toMatchObject({ finding: { slot: 1 }, totals: { slots: 0 } });
+    const dropResults = (entry: AppliedEntry) => ({ ...entry, results: [] });
+    const duplicateResults = (entry: AppliedEntry) => ({ ...entry, results: [...entry.results, ...entry.results] });
+    for (const change of [dropResults, duplicateResults])
       expect(await auditFolder(forge(change, 33, true))).toMatchObject({
         finding: { slot: 33, what: expect.stringContaining('the results are wrong') },
       });
   });
 
   it('finds entries removed from the end', async () => {
-    expect((await auditFolder(entries.slice(0, LAST - 5), tickets)).problems).toEqual([
+    expect((await auditFolder(entries.slice(0, LAST_SLOT - 5), tickets)).problems).toEqual([
       expect.stringMatching(/it ends at slot 55, but there is a snapshot of slot 60: the entries between are missing/),
     ]);
     await writeDataFolder(path.join(root, 'whole'), entries);
-    await writeDataFolder(path.join(root, 'cut'), entries.slice(0, LAST - 5));
-    const [whole, cut] = await audit([await source(path.join(root, 'whole')), await source(path.join(root, 'cut'))], null);
-    expect(formatReport(whole!)).not.toContain('more slots');
+    await writeDataFolder(path.join(root, 'cut'), entries.slice(0, LAST_SLOT - 5));
+    const [fullResult, cut] = await audit([await source(path.join(root, 'whole')), await source(path.join(root, 'cut'))], null);
+    expect(formatReport(fullResult!)).not.toContain('more slots');
     expect(formatReport(cut!)).toMatch(/whole has 5 more slots/);
   });
 
@@ -172,10 +171,10 @@ describe('the audit of a data folder', () => {
       [entries.flatMap((entry) => (entry.slot === 20 ? [entry, entry] : [entry])), /slot 20 is in the place of slot 21/],
       [entries.map((entry) => (entry.slot === 20 ? 'sold' : entry)), /this is not an entry of a log/],
     ];
-    for (const [list, words] of tampered) {
+    for (const [tamperedEntries, pattern] of tampered) {
       const lines = await readExportLines();
-      await writeFile(file, gzipSync([lines[0], ...list.map((item) => JSON.stringify(item)), lines.at(-1)].join('\n')));
-      expect((await auditOne(file, SITE)).finding!.what).toMatch(words);
+      await writeFile(file, gzipSync([lines[0], ...tamperedEntries.map((item) => JSON.stringify(item)), lines.at(-1)].join('\n')));
+      expect((await auditOne(file, SITE)).finding!.what).toMatch(pattern);
     }
   });
 
@@ -187,7 +186,7 @@ describe('the audit of a data folder', () => {
     const file = path.join(folder, 'archive', name!);
     const text = await readFile(file, 'latin1');
     const lines = text.split('\n');
-    for (const slot of [1, 2, 33, LAST]) {
+    for (const slot of [1, 2, 33, LAST_SLOT]) {
       const edited = lines.map((line, index) => (index === slot - 1 ? line.replace(/"round":1/, '"round":2') : line));
       expect(edited).not.toEqual(lines);
       await writeFile(file, edited.join('\n'), 'latin1');
@@ -195,7 +194,7 @@ describe('the audit of a data folder', () => {
       expect(result).toMatchObject({ problems: [expect.stringContaining(`was changed at slot ${slot}:`)], totals: { slots: slot - 1 } });
     }
     await writeFile(file, text.slice(0, -40), 'latin1');
-    expect(await auditOne(folder, null)).toMatchObject({ problems: [], totals: { slots: LAST - 1 } });
+    expect(await auditOne(folder, null)).toMatchObject({ problems: [], totals: { slots: LAST_SLOT - 1 } });
   });
 
   it('reports a damaged file, and history that is still missing', async () => {
@@ -207,7 +206,7 @@ describe('the audit of a data folder', () => {
     bytes[bytes.length >> 1]! ^= 1;
     // A restarted kiosk closes the file and names it by its slots.
     await rm(file);
-    await writeFile(path.join(folder, 'archive', `${'1'.padStart(12, '0')}-${String(LAST).padStart(12, '0')}.db`), bytes);
+    await writeFile(path.join(folder, 'archive', `${'1'.padStart(12, '0')}-${String(LAST_SLOT).padStart(12, '0')}.db`), bytes);
     expect((await auditOne(folder, null)).problems).toEqual([
       expect.stringMatching(/the file .* is damaged or was changed at slot 3\d: a running kiosk fetches it again/),
     ]);
@@ -224,7 +223,7 @@ describe('a backup file', () => {
       finding: null,
       problems: [],
       signature: 'checked',
-      totals: { slots: LAST },
+      totals: { slots: LAST_SLOT },
     });
     const text = gunzipSync(await readFile(file)).toString();
     const other = path.join(root, 'other.export');
@@ -243,13 +242,14 @@ describe('a backup file', () => {
     const file = await writeBackup('season.export');
     expect(await problems(file, null)).toEqual([expect.stringContaining('its signature is not checked: add --site FILE')]);
     expect(await problems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
-    const foreign = generateKeyPairSync('ed25519');
-    expect(await problems(file, { ...SITE, publicKeys: [foreign.publicKey] })).toEqual([
+    const foreignKeys = generateKeyPairSync('ed25519');
+    expect(await problems(file, { ...SITE, publicKeys: [foreignKeys.publicKey] })).toEqual([
       expect.stringContaining('not signed by this site'),
     ]);
-    const [old] = await audit([await source(file)], { ...SITE, publicKeys: [foreign.publicKey], droppedKeys: [KEYS.publicKey] });
-    expect(old).toMatchObject({ problems: [], signature: 'checked_old' });
-    expect(formatReport(old!)).toContain('with a key that was dropped since');
+    const rotatedSite = { ...SITE, publicKeys: [foreignKeys.publicKey], droppedKeys: [KEYS.publicKey] };
+    const [droppedKeyResult] = await audit([await source(file)], rotatedSite);
+    expect(droppedKeyResult).toMatchObject({ problems: [], signature: 'checked_old' });
+    expect(formatReport(droppedKeyResult!)).toContain('with a key that was dropped since');
     expect(await problems(file, { ...SITE, uid: 'uid11111' })).toEqual([
       expect.stringContaining('it belongs to another site (uid uid00000)'),
     ]);
@@ -276,26 +276,23 @@ describe('the last line of a backup', () => {
     const file = path.join(root, 'said.export');
     const problems = async (change: { uid?: string; slots?: number; hash?: string }) => {
       const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
-      const { uid, slots, hash } = { uid: UID, slots: LAST, hash: tickets.hash, ...change };
+      const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
       const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.privateKey);
       const tail = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });
       await writeFile(file, gzipSync([...lines.slice(0, -1), tail].join('\n')));
       return (await auditOne(file, SITE)).problems;
     };
     expect(await problems({})).toEqual([]);
-    expect(await problems({ slots: LAST + 1 })).toEqual([expect.stringContaining(`says that it ends at slot ${LAST + 1}`)]);
+    expect(await problems({ slots: LAST_SLOT + 1 })).toEqual([expect.stringContaining(`says that it ends at slot ${LAST_SLOT + 1}`)]);
     expect(await problems({ hash: 'f'.repeat(64) })).toEqual([expect.stringContaining('with hash ffff')]);
     expect(await problems({ uid: 'uid11111' })).toEqual([expect.stringContaining('not signed by this site')]);
   });
 
   it('is never written for an invalid history', async () => {
     const before = await readFile(await writeBackup('season.export'));
-    async function* forged() {
-      yield* forge(lowerTotal, 33, true);
-    }
+    const forged = Readable.from(forge(lowerTotal, 33, true));
     const file = path.join(root, 'season.export');
-    const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
-    expect(await writeExport(file, head, forged(), KEYS.privateKey)).toMatchObject({
+    expect(await writeExport(file, HEAD, forged, KEYS.privateKey)).toMatchObject({
       ok: false,
       message: expect.stringMatching(/^slot 33: /),
     });
@@ -311,7 +308,7 @@ describe('npm run audit', () => {
     const folder = path.join(root, 'data');
     await writeDataFolder(folder, entries);
     expect(await run(folder)).toMatchObject({ status: 0, out: expect.stringContaining('THE HISTORY IS VERIFIED') });
-    expect(JSON.parse((await run(folder, '--json')).out)).toMatchObject({ finding: null, totals: { slots: LAST } });
+    expect(JSON.parse((await run(folder, '--json')).out)).toMatchObject({ finding: null, totals: { slots: LAST_SLOT } });
     const forged = path.join(root, 'forged');
     await writeDataFolder(forged, forge(lowerTotal, 33, false));
     expect(await run(forged)).toMatchObject({ status: 1, out: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/) });
@@ -330,17 +327,17 @@ describe('npm run audit', () => {
   it('changes nothing in the folder', async () => {
     const folder = path.join(root, 'data');
     await writeDataFolder(folder, entries, tickets);
-    const look = async () => {
+    const readFiles = async () => {
       const names = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       return Promise.all(
         names.map(async ({ name, parentPath }) => `${name} ${(await readFile(path.join(parentPath, name))).toString('base64')}`),
       );
     };
-    const before = await look();
+    const before = await readFiles();
     expect((await run(folder)).status).toBe(0);
-    expect(await look()).toEqual(before);
+    expect(await readFiles()).toEqual(before);
     let count = 0;
     for await (const _ of readArchive(folder)) count += 1;
-    expect(count).toBe(LAST);
+    expect(count).toBe(LAST_SLOT);
   });
 });

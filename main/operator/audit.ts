@@ -8,7 +8,6 @@ import { isSignedBy } from './exportFile';
 import { type Finding, formatEntry, HistoryVerifier, type Totals } from './historyVerifier';
 import type { Source, SourceEnd } from './source';
 
-/** The result for one history. */
 export interface AuditResult {
   readonly source: string;
   readonly totals: Totals;
@@ -17,9 +16,9 @@ export interface AuditResult {
   /** What the operator should know about offline sales, one message each. These do not fail the audit. */
   readonly notes: readonly string[];
   readonly finding: Finding | null;
-  /** Everything else that is wrong, one message each. */
+  /** Errors other than `finding`. Any of them fails the audit. */
   readonly problems: readonly string[];
-  /** Another history that is longer, and by how many slots. A running kiosk may be a little behind. */
+  /** The longest history and its lead in slots, if this one is shorter. A running kiosk may lag a little. */
   readonly behind: { readonly source: string; readonly slots: number } | null;
   /** `checked_old` means that the site has since dropped the key that signed it. `none` is for a data folder, which is not signed. */
   readonly signature: 'checked' | 'checked_old' | 'not_checked' | 'none';
@@ -29,7 +28,6 @@ export function isVerified({ finding, problems }: Pick<AuditResult, 'finding' | 
   return finding === null && problems.length === 0;
 }
 
-/** The site that the histories should belong to. */
 export interface AuditedSite {
   readonly uid: string;
   /** Null if the key file is missing. */
@@ -37,29 +35,32 @@ export interface AuditedSite {
   readonly droppedKeys: readonly KeyObject[];
 }
 
-/** Reads the site's public keys. */
 export async function loadAuditedSite(siteFile: string, uid: string): Promise<AuditedSite> {
   const folder = path.dirname(siteFile);
   const keys = await loadTicketPublicKeys(folder);
   return { uid, publicKeys: keys.ok ? keys.value : null, droppedKeys: await loadDroppedPublicKeys(folder) };
 }
 
-/** Verifies histories and compares them, slot by slot. Returns one result for each. @param site null to skip the checks that need it */
+/** Verifies histories, compares them slot by slot, and returns a result for each. If `site` is null, its checks are skipped. */
 export async function audit(sources: readonly Source[], site: AuditedSite | null): Promise<readonly AuditResult[]> {
   const readers = sources.map((source) => new HistoryReader(source, site));
   for (let slot = 1; readers.some((reader) => reader.reading); slot += 1) {
     for (const reader of readers) await reader.step(slot);
-    const compared = readers.filter((reader) => reader.current !== undefined);
-    if (compared.every(({ current }) => current!.hash === compared[0]!.current!.hash)) continue;
+    const activeReaders = readers.filter((reader) => reader.current !== undefined);
+    if (activeReaders.every(({ current }) => current!.hash === activeReaders[0]!.current!.hash)) continue;
     // Marking a reader clears its current entry, so all entries are described first.
-    const entries = compared.map(({ name, current, currency }) => ({ name, hash: current!.hash, entry: formatEntry(current, currency) }));
-    compared.forEach((reader, index) => {
-      const own = entries[index]!;
-      const other = entries.find(({ hash }) => hash !== own.hash)!;
-      reader.markDivergence(own.entry, other, slot);
+    const entries = activeReaders.map(({ name, current, currency }) => ({
+      name,
+      hash: current!.hash,
+      entry: formatEntry(current, currency),
+    }));
+    activeReaders.forEach((reader, index) => {
+      const description = entries[index]!;
+      const other = entries.find(({ hash }) => hash !== description.hash)!;
+      reader.markDivergence(description.entry, other, slot);
     });
   }
-  const longest = readers.reduce((one, other) => (other.slots > one.slots ? other : one));
+  const longest = readers.reduce((longestSoFar, other) => (other.slots > longestSoFar.slots ? other : longestSoFar));
   return readers.map((reader) => reader.result(longest));
 }
 
@@ -96,7 +97,6 @@ class HistoryReader {
     return this.verifier.slots;
   }
 
-  /** @param longest the longest of the histories */
   result(longest: HistoryReader): AuditResult {
     const { verifier, offline, notes, finding, problems, signature } = this;
     const slots = longest.slots - this.slots;
@@ -130,7 +130,7 @@ class HistoryReader {
     }
   }
 
-  /** Two valid histories differ, so one was rewritten. The rest is still read, for its totals and signature. */
+  /** Records that this history differs from another valid one. Reading continues, to get its totals and signature. */
   markDivergence(entry: string, other: { readonly name: string; readonly entry: string }, slot: number): void {
     const what = `it differs here from ${other.name}, which has: ${other.entry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
     this.finding = { slot, what, entry };
@@ -178,20 +178,19 @@ class HistoryReader {
   }
 }
 
-const SIGNED: Readonly<Record<AuditResult['signature'], string>> = {
+const SIGNATURE_LABELS: Readonly<Record<AuditResult['signature'], string>> = {
   checked: '; signed by the site',
   checked_old: '; signed by the site with a key that was dropped since: valid unless that key was stolen',
   not_checked: '',
   none: '',
 };
 
-/** Formats the result as lines of text, without a line end after the last. */
 export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature }: AuditResult): string {
   const lines = [source];
   lines.push(
     totals.slots === 0
       ? '  nothing is verified'
-      : `  verified: slots 1 to ${totals.slots}, generation ${totals.generation}, hash ${totals.hash}${SIGNED[signature]}`,
+      : `  verified: slots 1 to ${totals.slots}, generation ${totals.generation}, hash ${totals.hash}${SIGNATURE_LABELS[signature]}`,
   );
   if (finding !== null) {
     lines.push(`  FIRST CHANGED ENTRY: slot ${finding.slot}: ${finding.what}`);
@@ -202,10 +201,10 @@ export function formatReport({ source, totals, offline, notes, finding, problems
   for (const note of notes) lines.push(`  note: ${note}`);
   for (const problem of problems) lines.push(`  NOT VERIFIED: ${problem}`);
   for (const { id, capacity, sold, remaining } of totals.events) lines.push(`  ${id}: ${sold} of ${capacity} sold, ${remaining} left`);
-  const [taken, back, left] = [totals.taken, totals.givenBack, totals.taken - totals.givenBack].map((cents) =>
+  const [revenue, refunds, netRevenue] = [totals.taken, totals.givenBack, totals.taken - totals.givenBack].map((cents) =>
     plainMoney(cents, totals.currency),
   );
-  lines.push(`  ${totals.sales} sales: ${taken} taken, ${back} refunded for ${totals.returned} tickets, ${left} in all`);
+  lines.push(`  ${totals.sales} sales: ${revenue} taken, ${refunds} refunded for ${totals.returned} tickets, ${netRevenue} in all`);
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
   lines.push(isVerified({ finding, problems }) ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
   return lines.join('\n');

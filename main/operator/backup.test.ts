@@ -13,7 +13,7 @@ import { Tickets } from '../tickets';
 import { checkLedger } from './doctor/checks';
 import { makeHistory, UID, writeDataFolder, writeOfflineFolder } from './testing/sold';
 
-const LAST = 60;
+const LAST_SLOT = 60;
 
 let root: string;
 let site: string;
@@ -32,13 +32,13 @@ function backup(data: string, file: string) {
 
 describe('a backup', () => {
   it('of a data folder is complete, signed, verified, and readable only by its owner', async () => {
-    const { entries, tickets } = makeHistory(LAST);
+    const { entries, tickets } = makeHistory(LAST_SLOT);
     const data = path.join(root, 'data');
     await writeDataFolder(data, entries, tickets);
     const file = path.join(root, 'season.backup');
     expect(await backup(data, file)).toMatchObject({
       status: 0,
-      out: expect.stringContaining(`slots 1 to ${LAST}, hash ${tickets.hash}`),
+      out: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${tickets.hash}`),
       error: expect.stringMatching(/^it is not encrypted/),
     });
     expectMode(await stat(file), 0o600);
@@ -46,7 +46,7 @@ describe('a backup', () => {
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {
-    const { entries } = makeHistory(LAST);
+    const { entries } = makeHistory(LAST_SLOT);
     const data = path.join(root, 'data');
     await writeDataFolder(data, entries);
     const file = path.join(root, 'season.backup');
@@ -67,12 +67,12 @@ describe('a backup', () => {
   });
 
   it('restores a kiosk whose next ballot is higher than all in the log', async () => {
-    const { entries } = makeHistory(LAST);
+    const { entries } = makeHistory(LAST_SLOT);
     const data = path.join(root, 'data');
-    const later = { round: 41, priority: 9, kiosk: 9, incarnation: 'ffffffffffffffff' };
+    const laterBallot = { round: 41, priority: 9, kiosk: 9, incarnation: 'ffffffffffffffff' };
     await writeDataFolder(
       data,
-      entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: later } : entry)),
+      entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: laterBallot } : entry)),
     );
     const restored = path.join(root, 'restored');
     expect(await cli('restore', data, '1', '--site', site, '--data', restored, '--nothing-since')).toMatchObject({ status: 0 });
@@ -83,41 +83,41 @@ describe('a backup', () => {
     expect(store.rejoins).toBe(true);
     expect(promised).toEqual(ZERO_BALLOT);
     expect(records).toMatchObject([{ t: 'promise', ballot: { round: 42, kiosk: 1, incarnation: store.incarnation } }]);
-    expect(snapshot).toMatchObject({ slot: LAST + 1 });
+    expect(snapshot).toMatchObject({ slot: LAST_SLOT + 1 });
   });
 
   it('is not restored before the operator has said, for each event with tickets left, what was sold since', async () => {
-    const { entries } = makeHistory(LAST);
+    const { entries } = makeHistory(LAST_SLOT);
     const data = path.join(root, 'data');
     await writeDataFolder(data, entries);
     const restored = path.join(root, 'restored');
-    const asked = await cli('restore', data, '1', '--site', site, '--data', restored);
-    expect(asked).toMatchObject({ status: 1, error: expect.stringContaining('would be sold AGAIN') });
-    const events = [...asked.error.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
+    const refusal = await cli('restore', data, '1', '--site', site, '--data', restored);
+    expect(refusal).toMatchObject({ status: 1, error: expect.stringContaining('would be sold AGAIN') });
+    const events = [...refusal.error.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
     expect(await cli('restore', data, '1', '--site', site, '--data', restored, '--sold-up-to', 'nothing=1')).toMatchObject({
       status: 1,
       error: expect.stringContaining('there is no event "nothing"'),
     });
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
-    const all = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
-    expect(await cli('restore', data, '1', '--site', site, '--data', restored, ...all)).toMatchObject({ status: 0 });
+    const soldUpToArgs = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
+    expect(await cli('restore', data, '1', '--site', site, '--data', restored, ...soldUpToArgs)).toMatchObject({ status: 0 });
   });
 
   it.each([
     ['has lost its end', (slot: number) => slot <= 50, /ends at slot 50, but there is a snapshot of slot 60/],
     ['has lost its beginning', (slot: number) => slot > 10, /history up to slot 10 is still being fetched/],
-  ])('of a history that %s is not written', async (_what, kept, words) => {
-    const { entries, tickets } = makeHistory(LAST);
+  ])('of a history that %s is not written', async (_what, keepSlot, pattern) => {
+    const { entries, tickets } = makeHistory(LAST_SLOT);
     const data = path.join(root, 'data');
     await writeDataFolder(
       data,
-      entries.filter(({ slot }) => kept(slot)),
+      entries.filter(({ slot }) => keepSlot(slot)),
       tickets,
     );
     expect(await backup(data, path.join(root, 'season.backup'))).toMatchObject({
       status: 1,
-      error: expect.stringMatching(words),
+      error: expect.stringMatching(pattern),
     });
     // It can't be restored either.
     const restored = await cli('restore', data, '1', '--site', site, '--data', path.join(root, 'restored'), '--nothing-since');
@@ -130,17 +130,18 @@ describe('a backup', () => {
 });
 
 describe('offline sales', () => {
-  const at = (name: string) => path.join(root, name);
+  const inRoot = (name: string) => path.join(root, name);
   const totals = async (source: string) => JSON.parse((await cli('audit', source, '--site', site, '--json')).out);
-  const restore = (source: string, ...more: string[]) => cli('restore', at(source), '1', '--site', site, '--data', at('restored'), ...more);
+  const restore = (source: string, ...extraArgs: string[]) =>
+    cli('restore', inRoot(source), '1', '--site', site, '--data', inRoot('restored'), ...extraArgs);
   const open = (name: string, rejoin = false) =>
-    Store.open({ folder: at(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
-  const ALL = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
+    Store.open({ folder: inRoot(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
+  const FULL_AUDIT = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
   it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reported) => {
-    await writeOfflineFolder(at('data'), 30, reported);
-    expect(await backup(at('data'), at('backup'))).toMatchObject({ status: 0 });
-    for (const source of ['data', 'backup']) expect(await totals(at(source))).toMatchObject({ ...ALL, offline: 30 - reported });
+    await writeOfflineFolder(inRoot('data'), 30, reported);
+    expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 0 });
+    for (const source of ['data', 'backup']) expect(await totals(inRoot(source))).toMatchObject({ ...FULL_AUDIT, offline: 30 - reported });
   });
 
   it.each([
@@ -148,37 +149,37 @@ describe('offline sales', () => {
     ['backup', '--sold-up-to=match=35'],
     ['data', '--nothing-since'],
   ])('are restored with their prints from %s, %s', async (source, option) => {
-    await writeOfflineFolder(at('data'), 30, 2);
-    await backup(at('data'), at('backup'));
+    await writeOfflineFolder(inRoot('data'), 30, 2);
+    await backup(inRoot('data'), inRoot('backup'));
     expect(await restore(source, option)).toMatchObject({ status: 0 });
-    expect(await totals(at('restored'))).toMatchObject({ ...ALL, offline: 0 });
+    expect(await totals(inRoot('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
     const store = await open('restored');
     await store.close();
     expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [2], confirmed: [true], receipts: 1 });
   });
 
   it('are found in a ledger that was set aside', async () => {
-    const entries = await writeOfflineFolder(at('data'), 30, 2);
+    const entries = await writeOfflineFolder(inRoot('data'), 30, 2);
     const store = await open('data', true);
     await store.archive.append(entries);
     await store.close();
-    expect(await totals(at('data'))).toMatchObject(ALL);
+    expect(await totals(inRoot('data'))).toMatchObject(FULL_AUDIT);
   });
 
   it('can not be changed in a backup', async () => {
-    await writeOfflineFolder(at('data'), 5, 0);
-    await backup(at('data'), at('backup'));
-    await writeFile(at('backup'), gzipSync(String(gunzipSync(await readFile(at('backup')))).replace('offline-5', 'offline-6')));
-    expect(await totals(at('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
+    await writeOfflineFolder(inRoot('data'), 5, 0);
+    await backup(inRoot('data'), inRoot('backup'));
+    await writeFile(inRoot('backup'), gzipSync(String(gunzipSync(await readFile(inRoot('backup')))).replace('offline-5', 'offline-6')));
+    expect(await totals(inRoot('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
   });
 
   it('in a damaged ledger fail the audit, the backup and the doctor', async () => {
-    await writeOfflineFolder(at('data'), 5, 0);
-    expect(await checkLedger(at('data'), UID)).toMatchObject({ state: 'good' });
-    await writeFile(at('data/ledger.db'), (await readFile(at('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
+    await writeOfflineFolder(inRoot('data'), 5, 0);
+    expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'good' });
+    await writeFile(inRoot('data/ledger.db'), (await readFile(inRoot('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
     const damaged = expect.stringContaining('ledger.db is damaged');
-    expect(await totals(at('data'))).toMatchObject({ problems: [damaged] });
-    expect(await backup(at('data'), at('backup'))).toMatchObject({ status: 1, error: damaged });
-    expect(await checkLedger(at('data'), UID)).toMatchObject({ state: 'bad', what: damaged });
+    expect(await totals(inRoot('data'))).toMatchObject({ problems: [damaged] });
+    expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 1, error: damaged });
+    expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'bad', what: damaged });
   });
 });

@@ -12,7 +12,7 @@ export interface WrittenBackup {
   /** The last slot in the backup, and its hash. */
   readonly slots: number;
   readonly hash: string;
-  /** The number of offline sales that it has besides the log. */
+  /** The number of offline sales in the backup that are not in the log yet. */
   readonly offline: number;
 }
 
@@ -38,32 +38,32 @@ export async function writeBackup(
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site, uid, kiosk, version: APP_VERSION, at: Date.now() };
-    const written = await writeExport(file, head, wholeHistory(data), key, code, offline.value);
-    if (!written.ok) return refused(`no backup of kiosk ${kiosk} was written: ${written.message}`);
-    return { ok: true, value: { slots: written.tail.slots, hash: written.tail.hash, offline: written.offline } };
+    const result = await writeExport(file, head, readFullHistory(data), key, code, offline.value);
+    if (!result.ok) return refused(`no backup of kiosk ${kiosk} was written: ${result.message}`);
+    return { ok: true, value: { slots: result.tail.slots, hash: result.tail.hash, offline: result.offline } };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     return refused(`${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`);
   }
 }
 
-/** All entries of a data folder's history. @throws HistoryError at the end if entries are missing */
-async function* wholeHistory(data: string): AsyncGenerator<AppliedEntry> {
+/** Yields all entries of a data folder's history, and then throws a HistoryError if any are missing. */
+async function* readFullHistory(data: string): AsyncGenerator<AppliedEntry> {
   // Read the snapshot first: the history grows meanwhile, and must reach at least this slot.
   const snapshot = await new SnapshotFolder(data).newest();
-  let last = 0;
+  let lastSlot = 0;
   const archive = readArchive(data);
   let next = await archive.next();
   for (; !next.done; next = await archive.next()) {
-    last = next.value.slot;
+    lastSlot = next.value.slot;
     yield next.value;
   }
   const end = next.value;
   switch (end.kind) {
     case 'end':
-      if (snapshot === null || last >= snapshot.slot) return;
+      if (snapshot === null || lastSlot >= snapshot.slot) return;
       throw new HistoryError(
-        `its history ends at slot ${last}, but there is a snapshot of slot ${snapshot.slot}: start the kiosk, which fetches the rest from the others, or back up another kiosk`,
+        `its history ends at slot ${lastSlot}, but there is a snapshot of slot ${snapshot.slot}: start the kiosk, which fetches the rest from the others, or back up another kiosk`,
       );
     case 'gap':
       throw new HistoryError(

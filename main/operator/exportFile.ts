@@ -21,8 +21,8 @@ import { createEncryptStream, decryptFile, isSealed, SealError } from './sealedF
 const FORMAT = 2;
 /** A backup without offline sales keeps the format that earlier versions read. */
 const FORMAT_WITHOUT_OFFLINE = 1;
-/** The site's key also signs tickets. The context makes sure that neither signature can be used as the other. */
-const CONTEXT = 'quorum-kiosk export 1';
+/** The site's key also signs tickets. This prefix keeps a backup signature from being valid for a ticket, and vice versa. */
+const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
 const headSchema = z.strictObject({
   export: z.literal('quorum-kiosk'),
@@ -54,11 +54,11 @@ export type ExportEnd =
   | { readonly kind: 'whole'; readonly tail: ExportTail; readonly offline: readonly ReserveSale[] }
   | { readonly kind: 'broken'; readonly what: string };
 
-/** A history that is wrong or incomplete, so that no backup is written. */
+/** Thrown if a history is invalid or incomplete. No backup is written then. */
 export class HistoryError extends Error {}
 
 function signedMessage(uid: string, { slots, hash, digest }: Omit<ExportTail, 'signature'>): Buffer {
-  return Buffer.from(`${CONTEXT}\0${uid}\0${slots}\0${hash}\0${digest}`);
+  return Buffer.from(`${SIGNATURE_CONTEXT}\0${uid}\0${slots}\0${hash}\0${digest}`);
 }
 
 /**
@@ -100,7 +100,7 @@ export async function writeExport(
   }
   const stages = code === null ? [createGzip()] : [createGzip(), await createEncryptStream(code)];
   const compressed = stages.at(-1)!;
-  // An error of any stage reaches the reader of the last one.
+  // An error in any stage is thrown to the reader of the last stage.
   void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
   try {
     await ignoreFileInGit(file);
@@ -113,7 +113,7 @@ export async function writeExport(
   }
 }
 
-/** Reports whether a backup may take a file's place: the file is missing, empty, or begins like a backup. @throws the system's error */
+/** Reports whether a backup may overwrite the file, which is so if it is missing, empty, or itself a backup. */
 export async function mayReplace(file: string): Promise<boolean> {
   if (!(await fileSize(file)) || (await isSealed(file))) return true;
   const lines = readLines(createReadStream(file));
@@ -122,19 +122,18 @@ export async function mayReplace(file: string): Promise<boolean> {
   return first?.done === false && headSchema.safeParse(tryParseJson(first.value)).success;
 }
 
-/** An open backup: its first line, then its entries, then how it ended. */
 export interface OpenExport {
   readonly head: ExportHead;
   readonly entries: AsyncGenerator<unknown, ExportEnd>;
 }
 
-/** @param code decrypts it @returns a message if the file is not a backup of this version */
+/** Opens a backup, and decrypts it with `code` if necessary. Returns an error message if this version can't read the file. */
 export async function openExport(file: string, code: string | null): Promise<OpenExport | string> {
   const notABackup = `${file} is not a backup of a site`;
-  const sealed = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
-  if (sealed instanceof Error) return `${notABackup} (${sealed.code ?? sealed.message})`;
-  if (sealed && code === null) return `${file} is encrypted: add --code-file FILE with the code that it was made with`;
-  const lines = readLines(sealed && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
+  const isEncrypted = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
+  if (isEncrypted instanceof Error) return `${notABackup} (${isEncrypted.code ?? isEncrypted.message})`;
+  if (isEncrypted && code === null) return `${file} is encrypted: add --code-file FILE with the code that it was made with`;
+  const lines = readLines(isEncrypted && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
   const first = await lines.next().catch((error: NodeJS.ErrnoException) => error);
   if (first instanceof SealError) return first.message;
@@ -146,7 +145,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   digest.update(`${first.value}\n`);
   async function* entries(): AsyncGenerator<unknown, ExportEnd> {
     const offline: ReserveSale[] = [];
-    // The last line is not an entry, so each line waits until another one follows.
+    // The last line is the trailer, so a line is yielded only after the next one has been read.
     let previous: string | null = null;
     try {
       for await (const line of lines) {
@@ -172,15 +171,14 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   return { head: head.data, entries: entries() };
 }
 
-/** Whether the backup is signed with one of these keys. */
 export function isSignedBy(uid: string, { signature, ...unsigned }: ExportTail, publicKeys: readonly KeyObject[]): boolean {
   return signature !== null && publicKeys.some((key) => verify(null, signedMessage(uid, unsigned), key, Buffer.from(signature, 'base64')));
 }
 
-/** Reads the lines of a compressed file as a stream. @throws the system's or zlib's error */
+/** Yields the lines of a gzipped stream. I/O and zlib errors are thrown. */
 async function* readLines(compressed: Readable): AsyncGenerator<string> {
   const text = createGunzip();
-  // The loop below throws an error of an earlier stage.
+  // Pipeline errors are thrown by the loop below.
   void pipeline(compressed, text).catch(() => undefined);
   text.setEncoding('utf8');
   let rest = '';

@@ -33,16 +33,15 @@ export interface EventTotals {
   readonly downward: boolean;
 }
 
-/** Totals, computed from the entries. */
 export interface Totals {
   readonly slots: Slot;
   readonly hash: string;
   readonly generation: number;
   readonly events: readonly EventTotals[];
   readonly sales: number;
-  /** Tickets of cancelled and voided sales. */
+  /** The number of refunded tickets, from cancelled and voided sales. */
   readonly returned: number;
-  /** Cents taken by sales, and refunded for cancelled and voided ones. */
+  /** Gross revenue and refunds, in cents. These field names are part of `audit --json`. */
   readonly taken: number;
   readonly givenBack: number;
   readonly currency: string;
@@ -56,15 +55,14 @@ export interface Totals {
 export class HistoryVerifier {
   private readonly tickets = new Tickets();
   private hash = FIRST_HASH;
-  private next: Slot = 1;
+  private nextSlot: Slot = 1;
   private sales = 0;
-  private returned = 0;
-  private taken = 0;
-  private givenBack = 0;
+  private refundedTickets = 0;
+  private revenueCents = 0;
+  private refundedCents = 0;
 
-  /** Number of verified slots. */
   get slots(): Slot {
-    return this.next - 1;
+    return this.nextSlot - 1;
   }
 
   /** Checks the next entry, and returns what is wrong with it, or null. After a finding, the verifier must not be given more entries. */
@@ -72,31 +70,30 @@ export class HistoryVerifier {
     const parsed = appliedEntrySchema.safeParse(input);
     if (!parsed.success) return this.finding(input, 'this is not an entry of a log');
     const entry = parsed.data;
-    if (entry.slot !== this.next) return this.finding(input, `slot ${entry.slot} is in the place of slot ${this.next}`);
+    if (entry.slot !== this.nextSlot) return this.finding(input, `slot ${entry.slot} is in the place of slot ${this.nextSlot}`);
     const { slot, value, results } = entry;
     if (chainHash(this.hash, slot, value, results) !== entry.hash)
       return this.finding(entry, 'the chain of hashes breaks here: this entry, its results or its hash were changed');
-    let computed: readonly CommandResult[];
+    let expectedResults: readonly CommandResult[];
     try {
-      computed = this.tickets.apply(slot, value);
+      expectedResults = this.tickets.apply(slot, value);
     } catch (error) {
       return this.finding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
     const mismatch = results.findIndex(
-      (result, index) => canonicalJson(withoutMessage(result)) !== canonicalJson(withoutMessage(computed[index])),
+      (result, index) => canonicalJson(withoutMessage(result)) !== canonicalJson(withoutMessage(expectedResults[index])),
     );
-    if (mismatch !== -1 || results.length !== computed.length)
+    if (mismatch !== -1 || results.length !== expectedResults.length)
       return this.finding(
         entry,
-        `the results are wrong: command ${mismatch + 1} has ${canonicalJson(results[mismatch] ?? null)} and should have ${canonicalJson(computed[mismatch] ?? null)}`,
+        `the results are wrong: command ${mismatch + 1} has ${canonicalJson(results[mismatch] ?? null)} and should have ${canonicalJson(expectedResults[mismatch] ?? null)}`,
       );
     this.hash = entry.hash;
-    this.next += 1;
-    for (const result of computed) this.add(result);
+    this.nextSlot += 1;
+    for (const result of expectedResults) this.add(result);
     return null;
   }
 
-  /** Returns the sales that the verified entries do not have. */
   unreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
     return unreportedIn(this.tickets, sales);
   }
@@ -106,13 +103,15 @@ export class HistoryVerifier {
    * @returns how many were added, and what conflicts with the log, such as a number that was sold twice
    */
   addOffline(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
-    const { tickets, sales: before } = this;
+    const { tickets, sales: salesBefore } = this;
     const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
     for (const result of results) this.add(result);
-    return { added: this.sales - before, notes: results.flatMap((result) => (result.ok && result.op === 'import' ? result.notes : [])) };
+    return {
+      added: this.sales - salesBefore,
+      notes: results.flatMap((result) => (result.ok && result.op === 'import' ? result.notes : [])),
+    };
   }
 
-  /** The kiosks that hold an open reserve, ascending. */
   get reserveHolders(): readonly number[] {
     return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   }
@@ -122,7 +121,7 @@ export class HistoryVerifier {
   }
 
   get totals(): Totals {
-    const { tickets, sales, returned, taken, givenBack } = this;
+    const { tickets, sales, refundedTickets: returned, revenueCents: taken, refundedCents: givenBack } = this;
     return {
       slots: this.slots,
       hash: this.hash,
@@ -144,7 +143,7 @@ export class HistoryVerifier {
     const isReport = result.op === 'settle' || result.op === 'import';
     for (const { total } of isReport ? result.sales : result.op === 'buy' ? [result] : []) {
       this.sales += 1;
-      this.taken += total;
+      this.revenueCents += total;
     }
     if (result.op === 'void') this.addRefund(result);
     if (result.op === 'cancel' && result.sale !== null) this.addRefund(this.tickets.sale(result.sale)!);
@@ -152,12 +151,12 @@ export class HistoryVerifier {
   }
 
   private addRefund({ items, total }: SaleView | VoidResult): void {
-    this.returned += items.reduce((sum, { tickets }) => sum + tickets.length, 0);
-    this.givenBack += total;
+    this.refundedTickets += items.reduce((sum, { tickets }) => sum + tickets.length, 0);
+    this.refundedCents += total;
   }
 
   private finding(entry: unknown, what: string): Finding {
-    return { slot: this.next, what, entry: formatEntry(entry, this.currency) };
+    return { slot: this.nextSlot, what, entry: formatEntry(entry, this.currency) };
   }
 }
 

@@ -20,27 +20,27 @@ const KIOSKS = ['k1', 'k2', 'k3'];
 
 describe.each(RELEASES)('release %s', (version) => {
   let folder: string;
-  let kept: Awaited<ReturnType<typeof keptData>>;
+  let release: Awaited<ReturnType<typeof keptData>>;
   beforeAll(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'qk-kept-'));
-    kept = await keptData(folder, version);
+    release = await keptData(folder, version);
   });
   afterAll(() => rm(folder, { recursive: true }));
 
   it('has a log in which each command still gives the same result and the same hash', async () => {
-    const { state, log } = kept.said.show;
+    const { state, log } = release.said.show;
     const sources = await Promise.all(KIOSKS.map((kiosk) => openSource(path.join(folder, kiosk))));
-    const sound = { finding: null, problems: [], totals: { slots: log.length, hash: state.hash } };
+    const cleanAudit = { finding: null, problems: [], totals: { slots: log.length, hash: state.hash } };
     expect(
       await audit(
         sources.map((source) => unwrap(source)),
         null,
       ),
-    ).toMatchObject(KIOSKS.map(() => sound));
+    ).toMatchObject(KIOSKS.map(() => cleanAudit));
   });
 
   it.each(KIOSKS)('has a snapshot of %s, from which the rest of the log leads to the same state', async (kiosk) => {
-    const { state } = kept.said.show;
+    const { state } = release.said.show;
     const snapshot = await new SnapshotFolder(path.join(folder, kiosk)).load();
     const tickets = new Tickets(snapshot);
     expect(tickets.applied).toBeGreaterThan(state.applied / 3);
@@ -52,13 +52,13 @@ describe.each(RELEASES)('release %s', (version) => {
   });
 
   it('has a log that `show --json` still prints with the same fields', async () => {
-    const shown = [];
-    for await (const entry of readArchive(path.join(folder, 'k1'))) shown.push(logEntryView(entry).commands);
-    expect(shown).toStrictEqual(kept.said.show.log.map(({ commands }) => commands));
+    const commandsBySlot = [];
+    for await (const entry of readArchive(path.join(folder, 'k1'))) commandsBySlot.push(logEntryView(entry).commands);
+    expect(commandsBySlot).toStrictEqual(release.said.show.log.map(({ commands }) => commands));
   });
 
   it('printed tickets that are still valid', () => {
-    const { uid, key, said } = kept;
+    const { uid, key, said } = release;
     expect(verifyCode(said.code, { uid, publicKeys: [createPublicKey(key)] })).toMatchObject({ ok: true, ticket: { event: 'match' } });
   });
 });

@@ -3,7 +3,6 @@ import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { dataFolder, demoSiteFile } from '../site/folders';
 import { findKiosk, loadSite, type Result } from '../site/load';
 
-/** A kiosk, and where its files are on this machine. */
 export interface KioskLocation {
   readonly siteFile: string;
   readonly site: SiteFile;
@@ -12,7 +11,7 @@ export interface KioskLocation {
   readonly data: string;
 }
 
-/** Looks a kiosk up in its site file. @param paths the site file and the data folder; by default the demo site and the usual folder */
+/** Looks up a kiosk in its site file. `paths` overrides the defaults, which are the demo site and the standard data folder. */
 export async function locateKiosk(
   kiosk: KioskId,
   paths: { readonly site?: string; readonly data?: string },

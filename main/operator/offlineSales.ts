@@ -34,12 +34,11 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   return { ok: true, value: [...sales.values()] };
 }
 
-/** Returns the sales that a log does not have. */
 export function unreportedIn(tickets: Tickets, sales: readonly ReserveSale[]): readonly ReserveSale[] {
   return sales.filter((sale) => tickets.sales.reported(sale) === null);
 }
 
-/** Returns the values for the next slots of a log that import those of the sales that it does not have. */
+/** Returns the batches of import commands that add the unreported sales to the log. */
 export function planImports(tickets: Tickets, sales: readonly ReserveSale[]): readonly Value[] {
   const { applied: issued, now: at } = tickets;
   const commands = unreportedIn(tickets, sales).map(

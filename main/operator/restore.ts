@@ -13,14 +13,12 @@ import type { KioskLocation } from './location';
 import { planImports } from './offlineSales';
 import { openSource, type SourceEnd } from './source';
 
-/** What a new disk, or a kiosk that failed to start, may have left in an unused folder. */
-const NOT_DATA = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
-const BATCH = 1_000;
+/** A folder with only these entries counts as empty. A new disk or a failed start may leave them behind. */
+const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
+const BATCH_SIZE = 1_000;
 
 export interface RestoreOptions {
-  /** The path of a backup, or of a kiosk's data folder. */
   readonly backup: string;
-  /** The code that the backup was encrypted with; null if it is not encrypted. */
   readonly code: string | null;
   /** For each event id, the last ticket number that anybody has seen since the backup. */
   readonly soldUpTo: ReadonlyMap<string, number>;
@@ -28,7 +26,6 @@ export interface RestoreOptions {
   readonly nothingSince: boolean;
 }
 
-/** The new generation of a restored site. */
 interface Generation {
   readonly generation: number;
   /** The slot of its recovery entry. */
@@ -42,14 +39,14 @@ export async function restore(
   { siteFile, site, spec, data }: KioskLocation,
   { backup, code, soldUpTo, nothingSince }: RestoreOptions,
 ): Promise<Result<Generation & Pick<AuditResult, 'offline' | 'notes'>>> {
-  if ((await readdir(data).catch(() => [])).some((name) => !NOT_DATA.includes(name)))
+  if ((await readdir(data).catch(() => [])).some((name) => !IGNORED_FILES.includes(name)))
     return refused(`${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`);
   const source = await openSource(backup, code);
   if (!source.ok) return source;
-  const audited = (await audit([source.value], await loadAuditedSite(siteFile, site.uid)))[0]!;
-  if (!isVerified(audited))
-    return refused(`${formatReport(audited)}\nnothing was restored, because the backup is not verified; use another one`);
-  const problem = checkSoldUpTo(audited, soldUpTo, nothingSince);
+  const auditResult = (await audit([source.value], await loadAuditedSite(siteFile, site.uid)))[0]!;
+  if (!isVerified(auditResult))
+    return refused(`${formatReport(auditResult)}\nnothing was restored, because the backup is not verified; use another one`);
+  const problem = checkSoldUpTo(auditResult, soldUpTo, nothingSince);
   if (problem !== null) return refused(problem);
 
   // The audit has consumed the entries, so they are read again.
@@ -62,39 +59,38 @@ export async function restore(
       uid: site.uid,
       self: { kiosk: id, name, host, port, priority },
       entries: reopened.value.entries as Restoration['entries'],
-      seen: [...soldUpTo].map(([event, upTo]) => ({ event, upTo })),
+      lastSeenTickets: [...soldUpTo].map(([event, upTo]) => ({ event, upTo })),
     });
-    return { ok: true, value: { ...generation, offline: audited.offline, notes: audited.notes } };
+    return { ok: true, value: { ...generation, offline: auditResult.offline, notes: auditResult.notes } };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     return refused(error.message);
   }
 }
 
-/** Checks that the operator has accounted for every event that has tickets left. @returns what is missing or wrong, or null */
+/** Returns an error message unless the operator has accounted for every event that has tickets left. */
 function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
-  const unknown = [...soldUpTo.keys()].find((event) => !totals.events.some(({ id }) => id === event));
-  if (unknown !== undefined)
-    return `there is no event "${unknown}" in the backup; its events are ${totals.events.map(({ id }) => id).join(', ')}`;
-  const missing = totals.events.filter(({ id, remaining }) => remaining > 0 && !soldUpTo.has(id));
-  if (nothingSince || missing.length === 0) return null;
+  const unknownEvent = [...soldUpTo.keys()].find((event) => !totals.events.some(({ id }) => id === event));
+  if (unknownEvent !== undefined)
+    return `there is no event "${unknownEvent}" in the backup; its events are ${totals.events.map(({ id }) => id).join(', ')}`;
+  const missingEvents = totals.events.filter(({ id, remaining }) => remaining > 0 && !soldUpTo.has(id));
+  if (nothingSince || missingEvents.length === 0) return null;
   return `tickets sold after this backup would be sold AGAIN: for each event, give the last number that anybody has seen since, or use --nothing-since.
-The backup ends at slot ${totals.slots}. Tickets left in it: ${missing.map(({ id, remaining, sold, downward }) => `${remaining} of ${id} (${sold} sold${downward ? ', highest number first' : ''})`).join(', ')}.
-For example: ${missing.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')}; see ${ownCommand('restore')} --help`;
+The backup ends at slot ${totals.slots}. Tickets left in it: ${missingEvents.map(({ id, remaining, sold, downward }) => `${remaining} of ${id} (${sold} sold${downward ? ', highest number first' : ''})`).join(', ')}.
+For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')}; see ${ownCommand('restore')} --help`;
 }
 
 interface Restoration {
   readonly data: string;
   readonly uid: string;
   readonly self: Omit<Member, 'incarnation'>;
-  /** Already verified. */
+  /** Entries that have passed the audit. */
   readonly entries: AsyncGenerator<AppliedEntry, SourceEnd>;
-  /** The last ticket numbers that were seen since the backup. */
-  readonly seen: NonNullable<Recovery['heldBack']>;
+  readonly lastSeenTickets: NonNullable<Recovery['heldBack']>;
 }
 
 /** Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member. */
-async function writeDataFolder({ data, uid, self, entries, seen }: Restoration): Promise<Generation> {
+async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Restoration): Promise<Generation> {
   // If this is interrupted, the folder must not be used to bootstrap a new site. `rejoin` makes sure of that.
   const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {
@@ -109,7 +105,7 @@ async function writeDataFolder({ data, uid, self, entries, seen }: Restoration):
       round = Math.max(round, entry.ballot.round);
       soldAt = commandsIn(entry.value).at(-1)?.at ?? soldAt;
       batch.push(entry);
-      if (batch.length < BATCH) continue;
+      if (batch.length < BATCH_SIZE) continue;
       await store.archive.append(batch);
       batch = [];
     }
@@ -118,7 +114,7 @@ async function writeDataFolder({ data, uid, self, entries, seen }: Restoration):
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const heldBack = tickets.inventory.heldBack(seen);
+    const heldBack = tickets.inventory.heldBack(lastSeenTickets);
     const withReserves = heldBack.map(({ event, upTo }) => {
       const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.memberships.at(-1)!.members.length;
       return { event, upTo, inReserves };
@@ -131,9 +127,9 @@ async function writeDataFolder({ data, uid, self, entries, seen }: Restoration):
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
     const ballot: Ballot = { round: round + 1, priority: self.priority, kiosk: self.kiosk, incarnation };
-    const apply = (chosen: Value) => {
-      const results = tickets.apply(tickets.applied + 1, chosen);
-      batch.push({ slot: tickets.applied, ballot, value: chosen, results, hash: tickets.hash });
+    const apply = (entryValue: Value) => {
+      const results = tickets.apply(tickets.applied + 1, entryValue);
+      batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
     };
     apply(value);
     // Offline sales follow the recovery, because the old generation may have used the next slots for something else.

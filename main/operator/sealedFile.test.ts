@@ -9,7 +9,6 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
-import type { AppliedEntry } from '../log/appliedEntry';
 import { newCode } from '../site/seal';
 import { audit } from './audit';
 import { writeExport } from './exportFile';
@@ -28,7 +27,7 @@ afterAll(() => rm(root, { recursive: true, force: true }));
 
 async function seal(bytes: Buffer, chunk: number, code = CODE): Promise<string> {
   const file = path.join(root, 'sealed');
-  const chunks = Array.from({ length: Math.ceil(bytes.length / chunk) }, (_, at) => bytes.subarray(at * chunk, (at + 1) * chunk));
+  const chunks = Array.from({ length: Math.ceil(bytes.length / chunk) }, (_, index) => bytes.subarray(index * chunk, (index + 1) * chunk));
   await pipeline(Readable.from(chunks), await createEncryptStream(code), createWriteStream(file));
   return file;
 }
@@ -56,30 +55,30 @@ describe('an encrypted file', () => {
   });
 
   it('is refused if it was changed, cut short or reordered', async () => {
-    const whole = await readFile(await seal(randomBytes(3 * PIECE_BYTES + 10), 1_000_000));
-    const head = whole.indexOf('\n') + 1;
+    const original = await readFile(await seal(randomBytes(3 * PIECE_BYTES + 10), 1_000_000));
+    const headerBytes = original.indexOf('\n') + 1;
     const stride = PIECE_BYTES + TAG_BYTES;
-    const pieces = [0, 1, 2].map((place) => whole.subarray(head + place * stride, head + (place + 1) * stride));
-    const last = whole.subarray(head + 3 * stride);
-    const flipped = Buffer.from(whole);
-    flipped[head + 2 * stride + 5]! ^= 1;
+    const pieces = [0, 1, 2].map((index) => original.subarray(headerBytes + index * stride, headerBytes + (index + 1) * stride));
+    const last = original.subarray(headerBytes + 3 * stride);
+    const flipped = Buffer.from(original);
+    flipped[headerBytes + 2 * stride + 5]! ^= 1;
     const relabelled = Buffer.concat([
-      Buffer.from(whole.toString('latin1', 0, head).replace('"cost":15', '"cost":16'), 'latin1'),
-      whole.subarray(head),
+      Buffer.from(original.toString('latin1', 0, headerBytes).replace('"cost":15', '"cost":16'), 'latin1'),
+      original.subarray(headerBytes),
     ]);
     const file = path.join(root, 'forged');
-    for (const [what, bytes] of [
+    for (const [description, bytes] of [
       ['a flipped bit', flipped],
       ['another head', relabelled],
-      ['no end', whole.subarray(0, whole.length - 1)],
-      ['no last piece', whole.subarray(0, head + 3 * stride)],
-      ['no pieces', whole.subarray(0, head)],
-      ['two pieces exchanged', Buffer.concat([whole.subarray(0, head), pieces[1]!, pieces[0]!, pieces[2]!, last])],
-      ['a piece left out', Buffer.concat([whole.subarray(0, head), pieces[0]!, pieces[2]!, last])],
-      ['something behind the end', Buffer.concat([whole, Buffer.from('x')])],
+      ['no end', original.subarray(0, original.length - 1)],
+      ['no last piece', original.subarray(0, headerBytes + 3 * stride)],
+      ['no pieces', original.subarray(0, headerBytes)],
+      ['two pieces exchanged', Buffer.concat([original.subarray(0, headerBytes), pieces[1]!, pieces[0]!, pieces[2]!, last])],
+      ['a piece left out', Buffer.concat([original.subarray(0, headerBytes), pieces[0]!, pieces[2]!, last])],
+      ['something behind the end', Buffer.concat([original, Buffer.from('x')])],
     ] as const) {
       await writeFile(file, bytes);
-      await expect(open(file), what).rejects.toThrow(/cut short or was changed|does not open|is cut short/);
+      await expect(open(file), description).rejects.toThrow(/cut short or was changed|does not open|is cut short/);
     }
     await writeFile(file, '{"sealed":"quorum-kiosk","format":2}\n');
     await expect(open(file)).rejects.toThrow('update this program');
@@ -92,14 +91,10 @@ describe('an encrypted backup', () => {
   it('can be verified only with its code, is readable only by its owner, and reveals no sales', async () => {
     const file = path.join(root, 'season.backup');
     const { entries } = makeHistory(60);
-    async function* all(): AsyncGenerator<AppliedEntry> {
-      yield* entries;
-    }
     // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
-    expect(await writeExport(file, { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 }, all(), null, CODE)).toMatchObject({
-      ok: true,
-    });
+    const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
+    expect(await writeExport(file, head, Readable.from(entries), null, CODE)).toMatchObject({ ok: true });
     expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();

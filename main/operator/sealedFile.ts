@@ -23,18 +23,16 @@ const headSchema = z.strictObject({
 });
 type Head = z.infer<typeof headSchema>;
 
-const BEGINNING = '{"sealed":';
-/** Longest first line. */
+const MAGIC_PREFIX = '{"sealed":';
 const HEAD_MAX_BYTES = 512;
 export const PIECE_BYTES = 64 * 1024;
 const NONCE_BYTES = 12;
 
-/** Why an encrypted file can't be read. */
 export class SealError extends Error {}
 
-function deriveNonce(index: number, last: boolean): Buffer {
+function deriveNonce(index: number, isLast: boolean): Buffer {
   const nonce = Buffer.alloc(NONCE_BYTES);
-  nonce.writeUInt8(last ? 1 : 0, 0);
+  nonce.writeUInt8(isLast ? 1 : 0, 0);
   nonce.writeBigUInt64BE(BigInt(index), NONCE_BYTES - 8);
   return nonce;
 }
@@ -46,8 +44,8 @@ export async function createEncryptStream(code: string): Promise<Transform> {
   const key = await deriveKey(code, head.salt, head.cost);
   let buffered = Buffer.alloc(0);
   let index = 0;
-  const sealed = (piece: Buffer, last: boolean): Buffer => {
-    const cipher = createCipheriv(CIPHER, key, deriveNonce(index, last)).setAAD(Buffer.from(line));
+  const encryptPiece = (piece: Buffer, isLast: boolean): Buffer => {
+    const cipher = createCipheriv(CIPHER, key, deriveNonce(index, isLast)).setAAD(Buffer.from(line));
     index += 1;
     return Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
   };
@@ -56,49 +54,48 @@ export async function createEncryptStream(code: string): Promise<Transform> {
       buffered = Buffer.concat([buffered, chunk]);
       // Keep a full piece back: it may be the last.
       while (buffered.length > PIECE_BYTES) {
-        this.push(sealed(buffered.subarray(0, PIECE_BYTES), false));
+        this.push(encryptPiece(buffered.subarray(0, PIECE_BYTES), false));
         buffered = buffered.subarray(PIECE_BYTES);
       }
       done();
     },
     flush(done: TransformCallback) {
-      done(null, sealed(buffered, true));
+      done(null, encryptPiece(buffered, true));
     },
   });
   transform.push(line);
   return transform;
 }
 
-/** Whether a file is encrypted. @throws the system's error */
 export async function isSealed(file: string): Promise<boolean> {
   const handle = await open(file, 'r');
   try {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(BEGINNING.length), 0, BEGINNING.length, 0);
-    return buffer.toString('latin1', 0, bytesRead) === BEGINNING;
+    const { buffer, bytesRead } = await handle.read(Buffer.alloc(MAGIC_PREFIX.length), 0, MAGIC_PREFIX.length, 0);
+    return buffer.toString('latin1', 0, bytesRead) === MAGIC_PREFIX;
   } finally {
     await handle.close();
   }
 }
 
-/** Decrypts a file piece by piece. @throws SealError if the code is wrong or the file was changed; the system's error */
+/** Decrypts a file piece by piece. Throws a SealError if the code is wrong or the file was modified. */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
   let key: Buffer | null = null;
   let line = '';
   let buffered = Buffer.alloc(0);
   let index = 0;
-  const piece = (sealed: Buffer, last: boolean): Buffer => {
-    const end = sealed.length - TAG_BYTES;
+  const decryptPiece = (ciphertext: Buffer, isLast: boolean): Buffer => {
+    const end = ciphertext.length - TAG_BYTES;
     if (key === null || end < 0) throw new SealError(`${file} is cut short`);
-    const first = index === 0;
+    const isFirst = index === 0;
     try {
-      const decipher = createDecipheriv(CIPHER, key, deriveNonce(index, last), { authTagLength: TAG_BYTES })
+      const decipher = createDecipheriv(CIPHER, key, deriveNonce(index, isLast), { authTagLength: TAG_BYTES })
         .setAAD(Buffer.from(line))
-        .setAuthTag(sealed.subarray(end));
+        .setAuthTag(ciphertext.subarray(end));
       index += 1;
-      return Buffer.concat([decipher.update(sealed.subarray(0, end)), decipher.final()]);
+      return Buffer.concat([decipher.update(ciphertext.subarray(0, end)), decipher.final()]);
     } catch {
       throw new SealError(
-        first
+        isFirst
           ? `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`
           : `${file} is cut short or was changed`,
       );
@@ -116,15 +113,15 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
       buffered = buffered.subarray(end);
     }
     while (buffered.length > PIECE_BYTES + TAG_BYTES) {
-      yield piece(buffered.subarray(0, PIECE_BYTES + TAG_BYTES), false);
+      yield decryptPiece(buffered.subarray(0, PIECE_BYTES + TAG_BYTES), false);
       buffered = buffered.subarray(PIECE_BYTES + TAG_BYTES);
     }
   }
-  yield piece(buffered, true);
+  yield decryptPiece(buffered, true);
 }
 
-/** Reads the code in a file's first line. @param sealing refuse a short code, because it will be used to encrypt */
-export async function readCodeFile(file: string, sealing: boolean): Promise<Result<string>> {
+/** Reads the code from the first line of a file. With `forEncryption`, it rejects a code that is too short to be safe. */
+export async function readCodeFile(file: string, forEncryption: boolean): Promise<Result<string>> {
   let text: string;
   try {
     text = await readFile(file, 'utf8');
@@ -132,14 +129,14 @@ export async function readCodeFile(file: string, sealing: boolean): Promise<Resu
     return refused(`the code file ${file} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`);
   }
   const code = text.split('\n')[0] ?? '';
-  if (sealing && !isLongCode(code))
+  if (forEncryption && !isLongCode(code))
     return refused(
       `the code in ${file} is too short to be safe: it needs at least 20 letters and digits; ${ownCommand('backup')} --new-code FILE makes one`,
     );
   return { ok: true, value: code };
 }
 
-/** Writes a new code to a new file that only its owner can read. @returns null, or the reason why it was not written */
+/** Writes a new code to a new file that only its owner can read. Returns an error message, or null on success. */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
     if ((await fileSize(file)) === null) await ignoreFileInGit(file);

@@ -17,7 +17,6 @@ export interface Source {
   readonly entries: AsyncGenerator<unknown, SourceEnd>;
   /** Null for a data folder. */
   readonly head: ExportHead | null;
-  /** Slot and hash of the newest snapshot in a data folder. */
   readonly snapshot: { readonly slot: number; readonly hash: string } | null;
 }
 
@@ -27,11 +26,11 @@ export type SourceEnd =
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
-/** Opens a data folder or a backup. @param code the code that the backup was encrypted with */
+/** Opens a data folder or a backup. `code` is needed if the backup is encrypted. */
 export async function openSource(name: string, code: string | null = null): Promise<Result<Source>> {
-  const found = await stat(name).catch((error: NodeJS.ErrnoException) => error);
-  if (found instanceof Error) return refused(`can't read ${name} (${found.code ?? String(found)}): give a kiosk's data folder or a backup`);
-  if (!found.isDirectory()) {
+  const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
+  if (stats instanceof Error) return refused(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
+  if (!stats.isDirectory()) {
     const backup = await openExport(name, code);
     if (typeof backup === 'string') return refused(backup);
     const { head, entries } = backup;

@@ -16,24 +16,24 @@ interface Claim {
 }
 
 /** After these refusals, the queue drops the refunded tickets and claims the others again. */
-const REFUNDED: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
+const REFUND_REASONS: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
 
 /** Claims pages in the log before they are printed, so that no ticket has two originals. */
 export class Claims {
-  private readonly open = new Set<Claim>();
+  private readonly pending = new Set<Claim>();
 
   constructor(
     private readonly jobs: Jobs,
     private readonly deps: Pick<QueueDeps, 'owns' | 'isOffline' | 'execute'>,
   ) {}
 
-  /** True while a claim has no response. No new claim is made meanwhile, unless the open one is waiting for the network. */
+  /** True while a claim awaits its response, which blocks new claims. Claims that are waiting for the network don't count. */
   get isWaiting(): boolean {
-    return this.due !== undefined;
+    return this.nextClaim !== undefined;
   }
 
-  private get due(): Claim | undefined {
-    return [...this.open].find(({ sale }) => !needsNetwork(this.deps, sale));
+  private get nextClaim(): Claim | undefined {
+    return [...this.pending].find(({ sale }) => !needsNetwork(this.deps, sale));
   }
 
   /** Claims jobs that have the same sale, kind and clerk, and returns those that may now be printed. */
@@ -41,21 +41,21 @@ export class Claims {
     const { id, sale, kind, clerk } = group[0]!;
     for (const job of group) await this.jobs.set(job, { state: 'rendering', reason: null, detail: null });
     // A clerk may have removed some of them.
-    const own = this.jobs.in('rendering').filter((job) => group.some((one) => one.id === job.id));
-    if (own.length === 0) return [];
-    const tickets = own.flatMap((job) => job.tickets).map(({ event, number }) => ({ event, number }));
+    const remainingJobs = this.jobs.in('rendering').filter((job) => group.some((other) => other.id === job.id));
+    if (remainingJobs.length === 0) return [];
+    const tickets = remainingJobs.flatMap((job) => job.tickets).map(({ event, number }) => ({ event, number }));
     // After `no_majority` the group may change, so each claim gets a new id.
     const requestId = `${id}-${randomBytes(4).toString('hex')}`;
     const receipt = kind === 'receipt' ? true : undefined;
-    const claim: Claim = { requestId, sale, clerk, tickets, receipt, jobs: own.map((job) => job.id) };
-    this.open.add(claim);
+    const claim: Claim = { requestId, sale, clerk, tickets, receipt, jobs: remainingJobs.map((job) => job.id) };
+    this.pending.add(claim);
     return this.send(claim);
   }
 
   /** Retries the oldest claim that has no response, if any, and returns the jobs that may now be printed. */
   async retry(): Promise<readonly PrintJob[]> {
-    const { due } = this;
-    return due === undefined ? [] : this.send(due);
+    const claim = this.nextClaim;
+    return claim === undefined ? [] : this.send(claim);
   }
 
   private async send(claim: Claim): Promise<readonly PrintJob[]> {
@@ -67,25 +67,25 @@ export class Claims {
       ...(claim.receipt === undefined ? {} : { receipt: claim.receipt }),
       id: claim.requestId,
     });
-    const own = () => this.jobs.in('rendering').filter(({ id }) => claim.jobs.includes(id));
+    const remainingJobs = () => this.jobs.in('rendering').filter(({ id }) => claim.jobs.includes(id));
     if (!response.ok && response.reason === 'timeout') {
-      for (const job of own()) await this.jobs.set(job, { reason: 'no_majority' });
+      for (const job of remainingJobs()) await this.jobs.set(job, { reason: 'no_majority' });
       return [];
     }
-    this.open.delete(claim);
+    this.pending.delete(claim);
     if (!response.ok) {
       const change: Partial<PrintJob> =
         response.reason === 'no_majority'
           ? { state: 'queued', reason: 'no_majority' }
-          : REFUNDED.has(response.reason)
+          : REFUND_REASONS.has(response.reason)
             ? { state: 'queued' }
             : { state: 'failed', reason: 'refused', detail: response.said ?? response.message };
-      for (const job of own()) await this.jobs.set(job, change);
+      for (const job of remainingJobs()) await this.jobs.set(job, change);
       return [];
     }
     const copies = response.op === 'print' ? response.copies : [];
     const claimed: PrintJob[] = [];
-    for (const job of own()) {
+    for (const job of remainingJobs()) {
       const tickets = job.tickets.map((ticket) => ({
         ...ticket,
         copy: copies[claim.tickets.findIndex((other) => isSameTicket(other, ticket))] ?? null,

@@ -6,42 +6,39 @@ import { findTicketStatus } from './jobs';
 import type { PrintJob } from './records';
 
 /** Tickets of a sale are confirmed together, unless one of them takes longer than this. */
-const CONFIRM_MS = 2_000;
-/** Time between attempts without a majority. */
+const CONFIRM_BATCH_MS = 2_000;
 export const RETRY_MS = 2_000;
 
 /** The failures after which the page has certainly not reached a printer or a file. */
-const NO_PAPER: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'restarted']);
+const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'restarted']);
 
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
-  /** When each job was printed, by the monotonic clock. */
-  private readonly since = new Map<string, number>();
+  private readonly printedAt = new Map<string, number>();
   private retryAt = 0;
 
   constructor(
     private readonly jobs: Jobs,
     private readonly deps: Pick<QueueDeps, 'sale' | 'owns' | 'isOffline' | 'execute' | 'log'>,
   ) {
-    for (const { id } of jobs.in('done')) this.since.set(id, 0);
+    for (const { id } of jobs.in('done')) this.printedAt.set(id, 0);
   }
 
-  get areDue(): boolean {
-    return this.since.size > 0;
+  get hasPending(): boolean {
+    return this.printedAt.size > 0;
   }
 
-  waitsFor(job: PrintJob): boolean {
-    return this.since.has(job.id);
+  isPending(job: PrintJob): boolean {
+    return this.printedAt.has(job.id);
   }
 
-  /** Schedules the confirmation of a job that was printed. */
   async add(job: PrintJob): Promise<void> {
-    if (job.kind === 'tickets') this.since.set(job.id, performance.now());
+    if (job.kind === 'tickets') this.printedAt.set(job.id, performance.now());
     else await this.jobs.removeFromDisk(job);
   }
 
   drop(job: PrintJob): void {
-    this.since.delete(job.id);
+    this.printedAt.delete(job.id);
   }
 
   /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
@@ -65,22 +62,21 @@ export class Confirmations {
     }
   }
 
-  /** Sends the confirmations that are due. */
   async flush(): Promise<void> {
     const now = performance.now();
     if (now < this.retryAt) return;
-    const done = this.jobs.in('done').filter(({ id }) => this.since.has(id));
-    for (const id of new Set(done.map(({ sale }) => sale))) {
+    const printedJobs = this.jobs.in('done').filter(({ id }) => this.printedAt.has(id));
+    for (const id of new Set(printedJobs.map(({ sale }) => sale))) {
       if (needsNetwork(this.deps, id)) continue;
-      const own = done.filter(({ sale }) => sale === id);
-      const waits = this.jobs.unfinished(id).length > 0;
-      if (waits && own.every((job) => now - this.since.get(job.id)! < CONFIRM_MS)) continue;
-      if (!(await this.confirm(id, own))) {
+      const saleJobs = printedJobs.filter(({ sale }) => sale === id);
+      const hasUnfinishedJobs = this.jobs.unfinished(id).length > 0;
+      if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_MS)) continue;
+      if (!(await this.confirm(id, saleJobs))) {
         this.retryAt = performance.now() + RETRY_MS;
         return;
       }
-      for (const job of own) {
-        this.since.delete(job.id);
+      for (const job of saleJobs) {
+        this.printedAt.delete(job.id);
         await this.jobs.removeFromDisk(job);
       }
     }
@@ -105,7 +101,7 @@ export class Confirmations {
 }
 
 function hasUnusedClaim(job: PrintJob): boolean {
-  return job.state === 'failed' && NO_PAPER.has(job.reason) && [job, ...job.tickets].some(({ copy }) => copy !== null);
+  return job.state === 'failed' && UNPRINTED_REASONS.has(job.reason) && [job, ...job.tickets].some(({ copy }) => copy !== null);
 }
 
 function isRetryable({ reason }: Refusal): boolean {

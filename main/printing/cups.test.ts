@@ -4,25 +4,25 @@ import { CupsSpooler } from './cups';
 import type { SpooledState } from './spooler';
 import { missingTools, PrivateCups } from './testing/cups';
 
-const missing = missingTools();
+const skipReason = missingTools();
 const PDF = new TextEncoder().encode(
   '%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 300]>>endobj\ntrailer<</Root 1 0 R>>\n',
 );
 
 describe('a real CUPS', () => {
-  skipAllBecause(missing);
+  skipAllBecause(skipReason);
   let cups: PrivateCups;
   const spooler = new CupsSpooler();
   let count = 0;
 
   beforeAll(async () => {
-    if (missing !== null) return;
+    if (skipReason !== null) return;
     cups = await PrivateCups.start();
     vi.stubEnv('CUPS_SERVER', cups.socket);
   }, 60_000);
   afterAll(async () => {
     vi.unstubAllEnvs();
-    if (missing === null) await cups.stop();
+    if (skipReason === null) await cups.stop();
   });
   beforeEach(async () => {
     await cups.mode('ok');
@@ -33,18 +33,18 @@ describe('a real CUPS', () => {
   const WAIT = { timeout: 20_000, interval: 50 };
 
   async function printer(name: string) {
-    return (await spooler.printers())?.find((one) => one.name === name);
+    return (await spooler.printers())?.find((view) => view.name === name);
   }
 
-  async function submit(to = 'front'): Promise<string> {
+  async function submit(printerName = 'front'): Promise<string> {
     count += 1;
     const name = `test-${count}`;
-    expect(await spooler.submit({ name, printer: to, paper: 'ticket', document: PDF })).toEqual({ kind: 'taken' });
+    expect(await spooler.submit({ name, printer: printerName, paper: 'ticket', document: PDF })).toEqual({ kind: 'taken' });
     return name;
   }
 
-  async function ends(name: string, state: SpooledState, at = 'front'): Promise<void> {
-    await vi.waitFor(async () => expect((await spooler.find(at, [name]))?.get(name)).toEqual(state), WAIT);
+  async function waitForJobState(name: string, state: SpooledState, printerName = 'front'): Promise<void> {
+    await vi.waitFor(async () => expect((await spooler.find(printerName, [name]))?.get(name)).toEqual(state), WAIT);
   }
 
   it('lists printers by name, with the default one', async () => {
@@ -56,7 +56,7 @@ describe('a real CUPS', () => {
 
   it('prints a page and finds the job by its name', async () => {
     const name = await submit();
-    await ends(name, { state: 'done' });
+    await waitForJobState(name, { state: 'done' });
     expect((await cups.pages()).at(-1)).toContain(`-${name}.pdf`);
     expect(await spooler.find('front', ['no-such-job'])).toEqual(new Map());
   });
@@ -75,7 +75,7 @@ describe('a real CUPS', () => {
     await vi.waitFor(async () => expect((await printer('front'))?.state).toBe('out_of_paper'), WAIT);
     expect((await spooler.find('front', [name]))?.get(name)).toEqual({ state: 'printing' });
     await cups.mode('ok');
-    await ends(name, { state: 'done' });
+    await waitForJobState(name, { state: 'done' });
   });
 
   it('stops when the printer says so, and prints once it is enabled again', async () => {
@@ -84,24 +84,24 @@ describe('a real CUPS', () => {
     await vi.waitFor(async () => expect(await printer('front')).toMatchObject({ state: 'stopped', detail: 'the cover is open' }), WAIT);
     await cups.mode('ok');
     await cups.enable('front');
-    await ends(name, { state: 'done' });
+    await waitForJobState(name, { state: 'done' });
   });
 
   it('reports a failed job, and one that was cancelled at the printer', async () => {
     await cups.mode('fail');
     const failed = await submit('back');
-    await ends(failed, { state: 'failed', reason: 'aborted', detail: expect.stringContaining('fire') as string }, 'back');
+    await waitForJobState(failed, { state: 'failed', reason: 'aborted', detail: expect.stringContaining('fire') as string }, 'back');
     await cups.mode('cancel');
     const cancelled = await submit();
-    await ends(cancelled, { state: 'failed', reason: 'cancelled', detail: null });
+    await waitForJobState(cancelled, { state: 'failed', reason: 'cancelled', detail: null });
   });
 
   it('cancels a job by its name', async () => {
     await cups.mode('paper');
     const name = await submit();
-    await ends(name, { state: 'printing' });
+    await waitForJobState(name, { state: 'printing' });
     await spooler.cancel('front', name);
-    await ends(name, { state: 'failed', reason: 'cancelled', detail: null });
+    await waitForJobState(name, { state: 'failed', reason: 'cancelled', detail: null });
   });
 
   it('does not answer when it is dead, and may have forgotten a job after a restart', async () => {

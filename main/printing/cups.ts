@@ -1,8 +1,8 @@
 import type { Group } from '@sealsystems/ipp';
 import type { Paper, PrinterState, PrinterView } from '../../shared/api/printing';
 import { localized } from '../../shared/i18n/messages';
-import { groups, NoResponseError, sendRequest, statusIsOk } from './ipp';
-import type { SpooledState, Spooler, Submission, Submitted } from './spooler';
+import { NoResponseError, sendRequest, statusIsOk, toGroups } from './ipp';
+import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
 
 /** The maximum number of jobs that are searched for a name. CUPS keeps 500 by default. */
 const JOBS_MAX = 500;
@@ -31,22 +31,22 @@ const JOB_STATES: Readonly<Record<string, 'submitted' | 'printing' | 'done' | 'c
 
 /** Prints through CUPS (Linux and macOS), using IPP over its local socket. Jobs are identified by their names. */
 export class CupsSpooler implements Spooler {
-  readonly follows = true;
+  readonly tracksJobs = true;
 
   async printers(): Promise<readonly PrinterView[] | null> {
     try {
-      const found = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
-      if (!statusIsOk(found)) return [];
+      const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
+      if (!statusIsOk(response)) return [];
       const systemDefault = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
-      const name = groups(systemDefault['printer-attributes-tag'])[0]?.['printer-name'];
-      return groups(found['printer-attributes-tag']).flatMap((group) => parsePrinter(group, name));
+      const name = toGroups(systemDefault['printer-attributes-tag'])[0]?.['printer-name'];
+      return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, name));
     } catch (error) {
       if (error instanceof NoResponseError) return null;
       throw error;
     }
   }
 
-  async submit({ name, printer, paper, document }: Submission): Promise<Submitted> {
+  async submit({ name, printer, paper, document }: Submission): Promise<SubmitResult> {
     try {
       const response = await sendRequest(
         'Print-Job',
@@ -64,8 +64,8 @@ export class CupsSpooler implements Spooler {
   }
 
   async find(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState> | null> {
-    const found = await this.jobs(printer, names);
-    return found === null ? null : new Map([...found].map(([name, group]) => [name, parseJobState(group)]));
+    const jobsByName = await this.jobs(printer, names);
+    return jobsByName === null ? null : new Map([...jobsByName].map(([name, group]) => [name, parseJobState(group)]));
   }
 
   async cancel(printer: string, name: string): Promise<void> {
@@ -76,23 +76,23 @@ export class CupsSpooler implements Spooler {
     });
   }
 
-  /** Looks up jobs by name. It asks for the active jobs first, because they are few and usually include all that are wanted. */
+  /** Looks up jobs by name. Active jobs are queried first, because there are few of them and they usually contain every match. */
   private async jobs(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, Group> | null> {
-    const found = new Map<string, Group>();
+    const jobsByName = new Map<string, Group>();
     try {
-      for (const which of ['not-completed', 'completed']) {
+      for (const jobFilter of ['not-completed', 'completed']) {
         const response = await sendRequest('Get-Jobs', printerPath(printer), {
           limit: JOBS_MAX,
-          'which-jobs': which,
+          'which-jobs': jobFilter,
           'requested-attributes': JOB_ATTRIBUTES,
         });
-        for (const group of statusIsOk(response) ? groups(response['job-attributes-tag']) : []) {
+        for (const group of statusIsOk(response) ? toGroups(response['job-attributes-tag']) : []) {
           const name = group['job-name'];
-          if (typeof name === 'string' && names.includes(name) && !found.has(name)) found.set(name, group);
+          if (typeof name === 'string' && names.includes(name) && !jobsByName.has(name)) jobsByName.set(name, group);
         }
-        if (found.size === names.length) break;
+        if (jobsByName.size === names.length) break;
       }
-      return found;
+      return jobsByName;
     } catch (error) {
       if (error instanceof NoResponseError) return null;
       throw error;
@@ -126,8 +126,8 @@ function parsePrinter(group: Group, systemDefault: unknown): readonly PrinterVie
 
 /** Reasons look like media-empty-error. The last part is the severity (RFC 8011, 5.4.12). */
 function printerState(group: Group): PrinterState {
-  const found = group['printer-state-reasons'];
-  const reasons = (Array.isArray(found) ? found : [found]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));
+  const value = group['printer-state-reasons'];
+  const reasons = (Array.isArray(value) ? value : [value]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));
   if (reasons.includes('media-empty') || reasons.includes('media-needed')) return 'out_of_paper';
   if (reasons.some((reason) => ['offline', 'connecting-to-device', 'timed-out', 'shutdown'].includes(reason))) return 'unreachable';
   if (group['printer-state'] === 'stopped' || group['printer-is-accepting-jobs'] === false) return 'stopped';

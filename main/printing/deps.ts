@@ -10,23 +10,21 @@ import type { Spooler } from './spooler';
 export interface QueueDeps {
   readonly kiosk: number;
   readonly saved: SavedQueue;
-  /** The target of "PDF to a folder". */
+  /** The output folder of the "PDF to a folder" printer. */
   readonly ticketFolder: string;
   readonly spooler: Spooler;
   readonly sale: (id: string) => SaleView | null;
   /** Whether the sale's request is being cancelled at this kiosk. Then its tickets are never claimed. */
   readonly isBeingCancelled: (requestId: string) => boolean;
-  /** Whether the kiosk reaches no leader. */
   readonly isOffline: () => boolean;
   /** Whether this kiosk owns a sale, so that it can claim its tickets offline. */
   readonly owns: (sale: string) => boolean;
-  /** Sends claims and confirmations to the log. */
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
-  /** Makes the document that the printer takes: for CUPS and the folder, a PDF. @throws Error with a message for the clerk */
+  /** Renders a job in the printer's format: PDF for CUPS and for the folder. Its errors have a message for the clerk. */
   readonly render: (job: PrintJob, sale: SaleView) => Promise<Uint8Array>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */
-  readonly firstLookMs?: number;
+  readonly firstPollMs?: number;
 }
 
 /**
@@ -42,7 +40,6 @@ export interface PrintOrder {
   readonly clerk: string;
   /** Default: all tickets of the sale. */
   readonly tickets?: readonly TicketRef[] | undefined;
-  /** Print the sale's receipt instead of tickets. */
   readonly receipt?: boolean | undefined;
   readonly printer: string | null;
   readonly paper: Paper;

@@ -3,16 +3,16 @@ import path from 'node:path';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import type { PrintJob } from './records';
 
-export type Written = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly detail: string };
+export type WriteResult = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly detail: string };
 
-/** The path of a job's PDF. The name has the event and the sale for people, and the job's id to find it again. */
+/** Returns the path of a job's PDF. The event and the sale make the name readable, and the job id makes it unique. */
 function pdfFile(folder: string, job: PrintJob): string {
-  const what = job.kind === 'receipt' ? 'receipt' : (job.tickets[0]?.event ?? 'tickets');
-  return path.join(folder, `${what}-sale-${job.sale}-${job.id}.pdf`);
+  const prefix = job.kind === 'receipt' ? 'receipt' : (job.tickets[0]?.event ?? 'tickets');
+  return path.join(folder, `${prefix}-sale-${job.sale}-${job.id}.pdf`);
 }
 
 /** Writes a job's PDF atomically, for the printer "PDF to a folder". A failure is returned as a value. */
-export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): Promise<Written> {
+export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): Promise<WriteResult> {
   const file = pdfFile(folder, job);
   try {
     await makeFolder(folder, FOLDER_MODE);

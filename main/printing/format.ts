@@ -1,15 +1,14 @@
 import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 
-/** The fixed texts on tickets and receipts. */
 export type PrintTexts = Catalogue['paper'];
 
-/** Cents in the site's currency. Free tickets say so. */
-export function money(cents: number, currency: string, texts: PrintTexts): string {
-  return cents === 0 ? texts.free : amount(cents, currency, texts);
+/** Like `formatAmount`, but a price of zero is shown as "Free". */
+export function formatPrice(cents: number, currency: string, texts: PrintTexts): string {
+  return cents === 0 ? texts.free : formatAmount(cents, currency, texts);
 }
 
-export function amount(cents: number, currency: string, { locale }: PrintTexts): string {
+export function formatAmount(cents: number, currency: string, { locale }: PrintTexts): string {
   return new Intl.NumberFormat(locale, moneyFormat(currency)).format(cents / centsPerUnit(currency));
 }
 

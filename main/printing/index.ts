@@ -2,5 +2,5 @@ export { CupsSpooler } from './cups';
 export { type DocumentPrinter, type PageDeps, type PageSize, renderJob, ticketDocuments } from './pages';
 export { PrintQueue } from './queue';
 export type { SavedQueue } from './records';
-export type { SpooledState, Spooler, Submission, Submitted } from './spooler';
+export type { SpooledState, Spooler, Submission, SubmitResult as Submitted } from './spooler';
 export type { TicketSite } from './ticket';

@@ -10,8 +10,6 @@ import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import { sendRequest } from './ipp';
 
-/** A fake spooler that behaves as the test says, on its own socket. */
-
 skipAllBecause(IS_WINDOWS ? 'Windows has no CUPS' : null);
 
 let folder: string;
@@ -36,7 +34,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-const question = () => sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': ['printer-name'] });
+const query = () => sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': ['printer-name'] });
 
 it('each request has its own connection and is sent as a whole, so that a stopped kiosk leaves no half request', async () => {
   const pieces: string[] = [];
@@ -46,7 +44,7 @@ it('each request has its own connection and is sent as a whole, so that a stoppe
       socket.end('HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n');
     });
   });
-  for (let time = 0; time < 3; time += 1) await expect(question()).rejects.toThrow('HTTP 503');
+  for (let attempt = 0; attempt < 3; attempt += 1) await expect(query()).rejects.toThrow('HTTP 503');
   expect(pieces).toHaveLength(3);
   for (const piece of pieces) {
     const [head = '', body = ''] = piece.split('\r\n\r\n');
@@ -60,7 +58,7 @@ it('refuses a response whose length field points backwards', async () => {
   const body = Buffer.from('02000000000000010141000161fffa03', 'hex');
   const head = Buffer.from(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n`);
   server.on('connection', (socket) => socket.once('data', () => socket.end(Buffer.concat([head, body]))));
-  await expect(question()).rejects.toThrow('EBADMSG');
+  await expect(query()).rejects.toThrow('EBADMSG');
 });
 
 it('times out if the spooler switches protocols, which ends the request without a response or an error', async () => {
@@ -75,7 +73,7 @@ it('times out if the spooler switches protocols, which ends the request without 
 });
 
 /** This is more than a socket buffers, so once it is written, the kiosk must have begun to read. */
-const MUCH = 'X'.repeat(1_000_000);
+const LARGE_CHUNK = 'X'.repeat(1_000_000);
 
 describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs into the timeout', (fault) => {
   const spooler = new CupsSpooler();
@@ -86,18 +84,18 @@ describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs in
     ['for a job', 5_000, null, () => spooler.find('front', ['job'])],
     ['to cancel a job', 5_000, undefined, () => spooler.cancel('front', 'job')],
     ['to print a page, which it may have got', 10_000, { kind: 'unclear' }, () => spooler.submit(page)],
-  ] as const)('when asked %s', async (_, limitMs, result, question) => {
+  ] as const)('when asked %s', async (_, limitMs, result, query) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const connected = once(server, 'connection');
-    const response = question();
+    const response = query();
     const [socket] = (await connected) as [net.Socket];
     await once(socket, 'data');
     const trickle = async (text: string) => {
       if (fault !== 'says nothing') await new Promise((resolve) => socket.write(text, resolve));
     };
-    await trickle(`HTTP/1.1 200 OK\r\nContent-Length: 10000000\r\n\r\n${MUCH}`);
+    await trickle(`HTTP/1.1 200 OK\r\nContent-Length: 10000000\r\n\r\n${LARGE_CHUNK}`);
     vi.advanceTimersByTime(limitMs - 1);
-    await trickle(MUCH);
+    await trickle(LARGE_CHUNK);
     expect(await Promise.race([response, setImmediate('waits')])).toBe('waits');
     vi.advanceTimersByTime(1);
     expect(await response).toEqual(result);

@@ -15,7 +15,7 @@ const SOCKETS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var
 const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Loads the IPP library on first use, because it is as large as the kiosk's own code. */
-async function library() {
+async function loadLibrary() {
   return (await import('@sealsystems/ipp')).default;
 }
 
@@ -52,9 +52,9 @@ export async function sendRequest(
   operation: string,
   target: string,
   operationAttributes: Group,
-  more: { readonly job?: Group; readonly data?: Uint8Array } = {},
+  options: { readonly job?: Group; readonly data?: Uint8Array } = {},
 ): Promise<Response> {
-  const ipp = await library();
+  const ipp = await loadLibrary();
   const body = ipp.serialize({
     operation,
     'operation-attributes-tag': {
@@ -64,23 +64,23 @@ export async function sendRequest(
       'requesting-user-name': userName(),
       ...operationAttributes,
     },
-    ...(more.job === undefined ? {} : { 'job-attributes-tag': more.job }),
-    ...(more.data === undefined ? {} : { data: Buffer.from(more.data) }),
+    ...(options.job === undefined ? {} : { 'job-attributes-tag': options.job }),
+    ...(options.data === undefined ? {} : { data: Buffer.from(options.data) }),
   });
-  let last: NoResponseError | null = null;
+  let firstError: NoResponseError | null = null;
   for (const address of spoolerAddresses()) {
     try {
-      return read(ipp, await post(address, target, body, more.data === undefined ? RESPONSE_TIMEOUT_MS : SUBMIT_TIMEOUT_MS));
+      return parseResponse(ipp, await post(address, target, body, options.data === undefined ? RESPONSE_TIMEOUT_MS : SUBMIT_TIMEOUT_MS));
     } catch (error) {
       if (!(error instanceof NoResponseError)) throw error;
       if (error.sent) throw error;
-      last ??= error;
+      firstError ??= error;
     }
   }
-  throw last ?? new NoResponseError('ENOENT', false);
+  throw firstError ?? new NoResponseError('ENOENT', false);
 }
 
-function read(ipp: Awaited<ReturnType<typeof library>>, response: Buffer): Response {
+function parseResponse(ipp: Awaited<ReturnType<typeof loadLibrary>>, response: Buffer): Response {
   try {
     // The library reads lengths as signed numbers. A negative one moves it backwards, into a loop that no timer can end.
     return ipp.parse(Object.assign(response, { readInt16BE: response.readUInt16BE }));
@@ -93,10 +93,10 @@ export function statusIsOk({ statusCode }: Response): boolean {
   return statusCode.startsWith('successful');
 }
 
-/** The library gives one group as an object, several as a list, and none as undefined. */
-export function groups(found: Group | readonly Group[] | undefined): readonly Group[] {
-  if (found === undefined) return [];
-  return Array.isArray(found) ? (found as readonly Group[]) : [found as Group];
+/** Normalizes attribute groups to an array. The library returns a single group as an object, and none as undefined. */
+export function toGroups(value: Group | readonly Group[] | undefined): readonly Group[] {
+  if (value === undefined) return [];
+  return Array.isArray(value) ? (value as readonly Group[]) : [value as Group];
 }
 
 function userName(): string {
@@ -114,7 +114,7 @@ function userName(): string {
 async function post(address: Address, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
   let sent = false;
   const abort = new AbortController();
-  const received = new Promise<Buffer>((resolve, reject) => {
+  const responseBody = new Promise<Buffer>((resolve, reject) => {
     const request = http.request(
       {
         ...address,
@@ -141,16 +141,16 @@ async function post(address: Address, path: string, body: Buffer, limitMs: numbe
     );
     request.on('error', reject);
     request.on('socket', (socket) => {
-      const connected = () => {
+      const onConnect = () => {
         sent = true;
       };
-      if (socket.connecting) socket.once('connect', connected);
-      else connected();
+      if (socket.connecting) socket.once('connect', onConnect);
+      else onConnect();
     });
     request.end(body);
   });
   try {
-    return await withTimeout(received, limitMs, 'the spooler');
+    return await withTimeout(responseBody, limitMs, 'the spooler');
   } catch (error) {
     abort.abort();
     const { code, message } = error as NodeJS.ErrnoException;

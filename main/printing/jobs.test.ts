@@ -19,8 +19,8 @@ it('if saving an order of several pages fails half-way, none of them is queued, 
   await jobs.add([job(1)]);
   (await spyOnSync()).mockRejectedValueOnce(Object.assign(new Error('full'), { code: 'ENOSPC' }));
   await expect(jobs.add([job(2), job(3), job(4)])).rejects.toMatchObject({ said: { code: 'queue_unwritable' } });
-  for (const known of [jobs.all.list(), (await new Records(folder, () => {}).load()).jobs])
-    expect(known.map(({ id }) => id)).toEqual(['qk-1-a-1']);
+  for (const queuedJobs of [jobs.all.list(), (await new Records(folder, () => {}).load()).jobs])
+    expect(queuedJobs.map(({ id }) => id)).toEqual(['qk-1-a-1']);
   expect(jobs.unfinished('2.1').map(({ id }) => id)).toEqual(['qk-1-a-1']);
 });
 

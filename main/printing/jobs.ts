@@ -5,7 +5,6 @@ import type { PrintJob, Records } from './records';
 /** The jobs that meet a condition, by sale, in the order in which the sales joined the group. `Jobs` keeps it up to date. */
 export class JobGroup {
   readonly sales = new Map<string, readonly PrintJob[]>();
-  /** The number of jobs. */
   size = 0;
   private cursor = this.sales.values();
 
@@ -18,22 +17,22 @@ export class JobGroup {
     else this.sales.delete(sale);
   }
 
-  /** Returns the jobs of the first sales. It stops at the sale with which it has `count` jobs. */
+  /** Returns jobs in order, whole sales only, until there are at least `count`. */
   list(count = Number.POSITIVE_INFINITY): readonly PrintJob[] {
-    const found: PrintJob[] = [];
-    for (const jobs of this.sales.values()) if (found.push(...jobs) >= count) break;
-    return found;
+    const result: PrintJob[] = [];
+    for (const jobs of this.sales.values()) if (result.push(...jobs) >= count) break;
+    return result;
   }
 
   /** Returns the jobs of up to `count` sales. Each call continues where the last one ended, and starts over after the last sale. */
   next(count: number): readonly PrintJob[] {
-    const found: (readonly PrintJob[])[] = [];
-    while (found.length < Math.min(count, this.sales.size)) {
+    const result: (readonly PrintJob[])[] = [];
+    while (result.length < Math.min(count, this.sales.size)) {
       const { done, value } = this.cursor.next();
       if (done) this.cursor = this.sales.values();
-      else found.push(value);
+      else result.push(value);
     }
-    return found.flat();
+    return result.flat();
   }
 }
 
@@ -42,7 +41,7 @@ export class JobGroup {
  * are found by their sale or through a group, and a change touches only the jobs of one sale.
  */
 export class Jobs {
-  /** The printers of all jobs since the start. */
+  /** Every printer that has had a job since this process started. Null stands for the PDF folder. */
   readonly printers = new Set<string | null>();
   private readonly groups = new Map<string, JobGroup>();
   readonly all = new JobGroup(() => true);
@@ -50,14 +49,14 @@ export class Jobs {
   readonly needClerk = this.group('need a clerk', needsClerk);
   /** Jobs that have been added but are not durable yet. */
   private unsaved: readonly PrintJob[] = [];
-  private last: Promise<unknown> = Promise.resolve();
+  private lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly records: Records,
-    kept: readonly PrintJob[],
+    savedJobs: readonly PrintJob[],
     private readonly onChange: () => void,
   ) {
-    this.append(kept.map(afterRestart));
+    this.append(savedJobs.map(afterRestart));
   }
 
   /** Returns the group with this name, and creates it on first use. A name must always come with the same condition. */
@@ -79,8 +78,7 @@ export class Jobs {
     return this.group(states.join(), ({ state }) => states.includes(state)).list();
   }
 
-  /** Whether any job is in progress or still being saved. */
-  get areBusy(): boolean {
+  get isBusy(): boolean {
     return this.inProgress.size + this.unsaved.length > 0;
   }
 
@@ -89,7 +87,7 @@ export class Jobs {
     return [...this.ofSale(sale).filter(isInProgress), ...this.unsaved.filter((job) => job.sale === sale)];
   }
 
-  /** Resolves once the jobs are durable. @throws Error with a message for the clerk */
+  /** Resolves once the jobs are durable. Rejects with a message for the clerk if they can't be saved. */
   async add(jobs: readonly PrintJob[]): Promise<void> {
     this.unsaved = [...this.unsaved, ...jobs];
     try {
@@ -103,17 +101,17 @@ export class Jobs {
 
   /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
   set(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
-    return this.inTurn(async () => {
-      const known = this.ofSale(job.sale).find(({ id }) => id === job.id);
-      if (known === undefined) return { ...job, ...change };
-      const now = { ...known, ...change };
-      await this.records.save(now);
+    return this.enqueue(async () => {
+      const current = this.ofSale(job.sale).find(({ id }) => id === job.id);
+      if (current === undefined) return { ...job, ...change };
+      const updated = { ...current, ...change };
+      await this.records.save(updated);
       this.store(
         job.sale,
-        this.ofSale(job.sale).map((one) => (one.id === job.id ? now : one)),
+        this.ofSale(job.sale).map((other) => (other.id === job.id ? updated : other)),
       );
       this.onChange();
-      return now;
+      return updated;
     });
   }
 
@@ -127,7 +125,7 @@ export class Jobs {
 
   /** Removes the job from the disk. It stays visible until the kiosk stops. */
   removeFromDisk(job: PrintJob): Promise<void> {
-    return this.inTurn(() => this.records.remove(job.id));
+    return this.enqueue(() => this.records.remove(job.id));
   }
 
   private append(jobs: readonly PrintJob[]): void {
@@ -141,11 +139,10 @@ export class Jobs {
     for (const group of [this.all, ...this.groups.values()]) group.update(sale, jobs);
   }
 
-  /** Runs changes one after another. */
-  private inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.last.then(change);
-    this.last = done.catch(() => undefined);
-    return done;
+  private enqueue<T>(change: () => Promise<T>): Promise<T> {
+    const result = this.lastChange.then(change);
+    this.lastChange = result.catch(() => undefined);
+    return result;
   }
 }
 
@@ -154,7 +151,6 @@ function afterRestart(job: PrintJob): PrintJob {
   return job.state === 'queued' || job.state === 'rendering' ? { ...job, state: 'failed', reason: 'restarted' } : job;
 }
 
-/** Identifies a ticket within a sale. */
 export type TicketRef = { readonly event: string; readonly number: number };
 
 export function isSameTicket(a: TicketRef, b: TicketRef): boolean {
@@ -186,6 +182,6 @@ export function isVoid(sale: SaleView, ticket: TicketRef): boolean {
 
 /** Reports whether a failed job no longer needs this ticket: it was refunded, or a later claim has printed it. */
 export function isObsolete(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
-  const mark = findTicketStatus(sale, ticket);
-  return mark === null || mark.void || (mark.confirmed && mark.claims > (ticket.copy ?? -1) + 1);
+  const status = findTicketStatus(sale, ticket);
+  return status === null || status.void || (status.confirmed && status.claims > (ticket.copy ?? -1) + 1);
 }

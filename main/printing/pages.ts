@@ -15,7 +15,7 @@ export interface PageSize {
   readonly heightMm: number;
 }
 
-/** Returns the signed code of a ticket. @throws AppError if this kiosk has no signing key */
+/** Returns the signed code of a ticket. Throws an AppError if this kiosk has no signing key. */
 export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 
 export interface PageDeps {
@@ -28,11 +28,9 @@ const SIZES: Readonly<Record<Paper, PageSize>> = {
   ticket: { widthMm: TICKET_WIDTH_MM, heightMm: TICKET_HEIGHT_MM },
   a4: { widthMm: 210, heightMm: 297 },
 };
-/** An A4 sheet has two rows of two tickets. */
-const PER_ROW = 2;
-const PER_SHEET = 4;
-/** Length of the cut marks in the margin. */
-const MARK_MM = 6;
+const TICKETS_PER_ROW = 2;
+const TICKETS_PER_SHEET = 4;
+const CUT_MARK_MM = 6;
 
 /** Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be. */
 export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
@@ -53,7 +51,7 @@ export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly Ticket
   );
 }
 
-/** Makes the document for a job. @throws Error with a message for the clerk */
+/** Renders a job as a document. Its errors have a message for the clerk. */
 export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, document: DocumentPrinter): Promise<Uint8Array> {
   const svgs =
     job.kind === 'receipt'
@@ -68,34 +66,33 @@ function claimNumber({ sale, copy }: PrintJob): number {
 }
 
 function drawTicket({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): string {
-  const item = sale.items.find((one) => one.event === event && one.tickets.includes(number));
+  const item = sale.items.find((candidate) => candidate.event === event && candidate.tickets.includes(number));
   if (item === undefined || copy === null) throw new Error(`ticket ${number} of ${event} was not claimed from sale ${sale.sale}`);
   return ticketSvg({ ...deps, sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) });
 }
 
-/** Tickets on A4 sheets, with cut marks. */
 export function layOutSheets(svgs: readonly string[]): readonly string[] {
   const { widthMm, heightMm } = SIZES.a4;
-  const left = (widthMm - PER_ROW * TICKET_WIDTH_MM) / 2;
-  const top = (heightMm - (PER_SHEET / PER_ROW) * TICKET_HEIGHT_MM) / 2;
+  const left = (widthMm - TICKETS_PER_ROW * TICKET_WIDTH_MM) / 2;
+  const top = (heightMm - (TICKETS_PER_SHEET / TICKETS_PER_ROW) * TICKET_HEIGHT_MM) / 2;
   const marks: string[] = [];
-  for (let column = 0; column <= PER_ROW; column += 1) {
+  for (let column = 0; column <= TICKETS_PER_ROW; column += 1) {
     const x = left + column * TICKET_WIDTH_MM;
-    for (const y of [top - MARK_MM, heightMm - top]) marks.push(line(x, y, x, y + MARK_MM, 'stroke="#000" stroke-width="0.2"'));
+    for (const y of [top - CUT_MARK_MM, heightMm - top]) marks.push(line(x, y, x, y + CUT_MARK_MM, 'stroke="#000" stroke-width="0.2"'));
   }
-  for (let row = 0; row <= PER_SHEET / PER_ROW; row += 1) {
+  for (let row = 0; row <= TICKETS_PER_SHEET / TICKETS_PER_ROW; row += 1) {
     const y = top + row * TICKET_HEIGHT_MM;
-    for (const x of [left - MARK_MM, widthMm - left]) marks.push(line(x, y, x + MARK_MM, y, 'stroke="#000" stroke-width="0.2"'));
+    for (const x of [left - CUT_MARK_MM, widthMm - left]) marks.push(line(x, y, x + CUT_MARK_MM, y, 'stroke="#000" stroke-width="0.2"'));
   }
   const pages: string[] = [];
-  for (let at = 0; at < svgs.length; at += PER_SHEET) {
-    const placed = svgs.slice(at, at + PER_SHEET).map((svg, index) => {
-      const x = left + (index % PER_ROW) * TICKET_WIDTH_MM;
-      const y = top + Math.floor(index / PER_ROW) * TICKET_HEIGHT_MM;
+  for (let start = 0; start < svgs.length; start += TICKETS_PER_SHEET) {
+    const positionedSvgs = svgs.slice(start, start + TICKETS_PER_SHEET).map((svg, index) => {
+      const x = left + (index % TICKETS_PER_ROW) * TICKET_WIDTH_MM;
+      const y = top + Math.floor(index / TICKETS_PER_ROW) * TICKET_HEIGHT_MM;
       return `<svg x="${x}" y="${y}" width="${TICKET_WIDTH_MM}" height="${TICKET_HEIGHT_MM}">${svg.replace(/ width="\d+mm" height="\d+mm"/, '')}</svg>`;
     });
     pages.push(
-      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${widthMm} ${heightMm}" width="${widthMm}mm" height="${heightMm}mm">${marks.join('')}${placed.join('')}</svg>`,
+      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${widthMm} ${heightMm}" width="${widthMm}mm" height="${heightMm}mm">${marks.join('')}${positionedSvgs.join('')}</svg>`,
     );
   }
   return pages;

@@ -6,7 +6,7 @@ import type { Spooler } from './spooler';
  * The maximum number of pages in flight to a printer in each state. A low limit leaves few pages in doubt after a crash, and lets the
  * waiting ones be printed elsewhere.
  */
-const IN_FLIGHT: Readonly<Record<PrinterState, number>> = {
+const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   ready: 4,
   untold: 4,
   // CUPS may report a stale state, which it refreshes only when it gets another page.
@@ -18,7 +18,7 @@ const IN_FLIGHT: Readonly<Record<PrinterState, number>> = {
 
 /** The printers of this machine as the spooler last reported them, plus "PDF to a folder". */
 export class Printers {
-  private found: readonly PrinterView[] = [];
+  private systemPrinters: readonly PrinterView[] = [];
   private responding = true;
 
   constructor(
@@ -31,28 +31,29 @@ export class Printers {
   }
 
   async refresh(): Promise<void> {
-    const found = await this.spooler.printers();
-    this.responding = found !== null;
-    if (found !== null) this.found = found;
+    const printers = await this.spooler.printers();
+    this.responding = printers !== null;
+    if (printers !== null) this.systemPrinters = printers;
   }
 
   /** How many more pages a printer can take now. The folder has no limit. */
   freeCapacity(printer: string | null): number {
     if (printer === null) return Number.POSITIVE_INFINITY;
     if (!this.responding) return 0;
-    const state = this.found.find(({ name }) => name === printer)?.state ?? 'none';
+    const state = this.systemPrinters.find(({ name }) => name === printer)?.state ?? 'none';
     const inFlight = this.jobs.in('submitted', 'printing').filter((job) => job.printer === printer).length;
-    return Math.max(0, IN_FLIGHT[state] - inFlight);
+    return Math.max(0, IN_FLIGHT_MAX[state] - inFlight);
   }
 
-  /** Returns the system's default printer, with ticket paper. */
   defaultChoice(): PrintChoice {
-    return { printer: this.found.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'ticket' };
+    return { printer: this.systemPrinters.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'ticket' };
   }
 
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
-    const printers = this.found.map((printer) => (this.responding ? printer : { ...printer, state: 'unreachable' as const, detail: null }));
+    const printers = this.systemPrinters.map((printer) =>
+      this.responding ? printer : { ...printer, state: 'unreachable' as const, detail: null },
+    );
     const hasJobs = (name: string | null) =>
       this.jobs.group(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
     for (const name of [choice.printer, ...[...this.jobs.printers].filter(hasJobs)]) {

@@ -2,15 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
-import { amount } from './format';
+import { formatAmount } from './format';
 import { type PageDeps, ticketDocuments } from './index';
 import { layOutSheets, renderJob } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { measureText } from './svg';
+import { job as queuedJob } from './testing/job';
 import { ticketSvg } from './ticket';
 
-const PARTS: PageDeps = {
+const DEPS: PageDeps = {
   site: { uid: 'uid00000', id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
   encodeTicket: ({ event, number, sale }) => `QK2${event}${number}${sale}`,
   language: 'en',
@@ -57,7 +58,7 @@ const SALE: SaleView = {
 };
 
 /** Returns the visible text of a picture. Intl uses several kinds of spaces, which all become plain ones. */
-function wordsOf(svg: string): string[] {
+function extractText(svg: string): string[] {
   return [...svg.matchAll(/<text [^>]*>([^<]*)</g)].map(([, content]) =>
     content!.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code))).replace(/\s/g, ' '),
   );
@@ -72,7 +73,7 @@ const NAMES = [
 ];
 
 /** Texts that leave the paper's margins or overlap others on their line. Rotated text is skipped. */
-function clashes(svg: string): string[] {
+function findOverlaps(svg: string): string[] {
   const upright = svg.replace(/<g transform="rotate.*?<\/g>/g, '');
   const texts = [
     ...upright.matchAll(
@@ -94,10 +95,10 @@ function clashes(svg: string): string[] {
 }
 
 describe('a ticket', () => {
-  const [first, second, third] = ticketDocuments(SALE, PARTS).map((document) => ({ ...document, words: wordsOf(document.svg) }));
+  const [first, second, third] = ticketDocuments(SALE, DEPS).map((document) => ({ ...document, words: extractText(document.svg) }));
 
   it('is drawn once per number, with its own code, and tells whether it would be a copy and whether it was printed', () => {
-    expect([first, second, third].map((one) => [one!.number, one!.code, one!.copy, one!.onPaper])).toEqual([
+    expect([first, second, third].map((ticket) => [ticket!.number, ticket!.code, ticket!.copy, ticket!.onPaper])).toEqual([
       [4, 'QK2ucla47.1', 0, false],
       [5, 'QK2ucla57.1', 2, true],
       [6, 'QK2ucla67.1', 0, false],
@@ -105,10 +106,10 @@ describe('a ticket', () => {
   });
 
   it('has event, date, place, category, price, number, sale, kiosk and clerk, in the time zone and money of the site', () => {
-    const all = first!.words.join(' ');
+    const text = first!.words.join(' ');
     for (const part of ['Sat, Nov 28, 2026', '7:00 PM', 'HARDER STADIUM', 'Adult', '$12.00', '4', '7.1', '2', 'ann', 'ADMIT ONE'])
-      expect(all).toContain(part);
-    expect(all).toContain('UCSB <Gauchos> &');
+      expect(text).toContain(part);
+    expect(text).toContain('UCSB <Gauchos> &');
     expect(first!.svg).not.toContain('<Gauchos>');
     expect(third!.words).toContain('Free');
     expect(third!.words).toContain('Any day');
@@ -116,12 +117,12 @@ describe('a ticket', () => {
 
   it('is marked as a copy or as void', () => {
     expect(second!.words).toContain('COPY 2');
-    const [gone] = ticketDocuments({ ...SALE, status: 'void' }, PARTS);
-    expect(wordsOf(gone!.svg).filter((word) => word === 'VOID')).toHaveLength(2);
+    const [voidTicket] = ticketDocuments({ ...SALE, status: 'void' }, DEPS);
+    expect(extractText(voidTicket!.svg).filter((word) => word === 'VOID')).toHaveLength(2);
   });
 
   it('speaks German', () => {
-    const words = wordsOf(ticketDocuments(SALE, { ...PARTS, language: 'de' })[1]!.svg).join(' ');
+    const words = extractText(ticketDocuments(SALE, { ...DEPS, language: 'de' })[1]!.svg).join(' ');
     for (const part of ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 $', 'KATEGORIE']) expect(words).toContain(part);
   });
 
@@ -130,71 +131,58 @@ describe('a ticket', () => {
       for (const status of ['live', 'void'] as const) {
         const [item] = SALE.items;
         const svg = ticketSvg({
-          ...PARTS,
+          ...DEPS,
           language,
-          site: { ...PARTS.site, place: name },
+          site: { ...DEPS.site, place: name },
           sale: { ...SALE, status, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64) },
           item: { ...item!, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000, event: 'W'.repeat(64) },
           number: 1_000_000,
           code: 'QK2',
           copy: 12,
         });
-        expect(clashes(svg)).toEqual([]);
+        expect(findOverlaps(svg)).toEqual([]);
         // The gate reads the number and the mark if the code is torn.
-        expect(wordsOf(svg).join(' ')).toMatch(language === 'en' ? /… · 1000000 · (COPY 12|VOID)/ : /… · 1000000 · (KOPIE 12|UNGÜLTIG)/);
+        expect(extractText(svg).join(' ')).toMatch(
+          language === 'en' ? /… · 1000000 · (COPY 12|VOID)/ : /… · 1000000 · (KOPIE 12|UNGÜLTIG)/,
+        );
       }
   });
 
   it('has the whole name of an event, even a long one with ordinary words', () => {
     const eventName = 'Landesmeisterschaften der Universitätsmannschaften: Halbfinale Göttingen gegen Schwäbisch Gmünd';
     const [item] = SALE.items;
-    const svg = ticketSvg({ ...PARTS, sale: SALE, item: { ...item!, eventName }, number: 1, code: 'QK2', copy: 0 });
-    expect(wordsOf(svg).join(' ')).toContain(eventName);
-    const longer = ticketSvg({
-      ...PARTS,
-      sale: SALE,
-      item: { ...item!, eventName: 'W '.repeat(60) + 'W'.repeat(99) },
-      number: 1,
-      code: 'QK2',
-      copy: 0,
-    });
-    expect(wordsOf(longer).some((word) => /^W.*…$/.test(word))).toBe(true);
+    const svg = ticketSvg({ ...DEPS, sale: SALE, item: { ...item!, eventName }, number: 1, code: 'QK2', copy: 0 });
+    expect(extractText(svg).join(' ')).toContain(eventName);
+    const longItem = { ...item!, eventName: 'W '.repeat(60) + 'W'.repeat(99) };
+    const longer = ticketSvg({ ...DEPS, sale: SALE, item: longItem, number: 1, code: 'QK2', copy: 0 });
+    expect(extractText(longer).some((word) => /^W.*…$/.test(word))).toBe(true);
   });
 });
 
 describe('a page', () => {
   const job: PrintJob = {
-    id: 'qk-1-a',
-    kind: 'tickets',
+    ...queuedJob(1),
     sale: '7.1',
-    clerk: 'ann',
-    copy: null,
     tickets: [4, 5, 6].map((number) => ({ event: 'ucla', number, copy: number - 4 })),
-    printer: null,
-    paper: 'ticket',
     state: 'rendering',
-    reason: null,
-    detail: null,
-    file: null,
-    at: 0,
   };
-  const rendered = async (of: PrintJob, deps = PARTS) => {
-    let given: { pages: readonly string[]; widthMm: number; heightMm: number } | null = null;
-    await renderJob(of, SALE, deps, async (pages, size) => {
-      given = { pages, ...size };
+  const render = async (printJob: PrintJob, deps = DEPS) => {
+    let output: { pages: readonly string[]; widthMm: number; heightMm: number } | null = null;
+    await renderJob(printJob, SALE, deps, async (pages, size) => {
+      output = { pages, ...size };
       return new Uint8Array();
     });
-    return given!;
+    return output!;
   };
 
   it('has one ticket of 80 x 127 mm, marked as original or copy by its claim', async () => {
-    const { pages, widthMm, heightMm } = await rendered(job);
+    const { pages, widthMm, heightMm } = await render(job);
     expect([pages.length, widthMm, heightMm]).toEqual([3, 80, 127]);
-    expect(pages.map((svg) => wordsOf(svg).find((word) => /^(ADMIT|COPY)/.test(word)))).toEqual(['ADMIT ONE', 'COPY 1', 'COPY 2']);
+    expect(pages.map((svg) => extractText(svg).find((word) => /^(ADMIT|COPY)/.test(word)))).toEqual(['ADMIT ONE', 'COPY 1', 'COPY 2']);
   });
 
   it('holds four tickets on A4', async () => {
-    const { pages, widthMm, heightMm } = await rendered({ ...job, paper: 'a4' });
+    const { pages, widthMm, heightMm } = await render({ ...job, paper: 'a4' });
     expect([pages.length, widthMm, heightMm]).toEqual([1, 210, 297]);
     expect(pages[0]!.match(/<svg x=/g)).toHaveLength(3);
     expect(layOutSheets(Array(9).fill('<svg width="80mm" height="127mm"></svg>'))).toHaveLength(3);
@@ -206,12 +194,12 @@ describe('a page', () => {
       [0, false],
       [2, true],
     ] as const)
-      expect(wordsOf((await rendered({ ...receipt, copy })).pages[0]!).includes('COPY 2')).toBe(marked);
-    await expect(async () => rendered(receipt)).rejects.toThrow(/receipt of sale 7.1 was not claimed/);
+      expect(extractText((await render({ ...receipt, copy })).pages[0]!).includes('COPY 2')).toBe(marked);
+    await expect(async () => render(receipt)).rejects.toThrow(/receipt of sale 7.1 was not claimed/);
   });
 
   it('is never made for a ticket that was not claimed', async () => {
-    await expect(async () => rendered({ ...job, tickets: [{ event: 'ucla', number: 4, copy: null }] })).rejects.toThrow(/not claimed/);
+    await expect(async () => render({ ...job, tickets: [{ event: 'ucla', number: 4, copy: null }] })).rejects.toThrow(/not claimed/);
   });
 });
 
@@ -221,12 +209,12 @@ describe('a receipt', () => {
     const tickets = Array.from({ length: 100 }, (_, index) => 2 * index + 1);
     const sale = { ...SALE, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64), items: [{ ...items[0]!, tickets }, ...items] };
     for (const language of LANGUAGES)
-      for (const page of receiptSvgs(sale, { ...PARTS.site, place: name }, language, 12)) expect(clashes(page)).toEqual([]);
+      for (const page of receiptSvgs(sale, { ...DEPS.site, place: name }, language, 12)) expect(findOverlaps(page)).toEqual([]);
   });
 
   it('has the lines of the sale, the total, the cash given and the change', () => {
-    const [page] = receiptSvgs(SALE, PARTS.site, 'en', 0);
-    const words = wordsOf(page!).join(' ');
+    const [page] = receiptSvgs(SALE, DEPS.site, 'en', 0);
+    const words = extractText(page!).join(' ');
     expect(words).not.toMatch(/COPY|KOPIE/);
     for (const part of [
       'RECEIPT',
@@ -248,23 +236,23 @@ describe('a receipt', () => {
   });
 
   it('is marked as void if the sale was undone', () => {
-    expect(wordsOf(receiptSvgs({ ...SALE, status: 'void' }, PARTS.site, 'de', 0)[0]!)).toContain('UNGÜLTIG');
-    expect(wordsOf(receiptSvgs(SALE, PARTS.site, 'de', 0)[0]!)).not.toContain('UNGÜLTIG');
+    expect(extractText(receiptSvgs({ ...SALE, status: 'void' }, DEPS.site, 'de', 0)[0]!)).toContain('UNGÜLTIG');
+    expect(extractText(receiptSvgs(SALE, DEPS.site, 'de', 0)[0]!)).not.toContain('UNGÜLTIG');
   });
 
   it('takes several pages for many lines, with the total on the last', () => {
-    const pages = receiptSvgs({ ...SALE, items: Array(13).fill(SALE.items[0]!) }, PARTS.site, 'de', 3);
+    const pages = receiptSvgs({ ...SALE, items: Array(13).fill(SALE.items[0]!) }, DEPS.site, 'de', 3);
     // Each page is marked as a copy, in case one is torn off.
-    expect(pages.map((page) => wordsOf(page).includes('KOPIE 3'))).toEqual([true, true, true]);
-    expect(pages.map((page) => wordsOf(page).includes('Summe'))).toEqual([false, false, true]);
-    expect(wordsOf(pages[1]!)).toContain('Seite 2 von 3');
+    expect(pages.map((page) => extractText(page).includes('KOPIE 3'))).toEqual([true, true, true]);
+    expect(pages.map((page) => extractText(page).includes('Summe'))).toEqual([false, false, true]);
+    expect(extractText(pages[1]!)).toContain('Seite 2 von 3');
   });
 });
 
 describe('money on paper', () => {
   it('has the decimal places of its currency', () => {
-    expect(amount(1200, 'JPY', CATALOGUES.en.paper)).toBe('¥1,200');
-    expect(amount(1250, 'USD', CATALOGUES.en.paper)).toBe('$12.50');
-    expect(amount(12_500, 'KWD', CATALOGUES.en.paper)).toBe('KWD\u00a012.500');
+    expect(formatAmount(1200, 'JPY', CATALOGUES.en.paper)).toBe('¥1,200');
+    expect(formatAmount(1250, 'USD', CATALOGUES.en.paper)).toBe('$12.50');
+    expect(formatAmount(12_500, 'KWD', CATALOGUES.en.paper)).toBe('KWD\u00a012.500');
   });
 });

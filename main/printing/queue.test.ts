@@ -15,18 +15,17 @@ import { CupsSpooler } from './cups';
 import type { QueueDeps } from './deps';
 import { PrintQueue } from './queue';
 import { Records } from './records';
-import type { Spooler, Submitted } from './spooler';
+import type { Spooler, SubmitResult } from './spooler';
 import { missingTools, PrivateCups } from './testing/cups';
 import { job as queuedJob } from './testing/job';
 
 const execute = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
-const missing = missingTools();
+const skipReason = missingTools();
 const load = (folder: string) => new Records(path.join(folder, 'printing'), () => undefined).load();
 
-/** A minimal PDF page with this text. */
-function makePdf(words: string): Uint8Array {
-  const content = `BT /F1 12 Tf 10 100 Td (${words}) Tj ET`;
+function makePdf(text: string): Uint8Array {
+  const content = `BT /F1 12 Tf 10 100 Td (${text}) Tj ET`;
   const objects = [
     '<</Type/Catalog/Pages 2 0 R>>',
     '<</Type/Pages/Kids[3 0 R]/Count 1>>',
@@ -39,15 +38,15 @@ function makePdf(words: string): Uint8Array {
   );
 }
 
-/** Plays the replicated log for the print queue. It holds one sale, and applies claims and confirmations to it. */
+/** A fake of the replicated log. It holds one sale and applies claims and confirmations to it. */
 class FakeLog {
   sale: SaleView;
   /** Refusals to answer with first, in order. */
   readonly refusals: ('no_majority' | 'timeout')[] = [];
-  readonly asked: (PrintRequest | ConfirmRequest)[] = [];
+  readonly requests: (PrintRequest | ConfirmRequest)[] = [];
   /** Runs just before the next request, to simulate what another kiosk does. */
-  before: (() => void) | null = null;
-  private readonly answers = new Map<string, Response>();
+  beforeNextRequest: (() => void) | null = null;
+  private readonly responses = new Map<string, Response>();
 
   constructor(tickets: number) {
     const numbers = Array.from({ length: tickets }, (_, index) => index + 1);
@@ -82,16 +81,16 @@ class FakeLog {
   }
 
   readonly execute = async (request: PrintRequest | ConfirmRequest): Promise<Response> => {
-    this.before?.();
-    this.before = null;
-    this.asked.push(request);
+    this.beforeNextRequest?.();
+    this.beforeNextRequest = null;
+    this.requests.push(request);
     const refusal = this.refusals.shift();
     // Like at a kiosk, a request without an id gets a new one each time.
-    const base = { requestId: request.id ?? `new-${this.asked.length}`, sale: '7.1', slot: 8 };
+    const base = { requestId: request.id ?? `new-${this.requests.length}`, sale: '7.1', slot: 8 };
     // A request that times out still takes effect: the worst case.
-    if (refusal !== 'no_majority' && !this.answers.has(base.requestId)) this.answers.set(base.requestId, this.apply(request, base));
+    if (refusal !== 'no_majority' && !this.responses.has(base.requestId)) this.responses.set(base.requestId, this.apply(request, base));
     if (refusal !== undefined) return { ok: false, op: request.op, requestId: base.requestId, reason: refusal, message: refusal };
-    return request.op === 'print' ? this.answers.get(base.requestId)! : { ok: true, op: 'confirm', ...base };
+    return request.op === 'print' ? this.responses.get(base.requestId)! : { ok: true, op: 'confirm', ...base };
   };
 
   /** Claims a ticket, and returns the number of its earlier claims. */
@@ -113,15 +112,10 @@ class FakeLog {
   private apply(request: PrintRequest | ConfirmRequest, base: { requestId: string; sale: string; slot: number }): Response {
     if (request.op === 'confirm') {
       const numbers = request.tickets.map(({ number }) => number);
-      if (request.receipt === true) {
-        this.sale = { ...this.sale, receipts: this.sale.receipts - 1 };
-        return { ok: true, op: 'confirm', ...base };
-      }
-      if (request.missing !== undefined) {
+      if (request.receipt === true) this.sale = { ...this.sale, receipts: this.sale.receipts - 1 };
+      else if (request.missing !== undefined)
         this.change({ printed: this.item.printed.map((claims, index) => (numbers.includes(index + 1) ? claims - 1 : claims)) });
-        return { ok: true, op: 'confirm', ...base };
-      }
-      this.change({ confirmed: this.item.confirmed.map((confirmed, index) => confirmed || numbers.includes(index + 1)) });
+      else this.change({ confirmed: this.item.confirmed.map((confirmed, index) => confirmed || numbers.includes(index + 1)) });
       return { ok: true, op: 'confirm', ...base };
     }
     if (request.tickets.some(({ number }) => this.item.states[number - 1] === 'void'))
@@ -146,7 +140,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
     kiosk: 1,
     saved: { records: {} as Records, jobs, choice: null },
     ticketFolder: '',
-    spooler: { follows: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
+    spooler: { tracksJobs: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
     sale: (id) => {
       rounds.at(-1)!.push(id);
       return null;
@@ -205,7 +199,6 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-/** Opens the queue in this test's folder, as a kiosk does when it starts. */
 async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
   queue = new PrintQueue({
     kiosk: 1,
@@ -221,7 +214,6 @@ async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<Q
   });
 }
 
-/** Orders these tickets of the sale, or by default all of them. */
 function add(printer: string | null = 'front', numbers?: readonly number[]) {
   const tickets = numbers?.map((number) => ({ event: 'match', number }));
   return queue.add({ sale: log.sale, clerk: 'ann', tickets, printer, paper: 'ticket' });
@@ -229,30 +221,30 @@ function add(printer: string | null = 'front', numbers?: readonly number[]) {
 
 const jobs = () => queue.view().jobs;
 const states = () => jobs().map(({ state }) => state);
-const waitForStates = (...wanted: PrintJobView['state'][]) => vi.waitFor(() => expect(states()).toEqual(wanted), WAIT);
+const waitForStates = (...expectedStates: PrintJobView['state'][]) => vi.waitFor(() => expect(states()).toEqual(expectedStates), WAIT);
 const describeTickets = ({ tickets }: PrintJobView) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
 
 describe('the print queue of a kiosk that is cut off', () => {
   let ledger: FakeLog;
   let offline: boolean;
   /** The network is cut during the first request of this kind. */
-  let cutAt: string | null;
+  let disconnectOnOp: string | null;
   let canRender: boolean;
   const add = ({ sale }: FakeLog) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
-  const printed = (of: FakeLog) => vi.waitFor(() => expect(of.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
+  const printed = (fakeLog: FakeLog) => vi.waitFor(() => expect(fakeLog.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
   beforeEach(async () => {
-    [log, ledger, offline, cutAt, canRender] = [new FakeLog(1), new FakeLog(1), false, null, true];
+    [log, ledger, offline, disconnectOnOp, canRender] = [new FakeLog(1), new FakeLog(1), false, null, true];
     ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
-    const holder = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
+    const logFor = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
     await openQueue({
-      spooler: { follows: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
-      sale: (id) => holder(id).sale,
+      spooler: { tracksJobs: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
+      sale: (id) => logFor(id).sale,
       isOffline: () => offline,
-      owns: (sale) => holder(sale) === ledger,
+      owns: (sale) => logFor(sale) === ledger,
       execute: (request) => {
-        offline ||= request.op === cutAt;
-        if (offline && holder(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
-        return holder(request.sale).execute(request);
+        offline ||= request.op === disconnectOnOp;
+        if (offline && logFor(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
+        return logFor(request.sale).execute(request);
       },
       render: async (_, sale) => (canRender || sale.unreported ? makePdf('ticket') : Promise.reject(new Error('no page'))),
     });
@@ -261,11 +253,11 @@ describe('the print queue of a kiosk that is cut off', () => {
   /** Prints a sale from the reserve without a request to the log. Then the network returns. */
   async function sellOffline() {
     await vi.waitFor(() => expect(offline).toBe(true), WAIT);
-    const asked = log.asked.length;
+    const callCount = log.requests.length;
     await add(ledger);
     await printed(ledger);
-    expect(log.asked).toHaveLength(asked);
-    [offline, cutAt] = [false, null];
+    expect(log.requests).toHaveLength(callCount);
+    [offline, disconnectOnOp] = [false, null];
     queue.wake();
   }
 
@@ -278,14 +270,14 @@ describe('the print queue of a kiosk that is cut off', () => {
   });
 
   it.each(['print', 'confirm'])('prints past an unanswered %s, and finishes it later with one original', async (op) => {
-    cutAt = op;
+    disconnectOnOp = op;
     await add(log);
     await sellOffline();
     await printed(log);
   });
 
   it('prints past a claim that has to be taken back', async () => {
-    [cutAt, canRender] = ['confirm', false];
+    [disconnectOnOp, canRender] = ['confirm', false];
     await add(log);
     await sellOffline();
     await vi.waitFor(() => expect(log.item.printed).toEqual([0]), WAIT);
@@ -294,23 +286,23 @@ describe('the print queue of a kiosk that is cut off', () => {
 
 describe('the print queue on a system that reports nothing about its jobs', () => {
   const sent: string[] = [];
-  let taken: Submitted = { kind: 'taken' };
+  let submitResult: SubmitResult = { kind: 'taken' };
   let hangs = false;
-  let looked = 0;
+  let findCalls = 0;
   let state: PrinterState = 'untold';
-  let asked = 0;
+  let callCount = 0;
   const spooler: Spooler = {
-    follows: false,
+    tracksJobs: false,
     printers: async () => {
-      asked += 1;
+      callCount += 1;
       return hangs ? null : [{ name: 'front', label: 'Front', isDefault: true, state, detail: null }];
     },
     submit: async ({ document }) => {
       sent.push(new TextDecoder().decode(document));
-      return taken;
+      return submitResult;
     },
     find: async () => {
-      looked += 1;
+      findCalls += 1;
       return new Map();
     },
     cancel: async () => undefined,
@@ -319,7 +311,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   beforeEach(async () => {
     log = new FakeLog(2);
     sent.length = 0;
-    taken = { kind: 'taken' };
+    submitResult = { kind: 'taken' };
     hangs = false;
     state = 'untold';
     await open();
@@ -365,10 +357,10 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     hangs = true;
     await add('front', [2]);
     await vi.waitFor(() => expect(queue.view().printers[0]?.state).toBe('unreachable'), WAIT);
-    looked = 0;
+    findCalls = 0;
     queue.wake();
     await queue.end();
-    expect([looked, sent.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
+    expect([findCalls, sent.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
     hangs = false;
     await open();
     await vi.waitFor(() => expect(queue.view().choice.printer).toBe('front'), WAIT);
@@ -377,12 +369,12 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
-  it.each(['stopped', 'none'] as const)('claims nothing for a printer in state %s, however often it checks', async (found) => {
-    state = found;
+  it.each(['stopped', 'none'] as const)('claims nothing for a printer in state %s, however often it checks', async (printerState) => {
+    state = printerState;
     await add();
-    const before = asked;
-    await vi.waitFor(() => expect(asked).toBeGreaterThan(before + 2), WAIT);
-    expect([log.asked, jobs().map((job) => job.state)]).toEqual([[], ['queued', 'queued']]);
+    const before = callCount;
+    await vi.waitFor(() => expect(callCount).toBeGreaterThan(before + 2), WAIT);
+    expect([log.requests, jobs().map((job) => job.state)]).toEqual([[], ['queued', 'queued']]);
   });
 
   it('of two simultaneous orders for one ticket, the second hears that it is already being printed', async () => {
@@ -398,11 +390,11 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   });
 
   it.each(['tickets', 'receipt'] as const)('tapping twice on %s that did not come out prints one original', async (kind) => {
-    taken = { kind: 'refused', detail: 'no' };
-    const what = kind === 'receipt' ? { receipt: true } : { tickets: [{ event: 'match', number: 1 }] };
-    const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...what, printer: 'front', paper: 'ticket' });
+    submitResult = { kind: 'refused', detail: 'no' };
+    const content = kind === 'receipt' ? { receipt: true } : { tickets: [{ event: 'match', number: 1 }] };
+    const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...content, printer: 'front', paper: 'ticket' });
     await waitForStates('failed');
-    taken = { kind: 'taken' };
+    submitResult = { kind: 'taken' };
     sent.length = 0;
     await queue.choose({ printer: 'front', paper: 'ticket' });
     await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
@@ -423,12 +415,12 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   });
 
   it('a job removed while it is being claimed stays removed, also after a restart', async () => {
-    let gone = '';
+    let droppedId = '';
     const dropped = new Promise<void>((resolve, reject) => {
       queue.subscribe(({ jobs: [first, second] }) => {
-        if (gone !== '' || first?.state !== 'rendering' || second?.state !== 'queued') return;
-        gone = second.id;
-        queue.decide(gone, 'drop').then(resolve, reject);
+        if (droppedId !== '' || first?.state !== 'rendering' || second?.state !== 'queued') return;
+        droppedId = second.id;
+        queue.decide(droppedId, 'drop').then(resolve, reject);
       });
     });
     await add();
@@ -436,7 +428,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await waitForStates('unknown');
     await queue.end();
     await open();
-    expect(jobs().map(({ id }) => id)).not.toContain(gone);
+    expect(jobs().map(({ id }) => id)).not.toContain(droppedId);
     expect([sent, log.item.printed]).toEqual([['ticket 1 copy 0'], [1, 0]]);
   });
 
@@ -449,13 +441,13 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     ['after', null],
   ])('prints the other tickets if one was refunded %s they were claimed (printer %s)', async (when, printer) => {
     if (when === 'before') log.refund(1);
-    else if (when === 'while') log.before = () => log.refund(1);
+    else if (when === 'while') log.beforeNextRequest = () => log.refund(1);
     else {
       // The claim counts, but its answer only arrives when it is repeated.
       log.refusals.push('timeout');
-      log.before = () =>
+      log.beforeNextRequest = () =>
         queueMicrotask(() => {
-          log.before = () => log.refund(1);
+          log.beforeNextRequest = () => log.refund(1);
         });
     }
     await add(printer);
@@ -464,10 +456,10 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   });
 
   it('asks the clerk if the page may have been taken, and reports a failure if it certainly was not', async () => {
-    taken = { kind: 'unclear' };
+    submitResult = { kind: 'unclear' };
     await add('front', [1]);
     await waitForStates('unknown');
-    taken = { kind: 'refused', detail: 'Invalid deviceName provided' };
+    submitResult = { kind: 'refused', detail: 'Invalid deviceName provided' };
     await add('front', [2]);
     await waitForStates('unknown', 'failed');
     expect(jobs()[1]).toMatchObject({ reason: 'not_taken', detail: 'Invalid deviceName provided' });
@@ -475,17 +467,17 @@ describe('the print queue on a system that reports nothing about its jobs', () =
 });
 
 describe('the print queue with a real CUPS', () => {
-  skipAllBecause(missing);
+  skipAllBecause(skipReason);
   let cups: PrivateCups;
 
   beforeAll(async () => {
-    if (missing !== null) return;
+    if (skipReason !== null) return;
     cups = await PrivateCups.start();
     vi.stubEnv('CUPS_SERVER', cups.socket);
   }, 60_000);
   afterAll(async () => {
     vi.unstubAllEnvs();
-    if (missing === null) await cups.stop();
+    if (skipReason === null) await cups.stop();
   });
   beforeEach(async () => {
     log = new FakeLog(3);
@@ -503,7 +495,7 @@ describe('the print queue with a real CUPS', () => {
     return pages.sort();
   };
   /** Loads a copy, because loading rewrites the file. */
-  const onDisk = async () => {
+  const loadSavedJobs = async () => {
     await cp(path.join(folder, 'printing'), path.join(folder, 'copy/printing'), { recursive: true });
     return (await load(path.join(folder, 'copy'))).jobs;
   };
@@ -517,9 +509,9 @@ describe('the print queue with a real CUPS', () => {
     const names = (await cups.pages()).map((page) => /-(qk-1-\w+-\d+)\.pdf$/.exec(page)![1]);
     expect(names.sort()).toEqual([...ids].sort());
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, true]), WAIT);
-    expect(log.asked.map(({ op }) => op)).toEqual(['print', 'confirm']);
+    expect(log.requests.map(({ op }) => op)).toEqual(['print', 'confirm']);
     // No job is left on disk.
-    await vi.waitFor(async () => expect(await onDisk()).toEqual([]), WAIT);
+    await vi.waitFor(async () => expect(await loadSavedJobs()).toEqual([]), WAIT);
   });
 
   it('never prints a ticket twice by itself', async () => {
@@ -606,7 +598,7 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
     await vi.waitFor(() => expect(log.item.confirmed[0]).toBe(true), WAIT);
-    expect(log.asked.map(({ op }) => op)).toEqual(['print', 'confirm']);
+    expect(log.requests.map(({ op }) => op)).toEqual(['print', 'confirm']);
   });
 
   it('if both die and the spooler has forgotten the page, only a clerk can print it again', async () => {
@@ -619,7 +611,7 @@ describe('the print queue with a real CUPS', () => {
     // As after a power cut before the spooler saved its jobs.
     await cups.forget();
     await open();
-    // The spooler is down, so nobody knows.
+    // The spooler is down, so the job's outcome can't be determined yet.
     await waitForPrinter('front', 'unreachable');
     expect(states()).toEqual(['printing']);
     await cups.mode('ok');
@@ -647,12 +639,12 @@ describe('the print queue with a real CUPS', () => {
       ).then(() => add('front', [1]));
     });
     // A copy of the disk at this moment, as after a power cut.
-    const left = path.join(folder, 'left');
-    await execute('cp', ['-r', path.join(folder, 'printing'), left]);
+    const diskCopy = path.join(folder, 'left');
+    await execute('cp', ['-r', path.join(folder, 'printing'), diskCopy]);
     fail(new Error('the renderer is gone'));
     await queue.end();
     await rm(path.join(folder, 'printing'), { recursive: true });
-    await execute('mv', [left, path.join(folder, 'printing')]);
+    await execute('mv', [diskCopy, path.join(folder, 'printing')]);
     await open();
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
@@ -668,7 +660,7 @@ describe('the print queue with a real CUPS', () => {
     await add('front', [1]);
     await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
-    const [first, second, third, fourth] = log.asked.map(({ id }) => id);
+    const [first, second, third, fourth] = log.requests.map(({ id }) => id);
     expect(second).not.toBe(first);
     expect([third, fourth]).toEqual([second, second]);
     expect(log.item.printed).toEqual([1, 0, 0]);
@@ -684,9 +676,9 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('done', 'done');
     expect(await printed()).toEqual(['receipt copy 0', 'receipt copy 1']);
     // It confirms no tickets, and its job is deleted once it was printed.
-    expect(log.asked.map(({ op }) => op)).toEqual(['print', 'print']);
+    expect(log.requests.map(({ op }) => op)).toEqual(['print', 'print']);
     expect(log.item.printed).toEqual([0, 0, 0]);
-    await vi.waitFor(async () => expect(await onDisk()).toEqual([]), WAIT);
+    await vi.waitFor(async () => expect(await loadSavedJobs()).toEqual([]), WAIT);
     await cups.mode('fail');
     await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'back', paper: 'ticket' });
     await waitForStates('done', 'done', 'failed');

@@ -18,17 +18,15 @@ import { includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs
 import { Printers } from './printers';
 import type { PrintJob, Records } from './records';
 
-/** How often the spooler is asked while it has jobs, and while it has none. */
-const BUSY_MS = 250;
-const IDLE_MS = 5_000;
-/** Tickets per job: one page or one A4 sheet for a spooler. A file has the whole sale. */
+const BUSY_POLL_MS = 250;
+const IDLE_POLL_MS = 5_000;
+/** A spooler job is one ticket or one A4 sheet. A PDF for the folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
-/** Printed jobs that stay visible. */
-const DONE_SHOWN = 20;
-/** All jobs of this many of the latest orders are in the view, because a clerk may be watching them. */
-const ORDERS_SHOWN = 10;
+const DONE_JOBS_LISTED = 20;
+/** The view lists every job of this many recent orders, because a clerk may be watching them. */
+const RECENT_ORDERS_LISTED = 10;
 /** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
-const CHECKED_PER_ROUND = 50;
+const SALES_PER_ROUND = 50;
 const ID_BYTES = 8;
 
 /**
@@ -45,14 +43,12 @@ export class PrintQueue {
   private choice: PrintChoice | null;
   private version = 0;
   private published: Omit<PrintQueueView, 'version'> | null = null;
-  /** The sales of the latest orders. */
-  private ordered: readonly string[] = [];
+  private recentSales: readonly string[] = [];
   private timer: NodeJS.Timeout | null = null;
-  private working: Promise<void> | null = null;
-  private again = false;
+  private currentRound: Promise<void> | null = null;
+  private wakeRequested = false;
   private ended = false;
-  /** The clerks' decisions that are being executed, by job id. */
-  private readonly deciding = new Map<string, Promise<void>>();
+  private readonly pendingDecisions = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly deps: QueueDeps) {
@@ -63,24 +59,23 @@ export class PrintQueue {
     this.claims = new Claims(this.jobs, deps);
     this.confirmations = new Confirmations(this.jobs, deps);
     this.choice = choice;
-    this.timer = setTimeout(() => this.wake(), deps.firstLookMs ?? 0);
+    this.timer = setTimeout(() => this.wake(), deps.firstPollMs ?? 0);
   }
 
   view(): PrintQueueView {
-    return { version: this.version, ...this.current() };
+    return { version: this.version, ...this.buildView() };
   }
 
-  /** Finds a job, also if it is not in the view. It reads all jobs, so it is meant for a clerk's decisions only. */
+  /** Finds any job, even one that the view omits. It scans all jobs, so use it only for a clerk's decisions. */
   find(id: string): PrintJob | undefined {
     return this.jobs.all.list().find((job) => job.id === id);
   }
 
-  /** Returns all jobs of a sale, also if they are not in the view. */
+  /** Returns all jobs of a sale, including those that the view omits. */
   ofSale(sale: string): readonly PrintJob[] {
     return this.jobs.ofSale(sale);
   }
 
-  /** Calls the listener with each new view, and returns a function that unsubscribes it. */
   subscribe(listener: (view: PrintQueueView) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -88,23 +83,23 @@ export class PrintQueue {
 
   /** Calls `wake` if the queue has not run yet or has unfinished work. An idle queue need not poll the spooler after each sale. */
   resume(): void {
-    if (this.version === 0 || this.confirmations.areDue || this.jobs.areBusy || this.jobs.needClerk.size > 0) this.wake();
+    if (this.version === 0 || this.confirmations.hasPending || this.jobs.isBusy || this.jobs.needClerk.size > 0) this.wake();
   }
 
   /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
   wake(): void {
     if (this.ended) return;
-    if (this.working !== null) {
-      this.again = true;
+    if (this.currentRound !== null) {
+      this.wakeRequested = true;
       return;
     }
     if (this.timer !== null) clearTimeout(this.timer);
-    this.working = this.work().finally(() => {
-      this.working = null;
+    this.currentRound = this.work().finally(() => {
+      this.currentRound = null;
       if (this.ended) return;
-      const soon = this.again ? 0 : this.jobs.areBusy ? BUSY_MS : this.confirmations.areDue ? RETRY_MS : IDLE_MS;
-      this.again = false;
-      this.timer = setTimeout(() => this.wake(), soon);
+      const delayMs = this.wakeRequested ? 0 : this.jobs.isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? RETRY_MS : IDLE_POLL_MS;
+      this.wakeRequested = false;
+      this.timer = setTimeout(() => this.wake(), delayMs);
     });
   }
 
@@ -114,15 +109,18 @@ export class PrintQueue {
    */
   async add({ sale, clerk, tickets, receipt = false, printer, paper }: PrintOrder): Promise<readonly string[]> {
     await this.confirmations.releaseUnprintedClaims();
-    const named = receipt ? [] : (tickets ?? sale.items.flatMap(({ event, tickets: own }) => own.map((number) => ({ event, number }))));
+    const requestedTickets = receipt
+      ? []
+      : (tickets ?? sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number }))));
     // A ticket that is named twice would get two originals.
-    const wanted = named.filter((ticket, index) => !includesTicket(named.slice(0, index), ticket));
-    const busy = this.jobs.unfinished(sale.sale);
-    if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
-    if (busy.some(({ tickets: own }) => own.some((ticket) => includesTicket(wanted, ticket)))) throw appError('print_under_way', sale.sale);
-    const size = printer === null ? Math.max(1, wanted.length) : TICKETS_PER_JOB[paper];
+    const uniqueTickets = requestedTickets.filter((ticket, index) => !includesTicket(requestedTickets.slice(0, index), ticket));
+    const unfinishedJobs = this.jobs.unfinished(sale.sale);
+    if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
+    if (unfinishedJobs.some(({ tickets: queued }) => queued.some((ticket) => includesTicket(uniqueTickets, ticket))))
+      throw appError('print_under_way', sale.sale);
+    const size = printer === null ? Math.max(1, uniqueTickets.length) : TICKETS_PER_JOB[paper];
     const parts: (readonly TicketRef[])[] = [];
-    for (let at = 0; at < wanted.length; at += size) parts.push(wanted.slice(at, at + size));
+    for (let start = 0; start < uniqueTickets.length; start += size) parts.push(uniqueTickets.slice(start, start + size));
     const base = {
       sale: sale.sale,
       clerk,
@@ -143,27 +141,26 @@ export class PrintQueue {
       tickets: part.map(({ event, number }) => ({ event, number, copy: null })),
     }));
     if (receipt) jobs.push({ ...base, id: order, kind: 'receipt', tickets: [], copy: null });
-    this.ordered = [...this.ordered, sale.sale].slice(-ORDERS_SHOWN);
+    this.recentSales = [...this.recentSales, sale.sale].slice(-RECENT_ORDERS_LISTED);
     await this.jobs.add(jobs);
     // Printing these tickets again supersedes their earlier failed or unknown jobs.
     const superseded = this.jobs
       .ofSale(sale.sale)
-      .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(wanted, ticket)));
+      .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)));
     for (const job of superseded) await this.remove(job);
     this.wake();
     return jobs.map(({ id }) => id);
   }
 
-  /** Executes a clerk's decision about a job. A second call joins the one in progress. @throws AppError with a message for the clerk */
+  /** Executes a clerk's decision about a job. Concurrent calls for one job share a result. Rejects with an AppError for the clerk. */
   decide(id: string, decision: PrintDecision): Promise<void> {
-    const running = this.deciding.get(id);
-    if (running !== undefined) return running;
-    const done = this.execute(id, decision).finally(() => this.deciding.delete(id));
-    this.deciding.set(id, done);
-    return done;
+    const pendingDecision = this.pendingDecisions.get(id);
+    if (pendingDecision !== undefined) return pendingDecision;
+    const result = this.execute(id, decision).finally(() => this.pendingDecisions.delete(id));
+    this.pendingDecisions.set(id, result);
+    return result;
   }
 
-  /** Sets the printer of this kiosk. */
   async choose(choice: PrintChoice): Promise<void> {
     await this.records.saveChoice(choice);
     this.choice = choice;
@@ -173,7 +170,7 @@ export class PrintQueue {
   /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
   async finish(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
-    while (this.jobs.areBusy && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_MS));
+    while (this.jobs.isBusy && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_POLL_MS));
     await this.end();
   }
 
@@ -181,7 +178,7 @@ export class PrintQueue {
   async end(): Promise<void> {
     this.ended = true;
     if (this.timer !== null) clearTimeout(this.timer);
-    await this.working;
+    await this.currentRound;
   }
 
   private async execute(id: string, decision: PrintDecision): Promise<void> {
@@ -203,9 +200,9 @@ export class PrintQueue {
   private async work(): Promise<void> {
     try {
       await this.printers.refresh();
-      const waiting = this.jobs.group('waiting', isWaiting).next(CHECKED_PER_ROUND);
-      await this.pollSpooler([...this.jobs.in('submitted', 'printing'), ...waiting.filter(({ state }) => state === 'unknown')]);
-      await this.prune(waiting);
+      const waitingJobs = this.jobs.group('waiting', isWaiting).next(SALES_PER_ROUND);
+      await this.pollSpooler([...this.jobs.in('submitted', 'printing'), ...waitingJobs.filter(({ state }) => state === 'unknown')]);
+      await this.prune(waitingJobs);
       await this.confirmations.releaseUnprintedClaims();
       await this.confirmations.flush();
       await this.send();
@@ -216,31 +213,31 @@ export class PrintQueue {
   }
 
   /** Asks the spooler about the jobs that it should have. A spooler that hangs is not asked again in the same round. */
-  private async pollSpooler(spooled: readonly PrintJob[]): Promise<void> {
-    for (const job of spooled) if (job.printer === null) await this.checkFile(job);
-    for (const printer of new Set(spooled.map((job) => job.printer))) {
+  private async pollSpooler(spooledJobs: readonly PrintJob[]): Promise<void> {
+    for (const job of spooledJobs) if (job.printer === null) await this.checkFile(job);
+    for (const printer of new Set(spooledJobs.map((job) => job.printer))) {
       if (printer === null || !this.printers.isSpoolerResponding) continue;
-      const own = spooled.filter((job) => job.printer === printer);
-      const found = await this.deps.spooler.find(
+      const printerJobs = spooledJobs.filter((job) => job.printer === printer);
+      const spoolerStates = await this.deps.spooler.find(
         printer,
-        own.map(({ id }) => id),
+        printerJobs.map(({ id }) => id),
       );
-      if (found === null) continue;
-      for (const job of own) {
-        const now = found.get(job.id);
-        if (now === undefined) {
-          const reason = this.deps.spooler.follows ? 'vanished' : 'not_told';
+      if (spoolerStates === null) continue;
+      for (const job of printerJobs) {
+        const spoolerJob = spoolerStates.get(job.id);
+        if (spoolerJob === undefined) {
+          const reason = this.deps.spooler.tracksJobs ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason, detail: null });
-        } else if (now.state === 'failed') await this.jobs.set(job, now);
-        else if (now.state !== job.state) {
-          await this.jobs.set(job, { state: now.state, reason: null, detail: null });
-          if (now.state === 'done') await this.confirmations.add(job);
+        } else if (spoolerJob.state === 'failed') await this.jobs.set(job, spoolerJob);
+        else if (spoolerJob.state !== job.state) {
+          await this.jobs.set(job, { state: spoolerJob.state, reason: null, detail: null });
+          if (spoolerJob.state === 'done') await this.confirmations.add(job);
         }
       }
     }
   }
 
-  /** After a crash: checks whether the file was written. */
+  /** Resolves a PDF job that a crash left in doubt, by checking whether its file exists. */
   private async checkFile(job: PrintJob): Promise<void> {
     if (!(await isWritten(this.deps.ticketFolder, job))) {
       if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason: 'vanished', detail: null });
@@ -254,21 +251,21 @@ export class PrintQueue {
    * Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. It checks the sales of
    * these jobs, and those that are printed next.
    */
-  private async prune(waiting: readonly PrintJob[]): Promise<void> {
+  private async prune(waitingJobs: readonly PrintJob[]): Promise<void> {
     const next = [...this.jobs.printers].flatMap((printer) => this.nextGroup(printer));
-    const sales = new Set([...waiting, ...next].map(({ sale }) => sale));
+    const sales = new Set([...waitingJobs, ...next].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
       const sale = this.deps.sale(job.sale);
       // A sale in the ledger needs no majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.set(job, { reason: null });
       if (sale === null || job.kind === 'receipt') continue;
-      const isDone = needsClerk(job) ? isObsolete : isVoid;
-      const tickets = job.tickets.filter((ticket) => !isDone(sale, ticket));
+      const isUnneeded = needsClerk(job) ? isObsolete : isVoid;
+      const tickets = job.tickets.filter((ticket) => !isUnneeded(sale, ticket));
       if (tickets.length === 0) await this.remove(job);
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.set(job, { tickets });
     }
-    const done = this.jobs.in('done').filter((job) => !this.confirmations.waitsFor(job));
-    for (const job of done.slice(0, -DONE_SHOWN)) await this.remove(job);
+    const confirmedJobs = this.jobs.in('done').filter((job) => !this.confirmations.isPending(job));
+    for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED)) await this.remove(job);
   }
 
   /** Sends each printer as many pages as it can take. */
@@ -283,25 +280,26 @@ export class PrintQueue {
     }
   }
 
-  /** Returns the queued jobs that are not known to wait for a majority. */
   private unblockedJobs(): readonly PrintJob[] {
     return this.jobs.group('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }
 
-  /** The oldest jobs of one sale that this printer can take now. */
+  /** Returns the next jobs for a printer: the oldest ones, all from one sale, and no more than it has capacity for. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
     // A job stays in this group while it is being claimed, so it keeps its place if the claim fails.
-    const own = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
-    const oldest = this.deps.isOffline() ? this.unblockedJobs() : own.list(this.jobs.in('rendering', 'submitted', 'printing').length + 1);
+    const printerJobs = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
+    const oldest = this.deps.isOffline()
+      ? this.unblockedJobs()
+      : printerJobs.list(this.jobs.in('rendering', 'submitted', 'printing').length + 1);
     const queued = oldest.filter((job) => job.state === 'queued' && job.printer === printer && !needsNetwork(this.deps, job.sale));
     const [first] = queued;
     if (first === undefined) return [];
-    const room = this.printers.freeCapacity(printer);
+    const capacity = this.printers.freeCapacity(printer);
     return (
       queued
         .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
         // A claim of a receipt covers one page.
-        .slice(0, first.kind === 'receipt' ? Math.min(1, room) : room)
+        .slice(0, first.kind === 'receipt' ? Math.min(1, capacity) : capacity)
     );
   }
 
@@ -334,10 +332,10 @@ export class PrintQueue {
       }
       const submitted = await this.jobs.set(job, { state: 'submitted' });
       if (submitted.printer === null) {
-        const written = await writePdf(this.deps.ticketFolder, submitted, document);
-        if (!written.ok) await this.jobs.set(submitted, { state: 'failed', reason: 'not_written', detail: written.detail });
+        const result = await writePdf(this.deps.ticketFolder, submitted, document);
+        if (!result.ok) await this.jobs.set(submitted, { state: 'failed', reason: 'not_written', detail: result.detail });
         else {
-          await this.jobs.set(submitted, { state: 'done', file: written.file });
+          await this.jobs.set(submitted, { state: 'done', file: result.file });
           await this.confirmations.add(job);
         }
         continue;
@@ -346,13 +344,13 @@ export class PrintQueue {
       const response = await this.deps.spooler.submit({ name, printer: printer!, paper, document });
       if (response.kind === 'refused') await this.jobs.set(submitted, { state: 'failed', reason: 'not_taken', detail: response.detail });
     }
-    this.again ||= jobs.length > 0;
+    this.wakeRequested ||= jobs.length > 0;
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
     const sale = this.deps.sale(job.sale);
     if (!needsClerk(job) || sale === null) throw appError('print_not_failed');
-    const { printer, paper } = this.current().choice;
+    const { printer, paper } = this.buildView().choice;
     await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', printer, paper });
     if (job.kind === 'receipt') await this.remove(job);
   }
@@ -381,11 +379,11 @@ export class PrintQueue {
     await this.jobs.remove(job);
   }
 
-  private current(): Omit<PrintQueueView, 'version'> {
+  private buildView(): Omit<PrintQueueView, 'version'> {
     const choice = this.choice ?? this.printers.defaultChoice();
     const { needClerk, inProgress } = this.jobs;
     const listed = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.in('done')];
-    const sales = new Set([...listed.map(({ sale }) => sale), ...this.ordered]);
+    const sales = new Set([...listed.map(({ sale }) => sale), ...this.recentSales]);
     return {
       jobs: [...sales].flatMap((sale) => this.ofSale(sale)).sort((a, b) => a.at - b.at),
       needClerk: needClerk.size,
@@ -397,7 +395,7 @@ export class PrintQueue {
   }
 
   private publish(): void {
-    const view = this.current();
+    const view = this.buildView();
     if (isDeepStrictEqual(view, this.published)) return;
     this.published = view;
     this.version += 1;

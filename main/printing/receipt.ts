@@ -2,18 +2,16 @@ import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { ticketRanges } from '../../shared/i18n/ticketText';
-import { amount, formatDate, formatTime, type PrintTexts } from './format';
+import { formatAmount, formatDate, formatTime, type PrintTexts } from './format';
 import { box, fitText, INK, line, measureText, PAPER, text } from './svg';
-import { oneLine, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
+import { fittedText, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
 
 const WIDTH = TICKET_WIDTH_MM * 10;
 const HEIGHT = TICKET_HEIGHT_MM * 10;
 const MARGIN = 50;
-const INNER = WIDTH - 2 * MARGIN;
-/** Space between a name and its amount. */
+const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
 const GAP = 20;
 const ITEM_HEIGHT = 122;
-/** Lines per page. A sale has at most 20. */
 const ITEMS_PER_PAGE = 5;
 
 /** Draws the receipt of a sale on ticket-sized pages. `copy` is 0 for the original, and n for COPY n. */
@@ -41,31 +39,31 @@ function drawHeader(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: n
   const width = measureText(mark) * 30 + mark.length * 2 + 40;
   const right = WIDTH - MARGIN;
   return [
-    oneLine(MARGIN, 110, place, INNER, 52, 26, { weight: 800 }),
+    fittedText(MARGIN, 110, place, CONTENT_WIDTH, 52, 26, { weight: 800 }),
     text(MARGIN, 176, 34, texts.receipt.toUpperCase(), { weight: 600, spacing: 5 }),
     text(WIDTH - MARGIN, 176, 34, `${texts.sale} ${sale.sale}`, { anchor: 'end', weight: 700 }),
     line(MARGIN, 205, WIDTH - MARGIN, 205, `stroke="${INK}" stroke-width="5"`),
     text(MARGIN, 256, 27, `${formatDate(sale.at, site.timeZone, texts)}, ${formatTime(sale.at, site.timeZone, texts)}`),
-    // White on black, to be seen across the counter.
+    // The COPY mark is white on black, so that it can be seen across the counter.
     copy === 0
       ? ''
       : box(right - width, 217, width, 50, `rx="25" fill="${INK}"`) +
         text(right - width / 2, 253, 30, mark, { anchor: 'middle', weight: 800, spacing: 2, fill: PAPER }),
-    oneLine(MARGIN, 298, `${texts.kiosk} ${sale.kiosk} · ${texts.clerk}: ${sale.clerk}`, INNER, 27, 20, {}),
+    fittedText(MARGIN, 298, `${texts.kiosk} ${sale.kiosk} · ${texts.clerk}: ${sale.clerk}`, CONTENT_WIDTH, 27, 20, {}),
     line(MARGIN, 328, WIDTH - MARGIN, 328, `stroke="${INK}" stroke-width="2"`),
   ].join('');
 }
 
 function drawItem(item: SaleView['items'][number], y: number, site: TicketSite, texts: PrintTexts): string {
   const n = item.tickets.length;
-  const sum = amount(n * item.price, site.currency, texts);
-  const price = ` · ${amount(item.price, site.currency, texts)}`;
-  const category = fitText(item.categoryName, INNER - measureText(price) * 23, 23, 23).content;
+  const sum = formatAmount(n * item.price, site.currency, texts);
+  const price = ` · ${formatAmount(item.price, site.currency, texts)}`;
+  const category = fitText(item.categoryName, CONTENT_WIDTH - measureText(price) * 23, 23, 23).content;
   return [
-    oneLine(MARGIN, y, `${n} × ${item.eventName}`, INNER - measureText(sum) * 30 - GAP, 30, 20, { weight: 700 }),
+    fittedText(MARGIN, y, `${n} × ${item.eventName}`, CONTENT_WIDTH - measureText(sum) * 30 - GAP, 30, 20, { weight: 700 }),
     text(WIDTH - MARGIN, y, 30, sum, { anchor: 'end', weight: 700 }),
     text(MARGIN, y + 35, 23, `${category}${price}`, { weight: 400 }),
-    oneLine(MARGIN, y + 66, texts.tickets(ticketRanges(item.tickets), n), INNER, 23, 16, { weight: 400 }),
+    fittedText(MARGIN, y + 66, texts.tickets(ticketRanges(item.tickets), n), CONTENT_WIDTH, 23, 16, { weight: 400 }),
   ].join('');
 }
 
@@ -73,11 +71,11 @@ function drawTotals(sale: SaleView, top: number, site: TicketSite, texts: PrintT
   const parts = [
     line(MARGIN, top - 28, WIDTH - MARGIN, top - 28, `stroke="${INK}" stroke-width="5"`),
     text(MARGIN, top + 36, 46, texts.total, { weight: 800 }),
-    text(WIDTH - MARGIN, top + 36, 46, amount(sale.total, site.currency, texts), { anchor: 'end', weight: 800 }),
+    text(WIDTH - MARGIN, top + 36, 46, formatAmount(sale.total, site.currency, texts), { anchor: 'end', weight: 800 }),
   ];
   const { kind, given, change, rounding } = sale.payment;
   const row = (y: number, name: string, cents: number) =>
-    text(MARGIN, y, 30, name) + text(WIDTH - MARGIN, y, 30, amount(cents, site.currency, texts), { anchor: 'end' });
+    text(MARGIN, y, 30, name) + text(WIDTH - MARGIN, y, 30, formatAmount(cents, site.currency, texts), { anchor: 'end' });
   const rows: [string, number][] = [
     ...(rounding === 0 ? [] : [[texts.rounding, rounding] satisfies [string, number]]),
     [texts.paid[kind === 'split' ? 'cash' : kind], given],

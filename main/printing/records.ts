@@ -47,7 +47,7 @@ const choiceSchema = z.object({ printer: z.string().nullable(), paper: z.enum(PA
 
 export type PrintJob = PrintJobView;
 
-/** A print queue as an earlier process has left it. The jobs are sorted oldest first. */
+/** The print queue as loaded from disk. The jobs are sorted oldest first. */
 export interface SavedQueue {
   readonly records: Records;
   readonly jobs: readonly PrintJob[];
@@ -76,22 +76,22 @@ export class Records {
 
   /** Saves new jobs. If it fails, none of them is saved. */
   add(jobs: readonly PrintJob[]): Promise<void> {
-    return this.jobs.insert(jobs.map((job) => [job.id, job])).catch(this.refuse);
+    return this.jobs.insert(jobs.map((job) => [job.id, job])).catch(this.throwUnwritable);
   }
 
   save(job: PrintJob): Promise<void> {
-    return this.jobs.set(job.id, job).catch(this.refuse);
+    return this.jobs.set(job.id, job).catch(this.throwUnwritable);
   }
 
   saveChoice(choice: PrintChoice): Promise<void> {
-    return this.choice.set('choice', choice).catch(this.refuse);
+    return this.choice.set('choice', choice).catch(this.throwUnwritable);
   }
 
   remove(id: string): Promise<void> {
-    return this.jobs.remove(id).catch(this.refuse);
+    return this.jobs.remove(id).catch(this.throwUnwritable);
   }
 
-  private readonly refuse = (error: NodeJS.ErrnoException): never => {
+  private readonly throwUnwritable = (error: NodeJS.ErrnoException): never => {
     throw appError('queue_unwritable', this.folder, error.code ?? String(error));
   };
 }
@@ -104,7 +104,6 @@ function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);
 }
 
-/** Returns the folder of the print queue in a kiosk's data folder. */
 export function printFolder(dataFolder: string): string {
   return path.join(dataFolder, 'printing');
 }

@@ -12,7 +12,6 @@ declare module '@sealsystems/ipp' {
     /** For example successful-ok or client-error-not-found. */
     readonly statusCode: string;
     readonly 'operation-attributes-tag'?: Group;
-    /** One group as an object, several as a list. */
     readonly 'job-attributes-tag'?: Group | readonly Group[];
     readonly 'printer-attributes-tag'?: Group | readonly Group[];
   }

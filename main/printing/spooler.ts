@@ -1,16 +1,15 @@
 import type { Paper, PrinterView } from '../../shared/api/printing';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 
-/** The state of a job that a spooler knows. */
 export type SpooledState =
   | { readonly state: 'submitted' | 'printing' | 'done' }
   | { readonly state: 'failed'; readonly reason: 'cancelled' | 'aborted'; readonly detail: string | null };
 
-export type Submitted =
+export type SubmitResult =
   | { readonly kind: 'taken' }
-  /** Certainly nothing was printed. */
+  /** The spooler rejected the job, so nothing was printed. */
   | { readonly kind: 'refused'; readonly detail: LocalizedMessage | string }
-  /** The spooler may have taken it. */
+  /** It is unknown whether the spooler accepted the job. */
   | { readonly kind: 'unclear' };
 
 export interface Submission {
@@ -18,17 +17,17 @@ export interface Submission {
   readonly name: string;
   readonly printer: string;
   readonly paper: Paper;
-  /** In the format that this spooler takes: a PDF for CUPS. */
+  /** The document in the spooler's own format, which is PDF for CUPS. */
   readonly document: Uint8Array;
 }
 
 /** Sends pages to printers: CUPS, or the system's own printing where there is no CUPS. */
 export interface Spooler {
   /** Whether it can report the state of a job. If not, the clerk has to say whether each page was printed. */
-  readonly follows: boolean;
+  readonly tracksJobs: boolean;
   /** Returns all printers, or null if the spooler does not respond. */
   printers(): Promise<readonly PrinterView[] | null>;
-  submit(job: Submission): Promise<Submitted>;
+  submit(job: Submission): Promise<SubmitResult>;
   /** Returns the state of each named job that the spooler knows, or null if it does not respond. */
   find(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState> | null>;
   /** Asks the spooler to cancel a job. `find` reports the outcome. */

@@ -7,14 +7,13 @@ export const PAPER = '#ffffff';
  * Widths of the characters from space to ~, in hundredths of the font size. No browser is there to measure them, so these are from DejaVu
  * Sans Bold, the widest font that may be used.
  */
-const ADVANCES = [
+const GLYPH_WIDTHS = [
   35, 46, 53, 84, 70, 101, 88, 31, 46, 46, 53, 84, 38, 42, 38, 37, 70, 70, 70, 70, 70, 70, 70, 70, 70, 70, 40, 40, 84, 84, 84, 58, 100, 78,
   77, 74, 84, 69, 69, 83, 84, 38, 38, 78, 64, 100, 84, 86, 74, 86, 78, 73, 69, 82, 78, 111, 78, 73, 73, 46, 37, 46, 84, 50, 50, 68, 72, 60,
   72, 68, 44, 72, 72, 35, 35, 67, 35, 105, 72, 69, 72, 72, 50, 60, 48, 72, 66, 93, 65, 66, 59, 72, 37, 72, 84,
 ];
-const FIRST = ' '.codePointAt(0)!;
-/** Width of a character that is not in the table. */
-const WIDEST = 1.05;
+const FIRST_CODE_POINT = ' '.codePointAt(0)!;
+const FALLBACK_WIDTH = 1.05;
 const LEADING = 1.08;
 /** Chromium asks the system again for every missing font and every size, so the list is short. Liberation Sans stands in for Arial. */
 const FONT = "Arial,'DejaVu Sans',sans-serif";
@@ -44,7 +43,7 @@ export function line(x1: number, y1: number, x2: number, y2: number, attributes 
   return `<line x1="${x1}" y1="${y1}" x2="${x2}" y2="${y2}" ${attributes}/>`;
 }
 
-/** The QR code as one path, with its quiet zone. */
+/** Draws a QR code as a single path, including its quiet zone. */
 export function qr(code: string, x: number, y: number, side: number): string {
   const { data, size } = encode(code, { ecc: 'M', border: 2 });
   // Each run of dark modules in a row is one rectangle.
@@ -61,8 +60,8 @@ export function measureText(content: string): number {
 
 function letterWidth(letter: string): number {
   // An accent adds no width.
-  const hundredths = ADVANCES[letter.normalize('NFKD').codePointAt(0)! - FIRST];
-  return hundredths === undefined ? WIDEST : hundredths / 100;
+  const hundredths = GLYPH_WIDTHS[letter.normalize('NFKD').codePointAt(0)! - FIRST_CODE_POINT];
+  return hundredths === undefined ? FALLBACK_WIDTH : hundredths / 100;
 }
 
 /** Fits a text on one line with the largest font between `minSize` and `size`. If none fits, the text is truncated. */
@@ -73,9 +72,9 @@ export function fitText(
   minSize: number,
   spacing = 0,
 ): { readonly size: number; readonly content: string } {
-  const room = width - spacing * content.length;
-  const type = Math.min(size, Math.floor(room / measureText(content)));
-  return type >= minSize ? { size: type, content } : { size: minSize, content: truncate(content, width, minSize, spacing) };
+  const availableWidth = width - spacing * content.length;
+  const fontSize = Math.min(size, Math.floor(availableWidth / measureText(content)));
+  return fontSize >= minSize ? { size: fontSize, content } : { size: minSize, content: truncate(content, width, minSize, spacing) };
 }
 
 /** Breaks a name into lines that fit a field. A long name gets a smaller font, and a very long one is cut. */
@@ -87,24 +86,24 @@ export function wrapText(
   minSize: number,
 ): { readonly size: number; readonly leading: number; readonly lines: readonly string[] } {
   const words = name.split(/\s+/).filter((word) => word !== '');
-  for (let type = size; type > minSize; type -= 2) {
-    const lines = breakLines(words, width / type);
-    if (words.every((word) => measureText(word) * type <= width) && lines.length * type * LEADING <= height)
-      return { size: type, leading: type * LEADING, lines };
+  for (let fontSize = size; fontSize > minSize; fontSize -= 2) {
+    const lines = breakLines(words, width / fontSize);
+    if (words.every((word) => measureText(word) * fontSize <= width) && lines.length * fontSize * LEADING <= height)
+      return { size: fontSize, leading: fontSize * LEADING, lines };
   }
   const leading = minSize * LEADING;
   const lines = breakLines(words, width / minSize);
-  const room = Math.floor(height / leading);
-  const kept = lines.slice(0, room);
-  if (lines.length > room) kept[room - 1] = truncate(lines.slice(room - 1).join(' '), width, minSize);
-  return { size: minSize, leading, lines: kept };
+  const maxLines = Math.floor(height / leading);
+  const visibleLines = lines.slice(0, maxLines);
+  if (lines.length > maxLines) visibleLines[maxLines - 1] = truncate(lines.slice(maxLines - 1).join(' '), width, minSize);
+  return { size: minSize, leading, lines: visibleLines };
 }
 
 function truncate(content: string, width: number, size: number, spacing = 0): string {
-  const wide = (text_: string) => measureText(text_) * size + spacing * text_.length;
-  if (wide(content) <= width) return content;
+  const widthOf = (candidate: string) => measureText(candidate) * size + spacing * candidate.length;
+  if (widthOf(content) <= width) return content;
   const letters = [...content];
-  while (letters.length > 0 && wide(`${letters.join('')}…`) > width) letters.pop();
+  while (letters.length > 0 && widthOf(`${letters.join('')}…`) > width) letters.pop();
   return `${letters.join('').trimEnd()}…`;
 }
 
@@ -112,15 +111,15 @@ function truncate(content: string, width: number, size: number, spacing = 0): st
 function breakLines(words: readonly string[], width: number): string[] {
   const lines: string[] = [''];
   for (const word of words) {
-    const last = lines.at(-1)!;
-    if (last === '' || measureText(`${last} ${word}`) > width) {
-      if (last !== '') lines.push('');
+    const lastLine = lines.at(-1)!;
+    if (lastLine === '' || measureText(`${lastLine} ${word}`) > width) {
+      if (lastLine !== '') lines.push('');
       for (const letter of word) {
-        const line_ = lines.at(-1)!;
-        if (measureText(line_ + letter) > width) lines.push(letter);
-        else lines[lines.length - 1] = line_ + letter;
+        const currentLine = lines.at(-1)!;
+        if (measureText(currentLine + letter) > width) lines.push(letter);
+        else lines[lines.length - 1] = currentLine + letter;
       }
-    } else lines[lines.length - 1] = `${last} ${word}`;
+    } else lines[lines.length - 1] = `${lastLine} ${word}`;
   }
   return lines;
 }

@@ -1,7 +1,7 @@
 import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
-import { formatDate, formatTime, money, type PrintTexts } from './format';
+import { formatDate, formatPrice, formatTime, type PrintTexts } from './format';
 import { box, escapeXml, fitText, INK, line, measureText, PAPER, qr, type Style, text, wrapText } from './svg';
 
 export const TICKET_WIDTH_MM = 80;
@@ -9,11 +9,10 @@ export const TICKET_HEIGHT_MM = 127;
 const WIDTH = TICKET_WIDTH_MM * 10;
 const HEIGHT = TICKET_HEIGHT_MM * 10;
 const MARGIN = 50;
-const INNER = WIDTH - 2 * MARGIN;
+const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
 /** Where the ticket is torn: the upper part stays with the customer. */
-const TEAR = 700;
+const TEAR_Y = 700;
 const QR_SIZE = 400;
-/** The width of the text in the VOID stamp. */
 const STAMP_WIDTH = 740;
 const STAMP_SPACING = 12;
 
@@ -25,12 +24,10 @@ export interface TicketSite {
   readonly timeZone: string;
 }
 
-/** One ticket to print. */
 export interface TicketDrawing {
   readonly sale: SaleView;
   readonly item: SaleView['items'][number];
   readonly number: number;
-  /** The text in the QR code. */
   readonly code: string;
   /** 0 for the original, n for COPY n. */
   readonly copy: number;
@@ -59,35 +56,34 @@ function drawHeader({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts
   const place = (site.place || site.id).toUpperCase();
   const live = sale.status === 'live';
   const mark = (live ? (copy === 0 ? texts.admit : texts.copy(copy)) : texts.void).toUpperCase();
-  const marked = !live || copy > 0;
-  const width = marked ? measureText(mark) * 30 + mark.length * 3 + 40 : measureText(mark) * 25 + mark.length * 3;
-  const pill = marked
+  const isHighlighted = !live || copy > 0;
+  const width = isHighlighted ? measureText(mark) * 30 + mark.length * 3 + 40 : measureText(mark) * 25 + mark.length * 3;
+  const pill = isHighlighted
     ? box(WIDTH - MARGIN - width, 46, width, 56, `rx="28" fill="${PAPER}"`) +
       text(WIDTH - MARGIN - width / 2, 85, 30, mark, { anchor: 'middle', weight: 800, spacing: 3 })
     : text(WIDTH - MARGIN, 85, 25, mark, { anchor: 'end', weight: 600, spacing: 3, fill: PAPER });
-  const room = INNER - width - 20;
-  const title = wrapText(item.eventName, INNER, 270, 84, 36);
-  // Centred in the space below the first line.
-  const first = 130 + (250 - title.lines.length * title.leading) / 2 + title.size * 0.85;
-  const lines = title.lines.map((words_, index) =>
-    text(MARGIN, first + index * title.leading, title.size, words_, { weight: 800, fill: PAPER }),
+  const placeWidth = CONTENT_WIDTH - width - 20;
+  const title = wrapText(item.eventName, CONTENT_WIDTH, 270, 84, 36);
+  // The title is centred vertically in the space below the first line.
+  const firstBaseline = 130 + (250 - title.lines.length * title.leading) / 2 + title.size * 0.85;
+  const lines = title.lines.map((content, index) =>
+    text(MARGIN, firstBaseline + index * title.leading, title.size, content, { weight: 800, fill: PAPER }),
   );
   return [
     box(0, 0, WIDTH, 400, `fill="${INK}"`),
-    oneLine(MARGIN, 85, place, room, 25, 18, { weight: 600, spacing: 3, fill: PAPER }),
+    fittedText(MARGIN, 85, place, placeWidth, 25, 18, { weight: 600, spacing: 3, fill: PAPER }),
     pill,
     ...lines,
   ].join('');
 }
 
-/** Date, time, category and price, each with a label. */
 function drawDetails({ item, site }: TicketDrawing, texts: PrintTexts): string {
   const date = item.starts === null ? texts.open : formatDate(item.starts, site.timeZone, texts);
   const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, texts);
-  const price = money(item.price, site.currency, texts);
+  const price = formatPrice(item.price, site.currency, texts);
   const right = 530;
   const field = (x: number, y: number, name: string, value: string, width: number, weight: number) =>
-    text(x, y, 22, name.toUpperCase(), { weight: 500, spacing: 3 }) + oneLine(x, y + 56, value, width, 46, 22, { weight });
+    text(x, y, 22, name.toUpperCase(), { weight: 500, spacing: 3 }) + fittedText(x, y + 56, value, width, 46, 22, { weight });
   return [
     field(MARGIN, 456, texts.date, date, right - MARGIN - 20, 700),
     time === '' ? '' : field(right, 456, texts.time, time, WIDTH - MARGIN - right, 700),
@@ -97,11 +93,10 @@ function drawDetails({ item, site }: TicketDrawing, texts: PrintTexts): string {
   ].join('');
 }
 
-/** The perforation, with notches at both ends. */
 function drawTearLine(): string {
-  const notch = (x: number) => `<circle cx="${x}" cy="${TEAR}" r="26" fill="${PAPER}" stroke="${INK}" stroke-width="3"/>`;
+  const notch = (x: number) => `<circle cx="${x}" cy="${TEAR_Y}" r="26" fill="${PAPER}" stroke="${INK}" stroke-width="3"/>`;
   return (
-    line(MARGIN, TEAR, WIDTH - MARGIN, TEAR, `stroke="${INK}" stroke-width="5" stroke-dasharray="1 17" stroke-linecap="round"`) +
+    line(MARGIN, TEAR_Y, WIDTH - MARGIN, TEAR_Y, `stroke="${INK}" stroke-width="5" stroke-dasharray="1 17" stroke-linecap="round"`) +
     notch(0) +
     notch(WIDTH)
   );
@@ -111,21 +106,21 @@ function drawStub({ sale, item, number, code, copy }: TicketDrawing, texts: Prin
   const left = MARGIN + QR_SIZE + 34;
   const width = WIDTH - MARGIN - left;
   const top = 752;
-  const digits = fitText(String(number), width, 150, 40).size;
-  const small = (y: number, name: string, value: string) =>
-    text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) + oneLine(left, y + 38, value, width, 34, 20, { weight: 700 });
+  const numberSize = fitText(String(number), width, 150, 40).size;
+  const smallField = (y: number, name: string, value: string) =>
+    text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) + fittedText(left, y + 38, value, width, 34, 20, { weight: 700 });
   const mark = sale.status !== 'live' ? texts.void : copy > 0 ? texts.copy(copy) : null;
-  const which = ` · ${number}${mark === null ? '' : ` · ${mark.toUpperCase()}`}`;
-  const event = fitText(item.event, INNER - measureText(which) * 21, 21, 21).content;
+  const suffix = ` · ${number}${mark === null ? '' : ` · ${mark.toUpperCase()}`}`;
+  const event = fitText(item.event, CONTENT_WIDTH - measureText(suffix) * 21, 21, 21).content;
   return [
     qr(code, MARGIN - 18, top - 18, QR_SIZE + 36),
     text(left, top + 22, 20, texts.ticket.toUpperCase(), { weight: 500, spacing: 2 }),
-    text(left, top + 36 + digits * 0.78, digits, String(number), { weight: 800 }),
-    small(top + 200, texts.sale, sale.sale),
-    small(top + 280, texts.kiosk, String(sale.kiosk)),
-    small(top + 360, texts.clerk, sale.clerk),
+    text(left, top + 36 + numberSize * 0.78, numberSize, String(number), { weight: 800 }),
+    smallField(top + 200, texts.sale, sale.sale),
+    smallField(top + 280, texts.kiosk, String(sale.kiosk)),
+    smallField(top + 360, texts.clerk, sale.clerk),
     line(MARGIN, 1182, WIDTH - MARGIN, 1182, `stroke="${INK}" stroke-width="2"`),
-    text(MARGIN, 1222, 21, `${event}${which}`, { weight: 600 }),
+    text(MARGIN, 1222, 21, `${event}${suffix}`, { weight: 600 }),
     text(MARGIN, 1250, 18, texts.valid, { weight: 400 }),
   ].join('');
 }
@@ -137,7 +132,7 @@ export function voidStamp(texts: PrintTexts): string {
 }
 
 /** Draws a text on one line, shrinking or truncating it to fit the width. */
-export function oneLine(x: number, y: number, content: string, width: number, size: number, minSize: number, style: Style): string {
-  const fits = fitText(content, width, size, minSize, style.spacing);
-  return text(x, y, fits.size, fits.content, style);
+export function fittedText(x: number, y: number, content: string, width: number, size: number, minSize: number, style: Style): string {
+  const fitted = fitText(content, width, size, minSize, style.spacing);
+  return text(x, y, fitted.size, fitted.content, style);
 }

@@ -13,7 +13,7 @@ const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind:
 const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'match', category: 'adult', n: 1 }], secret: 1 };
 const CANCEL: Command = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
 const DONE = { ok: true } as Response;
-const everybody = () => true;
+const allVisible = () => true;
 const refusal = (reason: Reason): Response => ({ ok: false, op: 'shift', reason, message: '' });
 
 let file: string;
@@ -26,9 +26,9 @@ afterEach(() => {
   rmSync(path.dirname(file), { recursive: true, force: true, maxRetries: 5 });
 });
 
-const saved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
+const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 
-/** The outbox of a new process. Its retries get these responses, one after the other. */
+/** Creates the outbox as a new process would. Its retries get the given responses in order. */
 function start(...retries: Response[]) {
   const resubmit = vi.fn<Resubmit>(async () => retries.shift()!);
   const actions = new Actions(file, resubmit, () => undefined);
@@ -55,46 +55,46 @@ function start(...retries: Response[]) {
 it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
   const { actions, inFlight } = start();
   const respond = await inFlight(PAY_OUT);
-  expect(saved()).toEqual([PAY_OUT]);
-  actions.acknowledge('a', everybody);
+  expect(readSaved()).toEqual([PAY_OUT]);
+  actions.acknowledge('a', allVisible);
   await respond(DONE);
   actions.acknowledge('a', (clerk) => clerk === 'bob');
-  expect(actions.view(everybody).actions).toEqual([]);
+  expect(actions.view(allVisible).actions).toEqual([]);
   vi.advanceTimersByTime(DELAYED_MS);
-  expect(actions.view(everybody).actions).toMatchObject([{ command: { requestId: 'a' }, response: DONE }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ command: { requestId: 'a' }, response: DONE }]);
   expect(actions.view(() => false).actions).toEqual([]);
-  actions.acknowledge('a', everybody);
-  expect(actions.view(everybody).actions).toEqual([]);
-  await expect.poll(saved).toEqual([]);
+  actions.acknowledge('a', allVisible);
+  expect(actions.view(allVisible).actions).toEqual([]);
+  await expect.poll(readSaved).toEqual([]);
 });
 
-it.each([DONE, refusal('no_shift')])('after a timeout, retries the same command until the log responds with %j', async (last) => {
-  const { resubmit, inFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), last);
+it.each([DONE, refusal('no_shift')])('after a timeout, retries the same command until the log responds with %j', async (finalResponse) => {
+  const { resubmit, inFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
   const outcome = (await inFlight(PAY_OUT))(refusal('timeout'));
   await vi.advanceTimersByTimeAsync(RETRY_MS - 1);
   expect(resubmit).toHaveBeenCalledTimes(1);
   await vi.advanceTimersByTimeAsync(3 * RETRY_MS);
-  expect(await outcome).toBe(last);
+  expect(await outcome).toBe(finalResponse);
   expect(resubmit.mock.calls.map(([command]) => command)).toEqual(Array(4).fill(PAY_OUT));
 });
 
 it('continues after a restart, even if the outcome was known but not seen', async () => {
   await start().run(PAY_OUT, () => DONE);
   const { actions, resubmit } = start(DONE);
-  await expect.poll(() => actions.view(everybody).actions).toMatchObject([{ response: DONE }]);
+  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: DONE }]);
   expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, true, expect.anything());
 });
 
 it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
   await start().run(PAY_OUT, () => DONE);
   const { actions } = start(refusal('expired'));
-  await expect.poll(() => actions.view(everybody).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
+  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
 });
 
 it('says that nothing was done only when no restart can send the command', async () => {
   const { run, inFlight } = start(DONE);
   expect(await run(PAY_OUT, () => refusal('no_majority'))).toMatchObject({ reason: 'no_majority' });
-  expect(saved()).toEqual([]);
+  expect(readSaved()).toEqual([]);
   const respond = await inFlight(BUY);
   rmSync(file);
   mkdirSync(file);
@@ -147,10 +147,10 @@ it.each([
   const [sell, cancel] = [await inFlight(BUY), await inFlight(CANCEL)];
   const outcome = sell(DONE);
   await vi.advanceTimersByTimeAsync(DELAYED_MS);
-  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: true, response: null }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true, response: null }]);
   await cancel(cancellation);
   expect(await outcome).toEqual(expected);
-  await expect.poll(saved).toEqual([BUY]);
+  await expect.poll(readSaved).toEqual([BUY]);
 });
 
 it('shows a cancellation only once it is on disk', async () => {
@@ -160,9 +160,9 @@ it('shows a cancellation only once it is on disk', async () => {
   const sent = inFlight(CANCEL);
   await Promise.resolve();
   expect(actions.openCommand('c')).toBe(CANCEL);
-  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: false }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: false }]);
   await sent;
-  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: true }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true }]);
 });
 
 it('refuses a request that throws before it is saved, and frees its id', async () => {

@@ -11,13 +11,12 @@ import { describeError, type LocalizedMessage, localized, messageFields, toMessa
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { commandFingerprint } from '../tickets';
-import { refusing } from './handlers/submitter';
+import { refusalFactory } from './handlers/submitter';
 
-/** The shortest time from one attempt to the next. */
 export const RETRY_MS = 500;
 
 /** These refusals come from this kiosk, not from the log. They say nothing about earlier attempts. */
-const LOCAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
+const LOCAL_REFUSAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
 
 type OnProgress = (progress: ProgressResponse) => void;
 
@@ -29,9 +28,9 @@ interface Action {
   readonly op: string;
   /** Null until the request has passed its checks. */
   command: Command | null;
-  /** The command belongs in the file: it has taken effect, or still may. */
+  /** Whether the command must be kept on disk, because it has taken effect or still may. */
   durable: boolean;
-  /** The first write of the command has not succeeded yet. */
+  /** True until the command has been written to disk for the first time. */
   unsaved?: boolean;
   delayed: boolean;
   progress: ProgressResponse | null;
@@ -50,7 +49,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   private readonly byId = new Map<RequestId, Action>();
   private version = 0;
   private writing: Promise<unknown> = Promise.resolve();
-  /** A write that has not begun. All changes until then share it. */
+  /** The queued write, if any. Changes made before it starts are coalesced into it. */
   private nextWrite: Promise<string | null> | null = null;
 
   constructor(
@@ -61,7 +60,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     super();
   }
 
-  /** Continues the actions that an earlier process has left. Call it once, before `run`. */
+  /** Resumes the actions saved by an earlier process. Call it once, before `run`. */
   restore(): void {
     for (const command of this.read()) Object.assign(this.add(command.requestId, command, null), { command, durable: true, delayed: true });
   }
@@ -77,7 +76,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   ): Promise<Response> {
     const action = this.byId.get(id) ?? this.add(id, request, attempt);
     if (action.clerk === request.clerk && action.op === request.op) return action.outcome;
-    return refusing(request.op, id)('id_reused', messageFields('id_reused', id));
+    return refusalFactory(request.op, id)('id_reused', messageFields('id_reused', id));
   }
 
   /**
@@ -87,7 +86,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   async save(command: Command): Promise<Refusal | null> {
     const action = this.byId.get(command.requestId);
     if (action?.command !== null) return null;
-    const refuse = refusing(action.op, command.requestId);
+    const refuse = refusalFactory(action.op, command.requestId);
     if (this.repeatsOpenAction(command)) return refuse('no_majority', messageFields('still_checking'));
     Object.assign(action, { command, durable: true, unsaved: true });
     setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAYED_MS).unref();
@@ -110,7 +109,6 @@ export class Actions extends EventEmitter<{ change: [] }> {
     if (action !== undefined && action.response !== null && isVisible(action.clerk, action.op)) this.forget(id, action);
   }
 
-  /** Returns the delayed actions of the clerks for whom `isVisible` is true. */
   view(isVisible: (clerk: string, op: string) => boolean): ActionsView {
     const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
       // A cancellation appears as the state of its target.
@@ -121,12 +119,12 @@ export class Actions extends EventEmitter<{ change: [] }> {
     return { version: this.version, actions };
   }
 
-  /** Registers an action and starts it. @param attempt null for an action of an earlier process */
+  /** Registers an action and starts it. `attempt` is null for an action restored from disk. */
   private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Actions['run']>[2] | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, delayed: true });
-      const first = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
-      const response = await this.complete(action, first, onProgress);
+      const firstResponse = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
+      const response = await this.complete(action, firstResponse, onProgress);
       if (action.command === null || op === 'cancel') this.forget(id, action);
       else this.update(action, { response });
       return response;
@@ -136,25 +134,26 @@ export class Actions extends EventEmitter<{ change: [] }> {
     return action;
   }
 
-  /** Returns the final response. @param first the response to the first attempt; null if an earlier process made that attempt */
-  private async complete(action: Action, first: Response | null, onProgress: OnProgress): Promise<Response> {
-    if (first !== null && !action.durable) return first;
-    if (first?.ok === false && first.reason !== 'timeout' && !isFinal(first)) {
+  /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
+  private async complete(action: Action, firstResponse: Response | null, onProgress: OnProgress): Promise<Response> {
+    if (firstResponse !== null && !action.durable) return firstResponse;
+    if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse)) {
       // The command never left this kiosk. That is final only once no restart can send it.
       action.durable = false;
-      if ((await this.write()) === null) return first;
+      if ((await this.write()) === null) return firstResponse;
       action.durable = true;
     }
     const command = action.command!;
-    for (let response = first; ; ) {
+    for (let response = firstResponse; ; ) {
       const cancellation = this.findCancellation(command.requestId);
       // A cancellation also undoes a sale that has just succeeded, so an earlier response is out of date.
       if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
-      response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, first === null, onProgress));
+      response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, firstResponse === null, onProgress));
       // The log forgets old responses. After a restart, "too old" does not mean that nothing was done.
-      if (first === null && !response.ok && response.reason === 'expired') return { ...response, ...messageFields('outcome_forgotten') };
+      if (firstResponse === null && !response.ok && response.reason === 'expired')
+        return { ...response, ...messageFields('outcome_forgotten') };
       if (!isFinal(response)) await pause;
     }
   }
@@ -165,16 +164,18 @@ export class Actions extends EventEmitter<{ change: [] }> {
       return await attempt();
     } catch (error) {
       this.log(`${action.op} ${id} failed: ${String(error)}`);
-      return refusing(action.op, id)(action.durable ? 'timeout' : 'faulty', toMessageFields(describeError(error)));
+      return refusalFactory(action.op, id)(action.durable ? 'timeout' : 'faulty', toMessageFields(describeError(error)));
     }
   }
 
   /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
   private repeatsOpenAction(command: Command): boolean {
     // The reason for a pay-out is free text, so one open change of the drawer blocks all others.
-    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : commandFingerprint(of).toLowerCase());
-    const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
-    return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command));
+    const fingerprint = (candidate: Command) => (candidate.op === 'shift' ? candidate.op : commandFingerprint(candidate).toLowerCase());
+    const openCommands = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
+    return (
+      command.op !== 'buy' && openCommands.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command))
+    );
   }
 
   private findCancellation(id: RequestId): Action | undefined {
@@ -243,5 +244,5 @@ function hasQuarantinedActions(file: string): boolean {
 }
 
 function isFinal(response: Response): boolean {
-  return response.ok || !LOCAL_REASONS.has(response.reason);
+  return response.ok || !LOCAL_REFUSAL_REASONS.has(response.reason);
 }

@@ -5,11 +5,10 @@ import { type TicketKey, ticketCode, verifyCode } from '../signing/code';
 import type { Result } from '../site/load';
 import type { Tickets } from '../tickets';
 
-/** Reads a ticket's code and checks its signature. */
 export function readCode(text: string, key: Result<TicketKey>): CodeCheck {
   if (!key.ok) return { ok: false, why: localized('codes_uncheckable', key.said) };
-  const verified = verifyCode(text, key.value);
-  return verified.ok ? { ok: true, ...verified.ticket } : { ok: false, why: verified.said };
+  const result = verifyCode(text, key.value);
+  return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
 }
 
 /** Reports whether a code lacks the signature of the current key, which is the first of the valid keys. */
@@ -17,7 +16,7 @@ export function hasOtherKey(text: string, key: Result<TicketKey>): boolean {
   return key.ok && !verifyCode(text, { ...key.value, publicKeys: key.value.publicKeys.slice(0, 1) }).ok;
 }
 
-/** Returns the signed code of a sold ticket. @throws AppError if this kiosk has no key */
+/** Returns the signed code of a sold ticket. Throws an AppError if this kiosk has no key. */
 export function writeCode(ticket: Omit<TicketCode, 'secret'>, key: Result<TicketKey>, sales: Pick<Tickets, 'saleSecret'>): string {
   if (!key.ok) throw new AppError(key.said);
   const secret = sales.saleSecret(ticket.sale);

@@ -8,14 +8,12 @@ import { runLine } from './consoleLine';
 
 const APPLIED = 25_000;
 
-/** Slots per page in the answer of this fake kiosk. */
-const AT_A_TIME = 90;
+const PAGE_SIZE = 90;
 
-/** Answers `show` like a kiosk with a long log. */
-function showOf(request: Extract<Request, { op: 'show' }>, applied = APPLIED, firstSlot = 1): ShowResponse {
+function showResponse(request: Extract<Request, { op: 'show' }>, applied = APPLIED, firstSlot = 1): ShowResponse {
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const from = Math.max(1, firstSlot, request.from ?? applied - limit + 1);
-  const to = Math.min(from + limit - 1, from + AT_A_TIME - 1, applied);
+  const to = Math.min(from + limit - 1, from + PAGE_SIZE - 1, applied);
   const log = Array.from(
     { length: to - from + 1 },
     (_, index): LogEntryView => ({ slot: from + index, ballot: '1.0.1', kind: 'no-op', commands: [] }),
@@ -24,12 +22,12 @@ function showOf(request: Extract<Request, { op: 'show' }>, applied = APPLIED, fi
   return { ok: true, op: 'show', confirmed: true, state, log, firstSlot, ...(to < applied ? { nextSlot: to + 1 } : {}) };
 }
 
-async function linesOf(line: string, applied = APPLIED, firstSlot = 1): Promise<string[]> {
-  const response = async (request: Request): Promise<Response> => {
+async function outputLines(line: string, applied = APPLIED, firstSlot = 1): Promise<string[]> {
+  const execute = async (request: Request): Promise<Response> => {
     if (request.op !== 'show') throw new Error(request.op);
-    return showOf(request, applied, firstSlot);
+    return showResponse(request, applied, firstSlot);
   };
-  return (await runLine(response, line, 'USD')).text.split('\n');
+  return (await runLine(execute, line, 'USD')).text.split('\n');
 }
 
 describe('a console line', () => {
@@ -49,28 +47,30 @@ describe('a console line', () => {
   });
 
   it("is refused with the client's message, and the kiosk is not asked", async () => {
-    const never = () => Promise.reject(new Error('asked'));
-    expect(await runLine(never, 'buy two --id x', 'USD')).toMatchObject({
+    const rejectAll = () => Promise.reject(new Error('asked'));
+    expect(await runLine(rejectAll, 'buy two --id x', 'USD')).toMatchObject({
       ok: false,
       text: expect.stringMatching(/^buy: bad_request: .*\(x\)$/),
     });
-    expect(await runLine(never, '', 'USD')).toEqual({ text: '', ok: true });
+    expect(await runLine(rejectAll, '', 'USD')).toEqual({ text: '', ok: true });
     // The console can't update its output, so it would show a single status as if nothing ever changed.
-    expect(await runLine(never, 'status --watch', 'USD')).toMatchObject({ ok: false, text: expect.stringContaining('Kiosks screen') });
+    expect(await runLine(rejectAll, 'status --watch', 'USD')).toMatchObject({ ok: false, text: expect.stringContaining('Kiosks screen') });
   });
 
   it('shows the same part of the log as the client, and says what it leaves out of a long one', async () => {
-    expect(await linesOf('show', 40)).toHaveLength(41);
-    expect((await linesOf('show', 40)).at(-1)).toMatch(/^40 /);
-    const newest = await linesOf('show');
+    expect(await outputLines('show', 40)).toHaveLength(41);
+    expect((await outputLines('show', 40)).at(-1)).toMatch(/^40 /);
+    const newest = await outputLines('show');
     expect(newest).toHaveLength(SHOW_ENTRIES_MAX + 2);
     expect(newest[1]).toMatch(/^15001 /);
     expect(newest.at(-1)).toBe('(the newest 10000 slots; for earlier ones: show --from 1)');
-    expect((await linesOf('show --from 1')).at(-1)).toBe('(more: show --from 10001)');
-    expect((await linesOf('show --from 24000')).at(-1)).toMatch(/^25000 /);
+    expect((await outputLines('show --from 1')).at(-1)).toBe('(more: show --from 10001)');
+    expect((await outputLines('show --from 24000')).at(-1)).toMatch(/^25000 /);
     // Entries that were not requested, or that this kiosk never had, are not reported as omitted.
-    expect((await linesOf('show --last 3')).slice(1)).toEqual([24_998, 24_999, 25_000].map((slot) => expect.stringMatching(`^${slot} `)));
-    expect((await linesOf('show --from 5 --last 2')).slice(1)).toHaveLength(2);
-    expect((await linesOf('show', APPLIED, 20_000)).at(-1)).toMatch(/^25000 /);
+    expect((await outputLines('show --last 3')).slice(1)).toEqual(
+      [24_998, 24_999, 25_000].map((slot) => expect.stringMatching(`^${slot} `)),
+    );
+    expect((await outputLines('show --from 5 --last 2')).slice(1)).toHaveLength(2);
+    expect((await outputLines('show', APPLIED, 20_000)).at(-1)).toMatch(/^25000 /);
   });
 });

@@ -15,12 +15,12 @@ export async function runLine(execute: Execute, line: string, currency: string):
   if (parsed === null) return { text: '', ok: true };
   if (!parsed.ok) {
     const { op, message, id } = parsed;
-    return refused({ ok: false, op, ...(id === undefined ? {} : { requestId: id }), reason: 'bad_request', message }, currency);
+    return formatRefusal({ ok: false, op, ...(id === undefined ? {} : { requestId: id }), reason: 'bad_request', message }, currency);
   }
   const { request } = parsed;
   // The console can't update its output, so it would look as if the status never changed.
   if (request.op === 'status' && request.watch === true)
-    return refused({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
+    return formatRefusal({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
   const lines: string[] = [];
   const onProgress = (progress: ProgressResponse) => {
     const text = progressText(progress);
@@ -34,7 +34,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
   return { text: lines.join('\n'), ok: response.ok, requestId: 'requestId' in response ? response.requestId : undefined };
 }
 
-function refused(response: Extract<Response, { ok: false }>, currency: string): ConsoleOutput {
+function formatRefusal(response: Extract<Response, { ok: false }>, currency: string): ConsoleOutput {
   return { text: formatResponse(response, currency), ok: false };
 }
 
@@ -42,6 +42,8 @@ function refused(response: Extract<Response, { ok: false }>, currency: string): 
 function describeOmissions({ from, last }: ShowRequest, { firstSlot, nextSlot, state }: ShowResponse): readonly string[] {
   if (last !== undefined) return [];
   if (from !== undefined) return nextSlot === undefined ? [] : [`(more: show --from ${nextSlot})`];
-  const begins = state.applied - SHOW_ENTRIES_MAX + 1;
-  return begins <= Math.max(1, firstSlot) ? [] : [`(the newest ${SHOW_ENTRIES_MAX} slots; for earlier ones: show --from ${firstSlot})`];
+  const firstShownSlot = state.applied - SHOW_ENTRIES_MAX + 1;
+  return firstShownSlot <= Math.max(1, firstSlot)
+    ? []
+    : [`(the newest ${SHOW_ENTRIES_MAX} slots; for earlier ones: show --from ${firstSlot})`];
 }

@@ -19,7 +19,7 @@ function openKiosk() {
   const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
   const subscribe = vi.fn();
   const kiosk = { service: { view: () => view, sale, subscribe }, unprinted: { list: () => ['own', 'other'].map(sale) } };
-  const open = new OpenSales(
+  const openSales = new OpenSales(
     kiosk as never,
     { view: () => ({ jobs }), ofSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,
     () => {},
@@ -27,7 +27,7 @@ function openKiosk() {
   const listedAfter = (ms = 1_000) => {
     subscribe.mock.calls[0]![0]();
     vi.advanceTimersByTime(ms);
-    return [...open.view().unprinted, ...open.view().elsewhere].map((ref) => ref.sale);
+    return [...openSales.view().unprinted, ...openSales.view().elsewhere].map((ref) => ref.sale);
   };
   return { view, jobs, listedAfter };
 }

@@ -7,16 +7,15 @@ import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
 import { includesTicket } from '../printing/jobs';
 
-/** The list is updated at most this often. */
 const REFRESH_MS = 100;
-/** A running kiosk prints its own sales. Others are offered them only after this time. */
-const ELSEWHERE_MS = 30_000;
+/** A running kiosk prints its own sales, so other kiosks offer to print them only after this delay. */
+const REMOTE_OFFER_DELAY_MS = 30_000;
 
 /** The sales whose tickets a clerk still has to print at this kiosk. */
 export class OpenSales {
   private current: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
   private timer: NodeJS.Timeout | undefined;
-  private wake: NodeJS.Timeout | undefined;
+  private offerTimer: NodeJS.Timeout | undefined;
   /** When each unprinted sale of another kiosk will be offered here, by the monotonic clock. */
   private offerAt = new Map<string, number>();
 
@@ -41,25 +40,27 @@ export class OpenSales {
   private refresh(): void {
     this.timer = undefined;
     const view = this.kiosk.service.view();
-    const failed = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
-    const logged = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.ofSale(sale).length === 0 || this.isOpen(sale));
+    const failedSales = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
+    const indexedSales = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.ofSale(sale).length === 0 || this.isOpen(sale));
     // The index knows nothing of prints that failed here, or of sales that only the ledger has.
-    const local = [...failed, ...(view.reserve?.unreported.toReversed() ?? [])]
+    const unindexedSales = [...failedSales, ...(view.reserve?.unreported.toReversed() ?? [])]
       .filter((id) => this.isOpen(id))
       .map((id) => this.kiosk.service.sale(id)!)
       .map(({ sale, requestId, kiosk }) => ({ sale, requestId, kiosk }));
-    const own = new Map([...local, ...logged.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]));
+    const localSales = new Map(
+      [...unindexedSales, ...indexedSales.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]),
+    );
     const next = {
       version: this.current.version,
-      unprinted: [...own.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
-      elsewhere: this.findElsewhere(logged, view),
+      unprinted: [...localSales.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
+      elsewhere: this.findRemoteSales(indexedSales, view),
     };
     if (isDeepStrictEqual(next, this.current)) return;
     this.current = { ...next, version: next.version + 1 };
     this.onChange();
   }
 
-  /** Whether a print of this sale waits for the clerk's decision, or a valid ticket of it is neither printed nor being printed here. */
+  /** Reports whether a sale has a job that awaits a clerk's decision, or a valid ticket that is neither printed nor queued. */
   private isOpen(id: string): boolean {
     const sale = this.kiosk.service.sale(id);
     if (sale?.status !== 'live') return false;
@@ -73,14 +74,14 @@ export class OpenSales {
     );
   }
 
-  /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `ELSEWHERE_MS`. */
-  private findElsewhere(unprinted: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
+  /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `REMOTE_OFFER_DELAY_MS`. */
+  private findRemoteSales(unprinted: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
     const now = performance.now();
     const sales = unprinted.filter(({ kiosk }) => kiosk !== view.kiosk.id);
-    this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + ELSEWHERE_MS]));
+    this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + REMOTE_OFFER_DELAY_MS]));
     const upcoming = [...this.offerAt.values()].filter((at) => at > now);
-    clearTimeout(this.wake);
-    if (upcoming.length > 0) this.wake = setTimeout(() => this.refreshSoon(), Math.min(...upcoming) - now);
+    clearTimeout(this.offerTimer);
+    if (upcoming.length > 0) this.offerTimer = setTimeout(() => this.refreshSoon(), Math.min(...upcoming) - now);
     return sales
       .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
       .filter(({ sale, away }) => away || this.offerAt.get(sale)! <= now)

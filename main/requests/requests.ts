@@ -29,17 +29,16 @@ import { Reprinter } from './handlers/reprint';
 import { importLedger, writeOff } from './handlers/reserves';
 import { show } from './handlers/show';
 import { status } from './handlers/status';
-import { type HandlerDeps, refusing, resultResponse, Submitter } from './handlers/submitter';
+import { type HandlerDeps, refusalFactory, resultResponse, Submitter } from './handlers/submitter';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
 /** How long `exit` waits, so that its response can reach the client. */
-const EXIT_MS = 20;
+const EXIT_DELAY_MS = 20;
 
 /** The secret in the codes of a sale's tickets has 32 bits. */
-const SECRETS_END = 2 ** 32;
+const SECRET_LIMIT = 2 ** 32;
 
-/** The fields that all commands have. */
 type CommandBase = ReturnType<Submitter['base']>;
 
 type OnProgress = (progress: ProgressResponse) => void;
@@ -58,7 +57,7 @@ export class Requests implements KioskService {
 
   constructor(private readonly deps: HandlerDeps) {
     const { self, files, engine, driver, feed, log } = deps;
-    this.actions = new Actions(path.join(engine.config.dataFolder, 'actions.json'), (...saved) => this.resubmit(...saved), log);
+    this.actions = new Actions(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
     this.session = new ClerkSession({ kiosk: self.id, demo: files.site.demo ?? false, engine, driver, feed, requests: this });
     this.submitter = new Submitter(deps, this.actions);
     this.membership = new Membership(deps, this.actions);
@@ -81,15 +80,15 @@ export class Requests implements KioskService {
   }
 
   private async attempt(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {
-    const allowed = actor.kind === 'operator' ? { request } : await this.session.check(request, actor.approval);
-    if ('ok' in allowed) return allowed;
-    const began = performance.now();
-    const response = await this.execute(allowed.request, allowed.approver, onProgress);
-    this.meter.record(response, performance.now() - began);
+    const authorization = actor.kind === 'operator' ? { request } : await this.session.check(request, actor.approval);
+    if ('ok' in authorization) return authorization;
+    const startedAt = performance.now();
+    const response = await this.execute(authorization.request, authorization.approver, onProgress);
+    this.meter.record(response, performance.now() - startedAt);
     return response;
   }
 
-  /** Returns a command of this kiosk whose outcome is unknown, or null. Repeating the id of an earlier sale does not open it again. */
+  /** Returns this kiosk's command with that id if its outcome is still unknown, or null. A retry of a completed sale yields null. */
   openCommand(id: string): Command | null {
     const { engine } = this.deps;
     const command = this.actions.openCommand(id) ?? engine.pending(id);
@@ -119,7 +118,7 @@ export class Requests implements KioskService {
     return this.deps.engine.sale(id);
   }
 
-  /** Runs the handler of a request that is allowed. @param approver the manager whose PIN allowed it */
+  /** Dispatches an authorized request to its handler. `approver` is the manager who authorized it, if any. */
   private async execute(request: Request, approver?: string, onProgress: OnProgress = () => {}): Promise<Response> {
     const { deps, submitter } = this;
     switch (request.op) {
@@ -164,10 +163,10 @@ export class Requests implements KioskService {
         void deps.kiosk.stop();
         return { ok: true, op: 'stop' };
       case 'exit':
-        setTimeout(() => process.kill(process.pid, 'SIGKILL'), EXIT_MS);
+        setTimeout(() => process.kill(process.pid, 'SIGKILL'), EXIT_DELAY_MS);
         return { ok: true, op: 'exit' };
       default: {
-        // All others enter the log as they are.
+        // All other requests become commands unchanged.
         const { id: _, timeoutMs, ...fields } = request;
         return submitter.submit({ ...fields, ...submitter.base(request, approver) }, timeoutMs);
       }
@@ -195,18 +194,18 @@ export class Requests implements KioskService {
     if (refusal !== null) return refusal;
     // This may be a retry of a request that has no result yet, or that has been sold.
     const pending = engine.pending(requestId);
-    const earlier = pending?.op === 'buy' ? pending : null;
-    const soldHere = engine.escrow.ledger.findByRequest(requestId);
-    const before = soldHere === undefined ? (earlier?.items ?? engine.tickets.findItems(requestId)) : askedItems(soldHere);
+    const pendingBuy = pending?.op === 'buy' ? pending : null;
+    const offlineSale = engine.escrow.ledger.findByRequest(requestId);
+    const previousItems = offlineSale === undefined ? (pendingBuy?.items ?? engine.tickets.findItems(requestId)) : askedItems(offlineSale);
     // Tickets from a hold are for the hold's event, unless they name another.
     const event = request.hold === undefined ? undefined : engine.tickets.inventory.hold(request.hold)?.pool.spec.id;
     const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
-    const resolved = engine.tickets.resolve(items, base.at, before);
-    if (!resolved.ok) return refusing('buy', requestId)('bad_request', resolved.refusal);
+    const resolved = engine.tickets.resolve(items, base.at, previousItems);
+    if (!resolved.ok) return refusalFactory('buy', requestId)('bad_request', resolved.refusal);
     // A retry keeps the first payment unless the client gives another.
-    const payment = request.payment ?? earlier?.payment;
-    const expects = request.expects ?? earlier?.expects;
-    const hold = request.hold ?? earlier?.hold;
+    const payment = request.payment ?? pendingBuy?.payment;
+    const expects = request.expects ?? pendingBuy?.expects;
+    const hold = request.hold ?? pendingBuy?.hold;
     const command: BuyCommand = {
       op: 'buy',
       ...base,
@@ -214,13 +213,13 @@ export class Requests implements KioskService {
       ...(payment === undefined ? {} : { payment }),
       ...(expects === undefined ? {} : { expects }),
       ...(hold === undefined ? {} : { hold }),
-      secret: randomInt(1, SECRETS_END),
-      ...this.submitter.drawer(base.clerk),
+      secret: randomInt(1, SECRET_LIMIT),
+      ...this.submitter.shiftField(base.clerk),
     };
     return this.submitBuy(command, request.timeoutMs);
   }
 
-  /** Submits a saved buy again. @param restored whether an earlier process saved it */
+  /** Submits a saved buy again. `restored` means that an earlier process saved it. */
   private async resubmitBuy(command: BuyCommand, restored: boolean): Promise<Response> {
     const { engine, driver } = this.deps;
     const { requestId } = command;
@@ -228,14 +227,14 @@ export class Requests implements KioskService {
     if (refusal !== null) return refusal;
     // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
     if (restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
-      return refusing('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
+      return refusalFactory('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
     return this.submitBuy(command);
   }
 
   private async submitBuy(command: BuyCommand, timeoutMs = BUY_TIMEOUT_MS): Promise<Response> {
     const { engine, driver } = this.deps;
     const { requestId } = command;
-    const began = performance.now();
+    const startedAt = performance.now();
     const outcome = await this.submitter.outcome(command, timeoutMs);
     if ('ok' in outcome) {
       // Explain why the reserve did not help, but keep the reason: only a refusal by the log is final.
@@ -244,15 +243,16 @@ export class Requests implements KioskService {
     if (outcome.own || !outcome.result.ok) return resultResponse('buy', requestId, outcome.result);
     // The sale was made by an earlier attempt. It may have been cancelled or voided since, in a part of the log that this kiosk does not
     // have yet, so ask a majority first.
-    const left = Math.max(0, timeoutMs - (performance.now() - began));
-    if (!(await driver.confirm(left))) return refusing('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
+    const remainingMs = Math.max(0, timeoutMs - (performance.now() - startedAt));
+    if (!(await driver.confirm(remainingMs)))
+      return refusalFactory('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
     const result = engine.escrow.ledger.knownResult(command) ?? engine.tickets.knownResult(command) ?? outcome.result;
     return resultResponse('buy', requestId, result);
   }
 
-  /** A cancellation is saved at once, and takes effect when it reaches the log. */
+  /** Cancels a request. The cancellation is saved at once, and takes effect when it is committed. */
   private async cancel({ target, timeoutMs }: CancelRequest, base: CommandBase): Promise<Response> {
-    const refuse = refusing('cancel', base.requestId);
+    const refuse = refusalFactory('cancel', base.requestId);
     if (target === base.requestId) return refuse('bad_request', messageFields('cancels_itself'));
     const refusal = await this.submitter.checkReady('cancel', base.requestId, 'known_cancelled');
     const response = refusal ?? (await this.submitter.submit({ op: 'cancel', ...base, target }, timeoutMs));
@@ -269,22 +269,22 @@ export class Requests implements KioskService {
     const cancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
     // A claim that is already in the log keeps its result.
     if (cancelled && tickets.knownResult(command) === null)
-      return refusing('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
+      return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
     return this.submitter.submit(command, timeoutMs);
   }
 
-  /** Finds the events of tickets that are given by number only. The refund is paid from the clerk's drawer. */
+  /** Voids a sale or some of its tickets, and looks up the event of any given by number only. The clerk's drawer pays the refund. */
   private async voidSale({ id: _, timeoutMs, tickets, ...fields }: VoidRequest, base: CommandBase): Promise<Response> {
-    const refuse = refusing('void', base.requestId);
+    const refuse = refusalFactory('void', base.requestId);
     const items = this.deps.engine.sale(fields.sale)?.items ?? [];
-    const named: { event: string; number: number }[] = [];
+    const resolvedTickets: { event: string; number: number }[] = [];
     for (const { event, number } of tickets ?? []) {
       const events = event === undefined ? items.filter((item) => item.tickets.includes(number)).map((item) => item.event) : [event];
       if (events.length === 0) return refuse('unknown_sale', messageFields('not_all_of_sale', fields.sale));
       if (events.length > 1) return refuse('bad_request', messageFields('which_ticket', number, fields.sale));
-      named.push({ event: events[0]!, number });
+      resolvedTickets.push({ event: events[0]!, number });
     }
-    const command = { ...fields, ...base, ...this.submitter.drawer(base.clerk), ...(tickets === undefined ? {} : { tickets: named }) };
+    const command = { ...fields, ...base, ...this.submitter.shiftField(base.clerk), ...(tickets && { tickets: resolvedTickets }) };
     return this.submitter.submit(command, timeoutMs);
   }
 
@@ -294,7 +294,7 @@ export class Requests implements KioskService {
     if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
     const resolved = deps.engine.tickets.resolve([{ n, event }], base.at);
-    if (!resolved.ok) return refusing('hold', base.requestId)('bad_request', resolved.refusal);
+    if (!resolved.ok) return refusalFactory('hold', base.requestId)('bad_request', resolved.refusal);
     const time = until.includes('T') ? until : nextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
     return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolved.items[0]!.event, until: time } }, timeoutMs);
   }
@@ -308,20 +308,20 @@ export class Requests implements KioskService {
     return result?.ok && result.op === 'hold' ? result.event : undefined;
   }
 
-  /** Hashes the PIN, which must not enter the log. */
+  /** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */
   private async changeClerk({ action, timeoutMs }: ClerkRequest, base: CommandBase): Promise<Response> {
     if (action.kind === 'add')
       return this.submitter.submit({ op: 'clerk', ...base, action: { ...action, pin: await hashPin(action.pin) } }, timeoutMs);
     const { pin, ...rest } = action;
-    const hashed = pin === undefined ? {} : { pin: await hashPin(pin) };
-    return this.submitter.submit({ op: 'clerk', ...base, action: { ...rest, ...hashed } }, timeoutMs);
+    const pinField = pin === undefined ? {} : { pin: await hashPin(pin) };
+    return this.submitter.submit({ op: 'clerk', ...base, action: { ...rest, ...pinField } }, timeoutMs);
   }
 
-  /** The default shift is the one that the clerk has open at this kiosk. */
+  /** Changes a shift. If the request names none, it uses the clerk's open shift at this kiosk. */
   private async changeShift({ action, timeoutMs }: ShiftRequest, base: CommandBase): Promise<Response> {
     if (action.kind === 'open') return this.submitter.submit({ op: 'shift', ...base, action }, timeoutMs);
-    const shift = action.shift ?? this.submitter.drawer(base.clerk).shift;
-    if (shift === undefined) return refusing('shift', base.requestId)('no_shift', messageFields('no_own_shift', base.clerk));
+    const shift = action.shift ?? this.submitter.shiftField(base.clerk).shift;
+    if (shift === undefined) return refusalFactory('shift', base.requestId)('no_shift', messageFields('no_own_shift', base.clerk));
     return this.submitter.submit({ op: 'shift', ...base, action: { ...action, shift } }, timeoutMs);
   }
 }

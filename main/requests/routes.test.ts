@@ -5,7 +5,7 @@ import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
-import { electron, reset, world } from '../window/testing/electron';
+import { electron, electronState, reset } from '../window/testing/electron';
 import { createRouter, type KioskRoutes, type RouteDeps, runningRoutes, startRoutes } from './routes';
 import type { SettingsFile } from './settings';
 import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
@@ -67,8 +67,7 @@ function routerFor(session: Session, routes = routesFor(session)) {
   );
 }
 
-/** The roles whose call reaches the handler. */
-async function admitted(name: string, argument: unknown): Promise<string> {
+async function allowedRoles(name: string, argument: unknown): Promise<string> {
   const roles: string[] = [];
   for (const [role, session] of Object.entries(ROLES)) {
     const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => roles.push(role) } })(name, argument);
@@ -78,19 +77,19 @@ async function admitted(name: string, argument: unknown): Promise<string> {
   return roles.join(' ').replace(`${clerks} locked signed_out`, 'anyone').replace(clerks, 'clerk');
 }
 
-describe.each(Object.entries(KIOSK_CASES))('%s', (name, known) => {
-  it(`is for: ${known.roles}`, async () => {
-    expect(await admitted(name, known.good)).toBe(known.roles);
+describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
+  it(`is for: ${routeCase.roles}`, async () => {
+    expect(await allowedRoles(name, routeCase.validArgument)).toBe(routeCase.roles);
   });
 
   it('refuses malformed arguments', async () => {
     const router = routerFor(signedIn(...PERMISSIONS));
-    for (const [what, argument] of [...hostileArguments(known), ['an error', new Error('name')] as const])
-      expect(await router(name, argument), what).toMatchObject({ ok: false, error: { code: 'misunderstood' } });
+    for (const [description, argument] of [...hostileArguments(routeCase), ['an error', new Error('name')] as const])
+      expect(await router(name, argument), description).toMatchObject({ ok: false, error: { code: 'misunderstood' } });
   });
 });
 
-const order = (more: object) => ({ sale: '2.1', printer: null, paper: 'ticket', ...more });
+const order = (overrides: object) => ({ sale: '2.1', printer: null, paper: 'ticket', ...overrides });
 
 it.each([
   ['print', order({ receipt: true }), 'sell reprint'],
@@ -105,7 +104,7 @@ it.each([
   ['setSetting', { printsAtOnce: true }, 'sell reprint'],
   ['approve', { request: { op: 'stop' }, approval: { clerk: 'mia', pin: '4711' } }, 'anyone'],
 ])('%s %j is for: %s', async (name, argument, roles) => {
-  expect(await admitted(name, argument)).toBe(roles);
+  expect(await allowedRoles(name, argument)).toBe(roles);
 });
 
 it('a setting cannot hide behind one that anyone may change', async () => {
@@ -153,7 +152,7 @@ it('opens only files that the kiosk has saved, and never at a locked counter', a
   for (const file of ['/bin/sh', '/data/tickets/../../bin/sh', ''])
     expect(await routerFor(session)('openFile', file)).toEqual({ ok: false, error: localized('file_not_opened', file) });
   expect(await routerFor(session, routesFor(session, 'counter'))('openFile', TICKETS)).toMatchObject({ ok: false });
-  expect(world.asked).toEqual([]);
+  expect(electronState.calls).toEqual([]);
   expect(await routerFor(session)('openFile', TICKETS)).toMatchObject({ ok: true });
-  expect(world.asked).toEqual([`open ${TICKETS}`]);
+  expect(electronState.calls).toEqual([`open ${TICKETS}`]);
 });

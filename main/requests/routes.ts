@@ -25,9 +25,9 @@ import type { SettingsFile } from './settings';
 /** What the routes need from Electron. */
 export interface Desktop {
   printWindowToPdf(): Promise<Uint8Array>;
-  /** Starts the print page ahead of its use. */
+  /** Starts the hidden print page in advance, to speed up the next print. */
   warmPrintPage(): void;
-  /** Opens a file in the desktop's program for it. Resolves with the error; '' for none. */
+  /** Opens a file in its default application. Resolves with an error message, or '' on success. */
   openPath(file: string): Promise<string>;
 }
 
@@ -46,7 +46,7 @@ export type KioskRoutes = ReturnType<typeof startRoutes> & ReturnType<typeof run
 
 const CLERK: Actor = { kind: 'clerk', approval: null };
 
-const nothing = z.void();
+const noArgument = z.void();
 const pageRequest = requestSchema.refine(
   (request) => !isChanging(request) || request.id !== undefined,
   'a change needs an id',
@@ -56,7 +56,6 @@ const printChoice = z.strictObject({ printer: z.string().min(1).max(200).nullabl
 /** Without `tickets`, all tickets of the sale are printed. */
 const printOrder = printChoice.extend({ sale: saleIdSchema, tickets: ticketsSchema.optional(), receipt: z.boolean().optional() });
 
-/** Who may change each setting. */
 const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
   language: 'anyone',
   theme: 'anyone',
@@ -65,7 +64,7 @@ const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
   printsAtOnce: PRINT_ACCESS,
   gate: ['admit'],
 };
-const oneSetting = settingsSchema
+const singleSettingSchema = settingsSchema
   .partial()
   .refine((change) => Object.keys(change).length === 1 && !Object.values(change).includes(undefined), 'change one setting') as z.ZodType<
   Partial<Settings>
@@ -73,43 +72,43 @@ const oneSetting = settingsSchema
 
 /** The routes that the page needs for its first render. They are served while the kiosk is still starting. */
 export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' | 'session'>, settings: SettingsFile, mode: WindowMode) {
-  let kept = { till: EMPTY_TILL, clerk: '' };
+  let savedTill = { till: EMPTY_TILL, clerk: '' };
   return {
-    view: route('anyone', nothing, () => redact(service.view())),
-    windowMode: route('anyone', nothing, () => mode),
-    settings: route('anyone', nothing, () => settings.get()),
+    view: route('anyone', noArgument, () => redact(service.view())),
+    windowMode: route('anyone', noArgument, () => mode),
+    settings: route('anyone', noArgument, () => settings.get()),
     setSetting: route(
       (change) => SETTING_ACCESS[Object.keys(change)[0] as keyof Settings],
-      oneSetting,
+      singleSettingSchema,
       (change) => settings.set({ ...settings.get(), ...change }),
     ),
     /** The next clerk takes over the cart, but not the open sale. */
     till: route(
       ['sell'],
-      nothing,
-      (): Till => (kept.clerk === session.clerk?.id ? kept.till : { ...kept.till, pending: null, last: null }),
+      noArgument,
+      (): Till => (savedTill.clerk === session.clerk?.id ? savedTill.till : { ...savedTill.till, pending: null, last: null }),
     ),
     keepTill: route(['sell'], tillSchema, (till) => {
-      kept = { till, clerk: session.clerk!.id };
+      savedTill = { till, clerk: session.clerk!.id };
     }),
   } satisfies RouteTable;
 }
 
-/** All other routes. Each row says who may call it, what it takes, and what it does. */
+/** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, pages, mode }: RouteDeps) {
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
-  let exported: { readonly file: string; readonly clerk: string } | null = null;
+  let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const clerk = () => session.clerk!.id;
   /** Clerks see their own actions, and managers see all. Whoever sells also sees open sales, because that customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
     owner === clerk() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   const findSale = (id: string) => {
-    const found = service.sale(id);
-    if (found === null) throw appError('not_committed', id);
-    return found;
+    const sale = service.sale(id);
+    if (sale === null) throw appError('not_committed', id);
+    return sale;
   };
-  /** Whoever sells may print originals. A copy needs the permission to reprint. */
+  /** Returns the access rule for a print: sellers may print originals, but a copy needs the reprint permission. */
   const printAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const { items = [], receipts = 0 } = service.sale(id) ?? {};
     const claimed = items.flatMap(({ event, tickets: numbers, printed }) =>
@@ -121,10 +120,10 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
   const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
 
   return {
-    /** Also unlocks the screen. */
-    signIn: route('anyone', signInSchema, (who) => session.signIn(who.clerk, who.pin)),
-    signOut: route('clerk', nothing, () => session.signOut()),
-    lock: route('anyone', nothing, () => session.lock()),
+    /** Signing in also unlocks a locked screen. */
+    signIn: route('anyone', signInSchema, (credentials) => session.signIn(credentials.clerk, credentials.pin)),
+    signOut: route('clerk', noArgument, () => session.signOut()),
+    lock: route('anyone', noArgument, () => session.lock()),
 
     /** Each command has a permission of its own (shared/commands), which the session checks. */
     execute: route('clerk', pageRequest, (request) => service.handle(request, CLERK)),
@@ -137,7 +136,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     console: route(['kiosks'], z.string().max(2_000), (line) =>
       runLine((request, onProgress) => service.handle(request, CLERK, onProgress), line, service.currency),
     ),
-    actions: route('clerk', nothing, () => actions.view(isVisible)),
+    actions: route('clerk', noArgument, () => actions.view(isVisible)),
     /** The clerk has seen the outcome of this action. Returns the remaining actions. */
     acknowledge: route('clerk', requestIdSchema, (id) => {
       actions.acknowledge(id, isVisible);
@@ -145,18 +144,17 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     }),
 
     /** Whether a majority confirms that this kiosk is up to date; if not, the age of its data. */
-    freshness: route('anyone', nothing, async () => {
-      const shown = await service.handle({ op: 'show', last: 1 }, { kind: 'operator' });
-      return shown.ok && shown.op === 'show' ? { confirmed: shown.confirmed, ageSeconds: shown.ageSeconds ?? 0 } : null;
+    freshness: route('anyone', noArgument, async () => {
+      const response = await service.handle({ op: 'show', last: 1 }, { kind: 'operator' });
+      return response.ok && response.op === 'show' ? { confirmed: response.confirmed, ageSeconds: response.ageSeconds ?? 0 } : null;
     }),
     log: route(['kiosks'], z.strictObject({ from: slotSchema, limit: z.int().min(1).max(500) }), ({ from, limit }) =>
       service.log(from, limit),
     ),
-    membershipChanges: route(['kiosks'], nothing, () => reports.membershipChanges()),
+    membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
-    /** What is left to refund of cancelled events. */
-    refunds: route(SALES_ACCESS, nothing, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
+    refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
     /** The shifts below number `before`, newest first. Without the permission for reports, only the clerk's own. */
     shifts: route(
@@ -167,17 +165,16 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     ),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
-      const by = clerk();
-      const written = await writeExport(exportFolder, await reports.exportCsv(query, pages().language));
-      exported = { file: written.file, clerk: by };
-      return written;
+      const clerkId = clerk();
+      const result = await writeExport(exportFolder, await reports.exportCsv(query, pages().language));
+      lastExport = { file: result.file, clerk: clerkId };
+      return result;
     }),
     /** Saves the report on the screen under this name, and returns the path. */
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
-      exported = { clerk: clerk(), file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
-      return exported.file;
+      lastExport = { clerk: clerk(), file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
+      return lastExport.file;
     }),
-    /** Opens an export or a PDF of tickets in the desktop's program for it. */
     openFile: route(
       (file) => {
         const job = jobOfFile(file);
@@ -187,18 +184,18 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       z.string().max(4_096),
       async (file) => {
         // Opening any other path could start a program. In kiosk mode, even the viewer would let the clerk escape to the desktop.
-        const allowed = mode !== 'counter' && (jobOfFile(file) !== undefined || (file === exported?.file && clerk() === exported.clerk));
+        const allowed =
+          mode !== 'counter' && (jobOfFile(file) !== undefined || (file === lastExport?.file && clerk() === lastExport.clerk));
         if (!allowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
       },
     ),
 
-    /** Previews of a sale's tickets. */
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
-      // Somebody who looks at tickets will probably print them.
+      // A preview is usually followed by a print.
       desktop.warmPrintPage();
       const deps = pages();
       const mayReprint = allows(session.view(), ['reprint']);
-      // The preview of a printed ticket is as good as a copy.
+      // A preview with a valid code could serve as a copy, so printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
         mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
       return ticketDocuments(findSale(id), { ...deps, encodeTicket });
@@ -209,23 +206,22 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       printOrder,
       (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: clerk() }),
     ),
-    /** A clerk's decision about a job in the queue. */
     printAnswer: route(
-      ({ id, answer: response }) => {
+      ({ id, answer: decision }) => {
         const job = queue.find(id);
         // Clerks may always finish their own failed print.
-        return response === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
+        return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
       z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_DECISIONS) }),
-      ({ id, answer: response }) => queue.decide(id, response),
+      ({ id, answer: decision }) => queue.decide(id, decision),
     ),
     printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
-    printQueue: route(PRINT_ACCESS, nothing, () => queue.view()),
-    openSales: route(PRINT_ACCESS, nothing, () => openSales.view()),
-    /** The open sales in full. The page asks for them only while it lists them. */
-    openSaleDetails: route(PRINT_ACCESS, nothing, () => {
+    printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
+    openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
+    /** Returns the details of the open sales. The page requests them only while the list is visible. */
+    openSaleDetails: route(PRINT_ACCESS, noArgument, () => {
       const { unprinted, elsewhere } = openSales.view();
       return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
     }),
@@ -257,7 +253,7 @@ function redact(view: KioskView): KioskView {
 /** Responds to one call of a page. Never throws. */
 export type Router = (name: unknown, argument: unknown) => Promise<IpcReply>;
 
-/** Makes a row of a route table. The schema gives the argument its type. */
+/** Defines a route. The argument's type is inferred from the schema. */
 export function route<Argument, Result>(
   access: Route<NoInfer<Argument>>['access'],
   schema: z.ZodType<Argument>,
@@ -274,14 +270,15 @@ export function createRouter(routes: RouteTable, session: () => Parameters<typeo
     const parsed = schema.safeParse(isPlainData(argument) ? argument : null);
     if (!parsed.success) return { ok: false, error: localized('misunderstood', parsed.error.issues.map(describeIssue).join('; ')) };
     const data = parsed.data as never;
-    const who = session();
+    const currentSession = session();
     try {
-      if (allows(who, typeof access === 'function' ? access(data) : access)) return { ok: true, value: await handle(data) };
+      if (allows(currentSession, typeof access === 'function' ? access(data) : access)) return { ok: true, value: await handle(data) };
     } catch (error) {
       log(`${name} failed: ${(error as Error).message}`);
       return { ok: false, error: describeError(error) };
     }
-    return { ok: false, error: who.state === 'locked' || who.state === 'signed_out' ? localized(who.state) : localized('no_permission') };
+    const { state } = currentSession;
+    return { ok: false, error: localized(state === 'locked' || state === 'signed_out' ? state : 'no_permission') };
   };
 }
 

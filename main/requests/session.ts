@@ -17,12 +17,10 @@ import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import { PinThrottle, verifyPin } from './pins';
 
-/** The interval between attempts to set up the demo's clerk. */
 const DEMO_RETRY_MS = 250;
 
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
-  /** This is a demo site. */
   readonly demo: boolean;
   readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
   readonly driver: Pick<Driver, 'confirm' | 'now'>;
@@ -37,15 +35,15 @@ export interface ClerkSessionDeps {
 const OPERATOR_VIEW: ClerkView = { id: OPERATOR, name: 'Operator', permissions: PERMISSIONS, active: true };
 
 /** A request that may be executed, in the name of its clerk. */
-interface Allowed {
+interface AuthorizedRequest {
   readonly request: Request;
   /** The manager whose PIN allowed it. */
   readonly approver?: string;
 }
 
-interface SignedIn {
+interface SignInState {
   readonly clerk: string;
-  /** The hash of the clerk's PIN at the time. */
+  /** The clerk's PIN hash at sign-in. If the PIN changes, the session ends. */
   readonly pinKey: string | undefined;
   readonly locked: boolean;
 }
@@ -55,15 +53,15 @@ interface SignedIn {
  * clerk, a restarted kiosk asks for a PIN.
  */
 export class ClerkSession {
-  private signedIn: SignedIn | null = null;
-  private readonly gate: PinThrottle;
-  private checking: Promise<void> = Promise.resolve();
+  private signedIn: SignInState | null = null;
+  private readonly throttle: PinThrottle;
+  private pinCheckQueue: Promise<void> = Promise.resolve();
   /** True once a confirmed read has shown that the site has no clerks. Any that are added later arrive through the log. */
-  private knownToBeNew = false;
-  private learning = false;
+  private noClerksConfirmed = false;
+  private isCheckingClerks = false;
 
   constructor(private readonly deps: ClerkSessionDeps) {
-    this.gate = new PinThrottle(() => deps.driver.now());
+    this.throttle = new PinThrottle(() => deps.driver.now());
   }
 
   view(): SessionView {
@@ -78,11 +76,11 @@ export class ClerkSession {
     return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.findShift(clerk.id), clerks, demo };
   }
 
-  /** Also unlocks the screen, for the same or another clerk. */
+  /** Signs a clerk in. This also unlocks a locked screen, even if another clerk locked it. */
   async signIn(id: string, pin: string): Promise<SignIn> {
-    const checked = await this.checkPin(id, pin);
-    if (checked.ok) this.enter(id);
-    return checked;
+    const result = await this.checkPin(id, pin);
+    if (result.ok) this.startSession(id);
+    return result;
   }
 
   signOut(): void {
@@ -97,33 +95,34 @@ export class ClerkSession {
     this.deps.feed.changedUrgently();
   }
 
-  /** Whether the clerk may do this, or a manager allows it with a PIN. */
-  async check(request: Request, approval: Approval | null): Promise<Allowed | Refusal> {
+  /** Authorizes a request by the clerk's permissions or a manager's approval, or else returns a refusal. */
+  async check(request: Request, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
     const { state, clerk } = this.view();
     const { op } = request;
     if (state === 'set_up') {
-      const open = ALWAYS_OPEN.has(op) || (await this.isNew()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
-      if (open) return { request: withClerk(request, OPERATOR) };
+      const isAllowed = ALWAYS_ALLOWED.has(op) || (await this.confirmNoClerks()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
+      if (isAllowed) return { request: withClerk(request, OPERATOR) };
       // The site has clerks by now, or this kiosk may not know them yet (it is new, or was away).
-      return refused(request, 'signed_out', this.clerks.length === 0 ? unconfirmed(request) : messageFields('signed_out'));
+      return refusal(request, 'signed_out', this.clerks.length === 0 ? explainUnknownClerks(request) : messageFields('signed_out'));
     }
     // Leaving kiosk mode takes a PIN with permission, also on a locked screen or with nobody signed in.
-    if (op === 'stop' && approval !== null) return this.approved(request, 'kiosks', approval);
-    if (clerk === null) return refused(request, 'signed_out', messageFields('signed_out'));
-    if (state === 'locked') return refused(request, 'signed_out', messageFields('locked'));
-    const own = withClerk(request, clerk.id);
-    const needed = this.needed(request, clerk.id);
-    if (needed === 'operator')
-      return refused(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
-    if (needed === 'clerk' || clerk.permissions.includes(needed)) return this.drawerRefusal(request, clerk) ?? { request: own };
+    if (op === 'stop' && approval !== null) return this.checkApproval(request, 'kiosks', approval);
+    if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
+    if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
+    const clerkRequest = withClerk(request, clerk.id);
+    const permission = this.findRequiredPermission(request, clerk.id);
+    if (permission === 'operator')
+      return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
+    if (permission === 'clerk' || clerk.permissions.includes(permission))
+      return this.drawerRefusal(request, clerk) ?? { request: clerkRequest };
     // Check the drawer before asking for a manager's PIN, and again afterwards, because it may have been closed meanwhile.
-    const early = op === 'void' ? this.drawerRefusal(request, clerk) : null;
-    if (early !== null) return early;
-    const approved = await this.approved(own, needed, approval);
-    return 'ok' in approved ? approved : (this.drawerRefusal(request, clerk) ?? approved);
+    const earlyRefusal = op === 'void' ? this.drawerRefusal(request, clerk) : null;
+    if (earlyRefusal !== null) return earlyRefusal;
+    const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
+    return 'ok' in approvalResult ? approvalResult : (this.drawerRefusal(request, clerk) ?? approvalResult);
   }
 
-  private needed(request: Request, id: string): RequiredPermission {
+  private findRequiredPermission(request: Request, id: string): RequiredPermission {
     const { permission } = findDefinition(request.op);
     if (typeof permission !== 'function') return permission;
     return permission(request as never, {
@@ -133,17 +132,17 @@ export class ClerkSession {
     });
   }
 
-  /** The first manager of a new site is signed in at once. */
+  /** Signs in the first manager of a new site as soon as that clerk is created. */
   onResponse(response: Response): void {
-    if (this.signedIn === null && response.ok && response.op === 'clerk') this.enter(response.clerk);
+    if (this.signedIn === null && response.ok && response.op === 'clerk') this.startSession(response.clerk);
   }
 
-  /** Who uses the window; null if nobody is signed in or the screen is locked. */
+  /** The active clerk, or null if nobody is signed in or the screen is locked. */
   get clerk(): ClerkView | null {
     return activeClerk(this.view());
   }
 
-  /** The window is open. In a demo it begins with a signed-in clerk, as soon as the site has a majority. */
+  /** Called when the window opens. On a demo site it signs in the demo clerk as soon as there is a majority. */
   open(): void {
     if (this.deps.demo) void this.openDemo();
   }
@@ -161,12 +160,12 @@ export class ClerkSession {
     const command = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
     if (this.deps.engine.tickets.clerks.get(id) === undefined) {
       // All kiosks of the demo use one request id, so only one clerk is created.
-      const made = await command({
+      const response = await command({
         op: 'clerk',
         action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
         id: 'demo-clerk',
       });
-      if (!made.ok) return false;
+      if (!response.ok) return false;
     }
     if (this.findShift(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
     this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
@@ -182,78 +181,76 @@ export class ClerkSession {
     return this.deps.engine.findOpenShift(clerk);
   }
 
-  /** A refusal if the request moves cash and this clerk has no open drawer here. */
+  /** Returns a refusal if the request needs a cash drawer and the clerk has none open at this kiosk. */
   private drawerRefusal(request: Request, { id, name }: ClerkView): Refusal | null {
     if ((request.op !== 'buy' && request.op !== 'void') || this.findShift(id) !== null) return null;
-    if (request.op === 'buy') return refused(request, 'no_shift', messageFields('drawer_closed', name));
+    if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed', name));
     const sale = this.deps.engine.tickets.sale(request.sale);
-    const cash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
-    return cash ? refused(request, 'no_shift', messageFields('cash_back_drawer', name)) : null;
+    const refundsCash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
+    return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer', name)) : null;
   }
 
   private pinKey(clerk: string): string | undefined {
     return this.deps.engine.tickets.clerks.get(clerk)?.pin.key;
   }
 
-  private enter(clerk: string): void {
+  private startSession(clerk: string): void {
     this.signedIn = { clerk, pinKey: this.pinKey(clerk), locked: false };
     this.deps.feed.changedUrgently();
   }
 
-  /** No clerks are known here, but the site may have some. */
+  /** True if this kiosk knows no clerks, but no majority has confirmed yet that the site has none. */
   get unsure(): boolean {
-    return !this.knownToBeNew && this.clerks.length === 0;
+    return !this.noClerksConfirmed && this.clerks.length === 0;
   }
 
   /** Finds out early whether the site has clerks, so that the first sale does not have to wait. Called when a leader is reached. */
   learn(): void {
-    if (this.learning || !this.unsure) return;
-    this.learning = true;
-    setImmediate(() => void this.isNew().finally(() => (this.learning = false)));
+    if (this.isCheckingClerks || !this.unsure) return;
+    this.isCheckingClerks = true;
+    setImmediate(() => void this.confirmNoClerks().finally(() => (this.isCheckingClerks = false)));
   }
 
-  /** Whether the whole site has no clerks, not only the log known here. */
-  private async isNew(): Promise<boolean> {
-    this.knownToBeNew ||= (await this.deps.driver.confirm()) && this.clerks.length === 0;
-    return this.knownToBeNew && this.clerks.length === 0;
+  private async confirmNoClerks(): Promise<boolean> {
+    this.noClerksConfirmed ||= (await this.deps.driver.confirm()) && this.clerks.length === 0;
+    return this.noClerksConfirmed && this.clerks.length === 0;
   }
 
   /** Checks one PIN at a time, because parallel attempts would bypass the backoff. */
   private checkPin(id: string, pin: string): Promise<SignIn> {
-    const checked = this.checking.then(() => this.checkPinNow(id, pin));
-    this.checking = checked.then(() => undefined);
-    return checked;
+    const result = this.pinCheckQueue.then(() => this.checkPinNow(id, pin));
+    this.pinCheckQueue = result.then(() => undefined);
+    return result;
   }
 
   private async checkPinNow(id: string, pin: string): Promise<SignIn> {
     const clerk = this.deps.engine.tickets.clerks.get(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
-    const waiting = this.gate.waitMs(id);
-    if (waiting > 0) return tooManyTries(waiting);
-    const right = await verifyPin(pin, clerk.pin);
-    const waitMs = this.gate.recordAttempt(id, right);
-    if (right) return { ok: true };
+    const remainingMs = this.throttle.waitMs(id);
+    if (remainingMs > 0) return tooManyTries(remainingMs);
+    const isCorrect = await verifyPin(pin, clerk.pin);
+    const waitMs = this.throttle.recordAttempt(id, isCorrect);
+    if (isCorrect) return { ok: true };
     return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
-  /** Checks the PIN of a manager who allows what the clerk may not do without approval. */
-  private async approved(request: Request, needed: Permission, approval: Approval | null): Promise<Allowed | Refusal> {
-    if (approval === null) return { ...refused(request, 'not_permitted', messageFields('not_permitted', needed)), needs: needed };
-    const checked = await this.checkPin(approval.clerk, approval.pin);
-    if (!checked.ok) return refused(request, 'wrong_pin', checked);
-    if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(needed) !== true)
-      return refused(request, 'not_permitted', messageFields('may_not_allow', approval.clerk));
+  private async checkApproval(request: Request, permission: Permission, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
+    if (approval === null) return { ...refusal(request, 'not_permitted', messageFields('not_permitted', permission)), needs: permission };
+    const result = await this.checkPin(approval.clerk, approval.pin);
+    if (!result.ok) return refusal(request, 'wrong_pin', result);
+    if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(permission) !== true)
+      return refusal(request, 'not_permitted', messageFields('may_not_allow', approval.clerk));
     return { request, approver: approval.clerk };
   }
 }
 
 /** Allowed before it is known whether the site has clerks. */
-const ALWAYS_OPEN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
+const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
 /** Also allowed before that is known, because they can't succeed without a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
-/** A recovery is for a site without a majority, which can't confirm its clerks. So the operator has to do it from a client. */
-function unconfirmed({ op }: Request): MessageFields {
+/** Explains the refusal. Without a majority the clerks can't be confirmed, so a recovery must come from the command-line client. */
+function explainUnknownClerks({ op }: Request): MessageFields {
   return op === 'recover' ? messageFields('recover_by_client') : messageFields('clerks_unknown');
 }
 
@@ -271,7 +268,7 @@ function tooManyTries(waitMs: number): SignIn {
   return { ok: false, reason: 'wait', ...messageFields('pin_wait', seconds), waitMs };
 }
 
-function refused(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
+function refusal(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
   return {
     ok: false,
     op: request.op,

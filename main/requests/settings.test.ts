@@ -17,41 +17,32 @@ describe('settings of the window', () => {
     const file = path.join(folder, 'window.db');
     const first = await SettingsFile.open(folder, () => undefined);
     expect(first.get()).toEqual(DEFAULT_SETTINGS);
-    const chosen = { ...DEFAULT_SETTINGS, printsAtOnce: true };
-    expect((await SettingsFile.open(folder, () => undefined, chosen)).get()).toEqual(chosen);
-    await Promise.all([
-      first.set({ ...DEFAULT_SETTINGS, theme: 'dark' }),
-      first.set({ language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null }),
-    ]);
-    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual({
-      language: 'de',
-      theme: 'contrast',
-      lockMinutes: 9,
-      printsAtOnce: false,
-      sound: true,
-      gate: null,
-    });
+    const defaults = { ...DEFAULT_SETTINGS, printsAtOnce: true };
+    expect((await SettingsFile.open(folder, () => undefined, defaults)).get()).toEqual(defaults);
+    const latest = { language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null } as const;
+    await Promise.all([first.set({ ...DEFAULT_SETTINGS, theme: 'dark' }), first.set(latest)]);
+    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual(latest);
     expectMode(await stat(file), 0o600);
   });
 
   it('are read from the file of an older program', async () => {
     const file = path.join(folder, 'window.json');
-    const { sound: _, ...older } = { ...DEFAULT_SETTINGS, language: 'de' };
-    await writeFile(file, JSON.stringify(older));
+    const { sound: _, ...oldSettings } = { ...DEFAULT_SETTINGS, language: 'de' };
+    await writeFile(file, JSON.stringify(oldSettings));
     expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
   });
 
   it('fall back to the defaults if the file is invalid or the folder can not be written', async () => {
     const file = path.join(folder, 'window.json');
     await writeFile(file, '{"language":"fr"}');
-    const said: string[] = [];
-    const settings = await SettingsFile.open(folder, (line) => said.push(line));
+    const logLines: string[] = [];
+    const settings = await SettingsFile.open(folder, (line) => logLines.push(line));
     expect(settings.get()).toEqual(DEFAULT_SETTINGS);
-    expect(said.join()).toContain('be read by this version');
+    expect(logLines.join()).toContain('be read by this version');
     await rm(folder, { recursive: true });
     await writeFile(folder, 'a file');
     await settings.set({ ...DEFAULT_SETTINGS, language: 'de' });
     expect(settings.get().language).toBe('de');
-    expect(said.join()).toContain('could not write the settings');
+    expect(logLines.join()).toContain('could not write the settings');
   });
 });

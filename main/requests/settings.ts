@@ -29,7 +29,6 @@ export class SettingsFile {
     return this.current;
   }
 
-  /** Calls the listener after each change. */
   subscribe(listener: () => void): void {
     this.listeners.push(listener);
   }

@@ -27,49 +27,49 @@ function openSite() {
       apply({ op: 'print', sale, tickets });
       apply({ op: 'confirm', sale, tickets: tickets.slice(0, confirmed) });
     },
-    listed: () => index.list().map(({ sale }) => sale),
+    listSales: () => index.list().map(({ sale }) => sale),
   };
 }
 
 describe('unprinted sales (S23)', () => {
-  it.each([true, false])('stay listed until they are printed, given back or for a cancelled event (listed before: %s)', (early) => {
-    const { apply, sell, print, listed } = openSite();
+  it.each([true, false])('stay listed until they are printed, given back or for a cancelled event (listed before: %s)', (listedBefore) => {
+    const { apply, sell, print, listSales } = openSite();
     const sales = [sell(1), sell(2), sell(1), sell(1), sell(1, '1 gala'), sell(3, '1 gala + 1 match')] as const;
-    const [, half, printed, voided, , mixed] = sales;
-    if (early) expect(listed()).toEqual(sales.toReversed());
+    const [, halfPrinted, printed, voided, , mixed] = sales;
+    if (listedBefore) expect(listSales()).toEqual(sales.toReversed());
     apply({ op: 'cancel', target: 'r2' });
-    print(half, 1);
+    print(halfPrinted, 1);
     print(printed);
     apply({ op: 'void', sale: voided });
     apply({ op: 'event', action: { kind: 'cancel', event: 'gala' } });
-    expect(listed()).toEqual([mixed, half]);
+    expect(listSales()).toEqual([mixed, halfPrinted]);
   });
 
   it('are found in a snapshot', () => {
-    const { engine, sell, listed } = openSite();
+    const { engine, sell, listSales } = openSite();
     const first = sell(1);
-    expect(listed()).toEqual([first]);
+    expect(listSales()).toEqual([first]);
     const second = sell(2);
     engine.tickets = new Tickets(engine.tickets.snapshot());
-    expect(listed()).toEqual([second, first]);
+    expect(listSales()).toEqual([second, first]);
   });
 
   it('are limited for each kiosk, and an older one moves up when a newer one is printed', () => {
-    const { sell, print, listed } = openSite();
-    const other = sell(2);
-    const own = Array.from({ length: UNPRINTED_LISTED_MAX + 1 }, () => sell(1)).reverse();
-    expect(listed()).toEqual([...own.slice(0, -1), other]);
-    print(own[0]!);
-    expect(listed()).toEqual([...own.slice(1), other]);
+    const { sell, print, listSales } = openSite();
+    const remoteSale = sell(2);
+    const localSales = Array.from({ length: UNPRINTED_LISTED_MAX + 1 }, () => sell(1)).reverse();
+    expect(listSales()).toEqual([...localSales.slice(0, -1), remoteSale]);
+    print(localSales[0]!);
+    expect(listSales()).toEqual([...localSales.slice(1), remoteSale]);
   });
 
   it('cost the same to list, however many there are', () => {
-    const { engine, sell, listed } = openSite();
+    const { engine, sell, listSales } = openSite();
     for (let count = 0; count < 10 * UNPRINTED_LISTED_MAX; count += 1) sell(1);
-    listed();
+    listSales();
     sell(1);
     const [checked, decoded] = [vi.spyOn(engine.tickets.sales, 'kioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'at')];
-    listed();
+    listSales();
     expect([checked.mock.calls.length, decoded.mock.calls.length]).toEqual([1, UNPRINTED_LISTED_MAX]);
   });
 });

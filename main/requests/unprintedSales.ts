@@ -14,7 +14,7 @@ const LOOK_BACK_SALES = 20_000;
 export class UnprintedSales {
   /** For each kiosk, the rows in the table of sales that were unprinted when last checked, oldest first. */
   private readonly rows = new Map<KioskId, number[]>();
-  private indexed: Tickets | null = null;
+  private indexedState: Tickets | null = null;
   private nextRow = 0;
 
   constructor(private readonly engine: Pick<Engine, 'tickets'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
@@ -28,23 +28,23 @@ export class UnprintedSales {
       .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: sale.kiosk }));
   }
 
-  /** Also removes the rows that it passes over. A sale that no longer needs printing will never need it again. */
+  /** Returns the newest unprinted sales among `rows`, and drops the rows it skips, since those never need printing again. */
   private findNewest(rows: number[]) {
-    const found = [];
-    while (rows.length > 0 && found.length < UNPRINTED_LISTED_MAX) {
+    const sales = [];
+    while (rows.length > 0 && sales.length < UNPRINTED_LISTED_MAX) {
       const sale = this.engine.tickets.sales.at(rows.pop()!);
-      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findMarks(saleId(sale)) })) found.push(sale);
+      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findMarks(saleId(sale)) })) sales.push(sale);
     }
-    rows.push(...found.map(({ row }) => row).reverse());
-    return found;
+    rows.push(...sales.map(({ row }) => row).reverse());
+    return sales;
   }
 
   private catchUp(): void {
     const { tickets } = this.engine;
     const { sales } = tickets;
     // A snapshot from another kiosk replaces the whole state.
-    if (tickets !== this.indexed) {
-      this.indexed = tickets;
+    if (tickets !== this.indexedState) {
+      this.indexedState = tickets;
       this.rows.clear();
       this.nextRow = Math.max(sales.first, sales.count - LOOK_BACK_SALES);
     }

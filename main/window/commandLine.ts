@@ -1,10 +1,9 @@
-/** This switch runs one of the operator's programs instead of a kiosk. */
 const TOOL_SWITCH = '--tool';
 
 /** Returns the arguments for one of the operator's programs, or null to run a kiosk. */
 export function toolArguments(argv: readonly string[]): readonly string[] | null {
-  const at = argv.indexOf(TOOL_SWITCH);
-  return at === -1 ? null : argv.slice(at + 1);
+  const index = argv.indexOf(TOOL_SWITCH);
+  return index === -1 ? null : argv.slice(index + 1);
 }
 
 /**
@@ -12,6 +11,6 @@ export function toolArguments(argv: readonly string[]): readonly string[] | null
  * Electron 36 it holds only Chromium's own switches, and it changes paths to lower case.
  */
 export function switchValue(name: string): string {
-  const start = `--${name}=`;
-  return process.argv.findLast((argument) => argument.startsWith(start))?.slice(start.length) ?? '';
+  const prefix = `--${name}=`;
+  return process.argv.findLast((argument) => argument.startsWith(prefix))?.slice(prefix.length) ?? '';
 }

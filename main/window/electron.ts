@@ -10,14 +10,14 @@ export const { app, BrowserWindow, dialog, ipcMain, Menu, nativeTheme, powerMoni
 export const workArea = () => electron.screen.getPrimaryDisplay().workArea;
 export type BrowserWindow = Electron.BrowserWindow;
 
-const OPEN_MS = 5_000;
+const OPEN_TIMEOUT_MS = 5_000;
 
 /**
  * Opens a file in the desktop's program for it. Resolves with the error; '' for none. A timeout is no error: failures are reported at once,
  * but some desktops report success only when the viewer is closed.
  */
 export function openPath(file: string): Promise<string> {
-  return withTimeout(electron.shell.openPath(file), OPEN_MS, 'the viewer').catch((error: Error) =>
+  return withTimeout(electron.shell.openPath(file), OPEN_TIMEOUT_MS, 'the viewer').catch((error: Error) =>
     error instanceof TimeoutError ? '' : error.message,
   );
 }

@@ -21,18 +21,18 @@ failStop();
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
 /** Returns the arguments after the app's own path. Only an unpacked app has its path on the command line. */
-function ownArguments(): readonly string[] {
+function appArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
-  const at = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());
-  return process.argv.slice(at + 1);
+  const appPathIndex = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());
+  return process.argv.slice(appPathIndex + 1);
 }
 
 /** Runs a kiosk with its window. A step that returns null has already begun to end the process. */
 async function runKiosk(argv: readonly string[]): Promise<void> {
   setupApp();
-  const unsafe = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
-  if (app.isPackaged && unsafe !== undefined)
-    return exitWithError(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
+  const flag = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
+  if (app.isPackaged && flag !== undefined)
+    return exitWithError(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${flag}`);
 
   // The threads share their environment, because `openWindow` may change TMPDIR.
   const worker = new Worker(buildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
@@ -50,9 +50,9 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
   await startKioskInWorker(worker, kiosk, window);
 }
 
-/** Makes the settings that Electron accepts only before it is ready, and limits the time that quitting may take. */
+/** Applies the settings that Electron accepts only before it is ready, and sets a deadline for quitting. */
 function setupApp(): void {
-  // The processor draws forms and lists as fast as a graphics card, whose driver takes time and can fail.
+  // Software rendering is fast enough for forms and lists, and GPU drivers are slow to start and can fail.
   app.disableHardwareAcceleration();
   registerScheme();
   disableChromiumNetwork();
@@ -60,13 +60,12 @@ function setupApp(): void {
   app.on('quit', (_event, status) => limitShutdown(status));
 }
 
-/** Runs one of the operator's programs in this process, without a window. */
 async function runProgram(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(homeFolder(), 'tools'));
   const { runTool } = await import('../cli/tool');
   app.exit(await runTool(argv));
 }
 
-const tool = toolArguments(ownArguments());
-if (tool === null) void runKiosk(ownArguments());
+const tool = toolArguments(appArguments());
+if (tool === null) void runKiosk(appArguments());
 else void runProgram(tool);

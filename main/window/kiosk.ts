@@ -27,7 +27,6 @@ import type { KioskThread, MainThread } from './worker';
  * limit. Arguments and results are copied; an error keeps its message but not its class.
  */
 
-/** Which kiosk to run. */
 export interface KioskSetup {
   readonly args: KioskArguments;
   /** Null if the command line names the kiosk. */
@@ -36,14 +35,14 @@ export interface KioskSetup {
 
 /** Returns the kiosk on the command line, or the installed one. If there is none, it returns null and ends the process. */
 export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
-  const read = readKioskArguments(argv);
-  if (read.ok) return { args: read.value, installation: null };
-  if (read.unnamed === null || !isInstalled()) {
-    exitWithError(read.message);
+  const parsed = readKioskArguments(argv);
+  if (parsed.ok) return { args: parsed.value, installation: null };
+  if (parsed.unnamed === null || !isInstalled()) {
+    exitWithError(parsed.message);
     return null;
   }
   const { findInstalledKiosk } = await import('./setup/machineSetup');
-  return findInstalledKiosk(argv, read.unnamed);
+  return findInstalledKiosk(argv, parsed.unnamed);
 }
 
 /** Opens the window of a kiosk that `peekWindowSpec` could not find. If that fails, it returns null and ends the process. */
@@ -62,20 +61,20 @@ export async function openWindowFor({ args, installation }: KioskSetup): Promise
 export async function startKioskInWorker(
   worker: Worker,
   { args, installation: installed }: KioskSetup,
-  opened: KioskWindow,
+  kioskWindow: KioskWindow,
 ): Promise<void> {
-  const { window, ipc } = opened;
+  const { window, ipc } = kioskWindow;
   const mode = windowMode(installed);
   let { rejoin } = args;
   // After a failed attempt, the page keeps showing the error until a later one has succeeded.
-  const isShown = () => opened.failure === null;
+  const showsKiosk = () => kioskWindow.failure === null;
   const stop = () => {
-    opened.mayClose = true;
+    kioskWindow.mayClose = true;
     limitShutdown();
     void kiosk.stop();
   };
   const functions: MainThread = {
-    ...createDesktop(opened),
+    ...createDesktop(kioskWindow),
     log,
     onFolder(folder) {
       // Another attempt must not quarantine the data again.
@@ -83,10 +82,10 @@ export async function startKioskInWorker(
       attachLogFile(new LogFile(folder));
     },
     onStartRoutes(routes) {
-      if (isShown()) ipc.serve(kiosk.call, routes);
+      if (showsKiosk()) ipc.serve(kiosk.call, routes);
     },
     onUpdate(route, update) {
-      if (isShown()) ipc.send(route, update);
+      if (showsKiosk()) ipc.send(route, update);
       void updatePicture?.();
     },
     onMenuTexts(texts) {
@@ -95,7 +94,7 @@ export async function startKioskInWorker(
     },
     onStopping: limitShutdown,
     onStopped(status) {
-      opened.mayClose = true;
+      kioskWindow.mayClose = true;
       limitShutdown(status);
       flushLog();
       // After a broken invariant, end at once. `app.exit` would let Chromium clean up first.
@@ -113,16 +112,16 @@ export async function startKioskInWorker(
 
   const systemLanguage = matchLanguage(app.getLocale());
   const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });
-  let started = await start();
-  while (!started.ok) {
-    if (installed === null && started.said.code !== 'file_failed') return exitWithError(started.message);
-    await showStartFailure(opened, started.said);
-    started = await start();
+  let startResult = await start();
+  while (!startResult.ok) {
+    if (installed === null && startResult.said.code !== 'file_failed') return exitWithError(startResult.message);
+    await showStartFailure(kioskWindow, startResult.said);
+    startResult = await start();
   }
 
-  // The kiosk outlives a start script that was killed.
+  // If the start script is killed, stdout breaks. That must not end the kiosk.
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
-  opened.stop = stop;
+  kioskWindow.stop = stop;
   app.on('before-quit', (event) => {
     event.preventDefault();
     stop();
@@ -131,19 +130,19 @@ export async function startKioskInWorker(
   watchSleep(() => void kiosk.slept());
   watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
-  clearStartFailure(opened);
-  process.stdout.write(`ready ${JSON.stringify(started.value)}\n`);
+  clearStartFailure(kioskWindow);
+  process.stdout.write(`ready ${JSON.stringify(startResult.value)}\n`);
 }
 
-function windowMode(installed: Installation | null): WindowMode {
-  if (installed?.kioskMode === true) return 'counter';
+function windowMode(installation: Installation | null): WindowMode {
+  if (installation?.kioskMode === true) return 'counter';
   return process.argv.includes('--demo') ? 'demo' : 'plain';
 }
 
-/** Calls `slept` when this machine goes to sleep and when it wakes up, because the other kiosks may have sold meanwhile. */
-export function watchSleep(slept: () => void): void {
-  powerMonitor.on('suspend', slept);
-  powerMonitor.on('resume', slept);
+/** Calls `onSleep` on both suspend and resume, because the other kiosks may have sold tickets in between. */
+export function watchSleep(onSleep: () => void): void {
+  powerMonitor.on('suspend', onSleep);
+  powerMonitor.on('resume', onSleep);
 }
 
 /** Returns the functions with which the kiosk's thread prints and opens files. */

@@ -29,7 +29,6 @@ export function lockToCounter(window: BrowserWindow, mayClose: () => boolean): v
   });
 }
 
-/** Keeps the display on as long as the kiosk runs. */
 export function keepDisplayAwake(): void {
   powerSaveBlocker.start('prevent-display-sleep');
 }

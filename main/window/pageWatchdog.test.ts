@@ -20,7 +20,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** A watched page whose state the test sets. @param failure the event with which each load fails */
+/** Returns a watched page whose state the test controls. If `failure` is given, every load fails with that event. */
 function watchedPage(failure?: readonly [string, ...unknown[]]) {
   const page = { responds: true, loading: false, closed: false, pid: 77, loads: 0, draws: true, state: 'focused' };
   const isDestroyed = () => page.closed;
@@ -47,10 +47,10 @@ function watchedPage(failure?: readonly [string, ...unknown[]]) {
 
 it('ends the process if Chromium fails six times in a row to start the page', () => {
   const { webContents } = watchedPage();
-  const gone = (reason: string) => webContents.emit('render-process-gone', {}, { reason });
+  const emitCrash = (reason: string) => webContents.emit('render-process-gone', {}, { reason });
   const fiveFailures = Array<string>(5).fill('launch-failed');
-  for (const reason of [...fiveFailures, 'oom', ...fiveFailures]) gone(reason);
-  expect(() => gone('launch-failed')).toThrow("can't start a process");
+  for (const reason of [...fiveFailures, 'oom', ...fiveFailures]) emitCrash(reason);
+  expect(() => emitCrash('launch-failed')).toThrow("can't start a process");
 });
 
 it.each([

@@ -5,13 +5,12 @@ const PING_MS = 1_000;
 /** A page counts as hung after this many pings without a response. One that is loading gets longer, because a cold disk is slow. */
 const MISSED_PINGS_MAX = 6;
 const MISSED_PINGS_MAX_LOADING = 20;
-/** The least time between two reloads, so that a page that keeps crashing leaves the processor to the kiosk. */
+/** The minimum interval between reloads, so that a crash loop can't starve the kiosk of CPU time. */
 const RELOAD_INTERVAL_MS = 5_000;
 /** If Chromium fails this often in a row to start a process for the page, its zygote has probably died. It never starts a new one. */
 const FAILED_LAUNCHES_MAX = 6;
-/** Chromium's error number for a load that was cancelled or replaced by another. */
-const ABORTED = -3;
-/** Chromium ends the whole program if its GPU process dies several times in a row. It forgives one death in this time. */
+const ERR_ABORTED = -3;
+/** Chromium exits if its GPU process dies several times in a row, but tolerates one crash per interval of this length. */
 const GPU_KILL_INTERVAL_MS = 600_000;
 const NETWORK_SERVICE = 'network.mojom.NetworkService';
 /** A frame keeps Chromium's compositors busy for much longer than a ping, so one is requested only after this many pings. */
@@ -19,7 +18,7 @@ const PINGS_PER_FRAME = 3;
 /** The GPU process counts as hung after this many pings without the requested frame. */
 const MISSED_FRAMES_MAX = 5;
 /** Requests a frame if one is due, and returns whether an earlier request is still waiting. A page without a body has nothing to draw. */
-const PING = `window.pingsSinceFrame = document.body === null ? 0 : (window.pingsSinceFrame ?? 0) + 1;
+const PING_SCRIPT = `window.pingsSinceFrame = document.body === null ? 0 : (window.pingsSinceFrame ?? 0) + 1;
 if (window.pingsSinceFrame === ${PINGS_PER_FRAME}) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
 window.pingsSinceFrame > ${PINGS_PER_FRAME}`;
 
@@ -39,9 +38,9 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
     // A failure also arrives as one of the events below.
     if (!window.isDestroyed()) window.loadURL(url).catch(() => undefined);
   };
-  const reload = (why: string) => {
+  const reload = (reason: string) => {
     if (pendingReload !== undefined) return;
-    log(`the page ${why}; loading it again`);
+    log(`the page ${reason}; loading it again`);
     const delayMs = Math.max(0, reloadedAt + RELOAD_INTERVAL_MS - performance.now());
     pendingReload = setTimeout(() => {
       pendingReload = undefined;
@@ -56,7 +55,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
     reload(`crashed (${reason})`);
   });
   contents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
-    if (isMainFrame && code !== ABORTED) reload(`failed to load (${description})`);
+    if (isMainFrame && code !== ERR_ABORTED) reload(`failed to load (${description})`);
   });
   // Chromium does not ask before it opens `about:blank`.
   contents.on('did-navigate', (_event, address) => {
@@ -67,8 +66,8 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   // for time in which this process was busy or the machine was asleep.
   const ping = async () => {
     // Unlike the method of WebContents, this one does not wait for the end of a load.
-    const isFrameLate = await contents.mainFrame.executeJavaScript(PING);
-    // While a load hangs, the blank page before it responds.
+    const isFrameLate = await contents.mainFrame.executeJavaScript(PING_SCRIPT);
+    // During a load the previous blank page responds, which says nothing about the new one.
     if (contents.isLoadingMainFrame()) return;
     missedPings = 0;
     onFrameReport(!isFrameLate);
@@ -76,8 +75,8 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   contents.on('did-stop-loading', () => {
     missedPings = 0;
   });
-  const pinger = setInterval(() => {
-    if (window.isDestroyed() || contents.isDestroyed()) return clearInterval(pinger);
+  const pingTimer = setInterval(() => {
+    if (window.isDestroyed() || contents.isDestroyed()) return clearInterval(pingTimer);
     if (pendingReload !== undefined) return;
     missedPings += 1;
     if (missedPings < (contents.isLoadingMainFrame() ? MISSED_PINGS_MAX_LOADING : MISSED_PINGS_MAX)) ping().catch(() => undefined);

@@ -28,7 +28,6 @@ describe('app:// addresses', () => {
     const page = pageFile(address, FOLDER);
     // The URL parser resolves plain dots. The result must be inside the folder.
     if (page !== null) expect(page.file.startsWith(FOLDER + path.sep)).toBe(true);
-    else expect(page).toBeNull();
     if (/%2f|%5c|%00|other|https?:|file:|nonsense|journal/.test(address)) expect(page).toBeNull();
   });
 

@@ -18,7 +18,7 @@ export const CONTENT_SECURITY_POLICY = [
   "frame-ancestors 'none'",
 ].join('; ');
 
-const TYPES: Readonly<Record<string, string>> = {
+const MEDIA_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -39,7 +39,7 @@ export function pageFile(address: string, folder: string): { readonly file: stri
   }
   if (url.protocol !== `${SCHEME}:` || url.host !== HOST || name.includes('\0') || name.includes('\\')) return null;
   const file = path.resolve(folder, `.${name}`);
-  const type = TYPES[path.extname(file)];
+  const type = MEDIA_TYPES[path.extname(file)];
   if (type === undefined || !file.startsWith(path.resolve(folder) + path.sep)) return null;
   return { file, type };
 }

@@ -64,8 +64,8 @@ describe.each(Object.entries(KINDS))('NeDB and the %s', (_, { write, read }) => 
     await write();
     const { create } = Datastore;
     vi.spyOn(Datastore, 'create').mockImplementation((options) =>
-      create.call(Datastore, options).on('find', (_store, found: unknown[]) => {
-        Object.assign(found, JSON.parse(JSON.stringify(found).replaceAll('written', 'found')));
+      create.call(Datastore, options).on('find', (_store, documents: unknown[]) => {
+        Object.assign(documents, JSON.parse(JSON.stringify(documents).replaceAll('written', 'found')));
       }),
     );
     expect(JSON.stringify(await read())).toContain('"found"');
@@ -75,19 +75,24 @@ describe.each(Object.entries(KINDS))('NeDB and the %s', (_, { write, read }) => 
 it("a tool that reads a running kiosk's ledger leaves the file alone", async () => {
   await withStore(async (store) => {
     const file = path.join(root, 'data/ledger.db');
-    const look = async () => [(await stat(file)).ino, await readFile(file)];
+    const readInodeAndBytes = async () => [(await stat(file)).ino, await readFile(file)];
     await store.record([{ t: 'begun', uid: 'uid00000' }, { t: 'lost' }]);
-    const before = await look();
+    const before = await readInodeAndBytes();
     expect((await readLedger(file)).records).toHaveLength(2);
-    expect(await look()).toEqual(before);
+    expect(await readInodeAndBytes()).toEqual(before);
     await store.record([{ t: 'ended' }]);
   });
 });
 
 it('the JSON files of an older version are imported once', async () => {
   const choice = { printer: 'front', paper: 'a4' };
-  const old = { 'qk-1-a-1.job.json': job(1), 'qk-1-a-2.job.json': job(2), 'choice.json': choice, 'window.json': { language: 'de' } };
-  for (const [name, value] of Object.entries(old)) await writeFile(path.join(root, name), JSON.stringify(value));
+  const files = {
+    'qk-1-a-1.job.json': job(1),
+    'qk-1-a-2.job.json': job(2),
+    'choice.json': choice,
+    'window.json': { language: 'de' },
+  };
+  for (const [name, value] of Object.entries(files)) await writeFile(path.join(root, name), JSON.stringify(value));
   expect(await records().load()).toMatchObject({ jobs: [job(1), job(2)], choice });
   await records().remove(job(1).id);
   await settings();

@@ -6,22 +6,19 @@ import { withTimeout } from '../timeout';
 
 /** The first picture is taken when the kiosk sells, or after this time. */
 const FIRST_PICTURE_MS = 10_000;
-/** Later pictures are at least this far apart. */
 const INTERVAL_MS = 2_000;
-/** The time that the page gets to draw itself before the first picture. */
-const DRAW_MS = 400;
-/** The time limit for taking a picture. */
-const CAPTURE_MS = 10_000;
+const DRAW_DELAY_MS = 400;
+const CAPTURE_TIMEOUT_MS = 10_000;
 
 /** Saves a PNG of the window to a file, for machines without a screen. Returns a function to call when the page has changed. */
 export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boolean>, file: string, log: (line: string) => void) {
   let scheduled = false;
-  let first = true;
-  const take = async () => {
+  let isFirst = true;
+  const capture = async () => {
     scheduled = false;
     if (window.isDestroyed()) return;
     try {
-      const image = await withTimeout(window.webContents.capturePage(), CAPTURE_MS, 'capturing the page');
+      const image = await withTimeout(window.webContents.capturePage(), CAPTURE_TIMEOUT_MS, 'capturing the page');
       await mkdir(path.dirname(file), { recursive: true });
       await writeDurably(file, image.toPNG(), 0o644);
     } catch (error) {
@@ -31,14 +28,14 @@ export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boo
   const schedule = (delayMs: number) => {
     if (scheduled) return;
     scheduled = true;
-    setTimeout(() => void take(), delayMs);
+    setTimeout(() => void capture(), delayMs);
   };
-  const latest = setTimeout(() => schedule(0), FIRST_PICTURE_MS);
+  const fallbackTimer = setTimeout(() => schedule(0), FIRST_PICTURE_MS);
   const onChange = async () => {
-    if (first && !(await isSelling())) return;
-    schedule(first ? DRAW_MS : INTERVAL_MS);
-    if (first) clearTimeout(latest);
-    first = false;
+    if (isFirst && !(await isSelling())) return;
+    schedule(isFirst ? DRAW_DELAY_MS : INTERVAL_MS);
+    if (isFirst) clearTimeout(fallbackTimer);
+    isFirst = false;
   };
   window.webContents.once('did-finish-load', onChange);
   return onChange;

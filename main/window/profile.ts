@@ -20,11 +20,11 @@ export function claimProfile(folder: string): boolean {
   }
   app.setPath('userData', folder);
   if (app.requestSingleInstanceLock()) return true;
-  for (const needed of [folder, os.tmpdir()]) {
+  for (const requiredFolder of [folder, os.tmpdir()]) {
     try {
-      tryWriting(needed);
+      tryWriting(requiredFolder);
     } catch (error) {
-      log(`the window opens without its lock, because it can't write to ${needed}: ${(error as Error).message}`);
+      log(`the window opens without its lock, because it can't write to ${requiredFolder}: ${(error as Error).message}`);
       return true;
     }
   }

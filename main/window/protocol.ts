@@ -4,10 +4,9 @@ import { app, protocol, session } from './electron';
 import { CONTENT_SECURITY_POLICY, pageFile, SCHEME } from './pages';
 import { setupLockdown } from './security';
 
-/** Chromium's error number for a missing file. */
 const NOT_FOUND = -6;
 
-/** Returns the path of a file or folder in the build's output. The bundler may put this code into any chunk, so it starts from the app. */
+/** Returns a path in the build output. It is resolved from the app's root, because this code may be bundled into any chunk. */
 export function buildPath(...names: readonly string[]): string {
   return path.join(app.getAppPath(), 'out', ...names);
 }

@@ -9,7 +9,7 @@ vi.mock('./electron', () => ({
 
 /** A locked-down session: its handlers, by the name of the method that set them. */
 function lockedSession() {
-  const handlers: Record<string, (...given: unknown[]) => unknown> = {};
+  const handlers: Record<string, (...args: unknown[]) => unknown> = {};
   const session = new Proxy(
     {},
     { get: (_target, name: string) => (handler: () => unknown) => Object.assign(handlers, { [name]: handler }) },
@@ -34,17 +34,17 @@ describe('the lockdown', () => {
   it('stops all navigation, in every page', () => {
     lockedSession();
     const prevented: string[] = [];
-    const opened: unknown[] = [];
+    const openResults: unknown[] = [];
     const contents = {
       setWebRTCIPHandlingPolicy: () => undefined,
-      setWindowOpenHandler: (handler: () => unknown) => opened.push(handler()),
+      setWindowOpenHandler: (handler: () => unknown) => openResults.push(handler()),
       on: (name: string, listener: (event: { preventDefault(): void }) => void) => {
         listener({ preventDefault: () => prevented.push(name) });
       },
     };
     expect(created).toHaveLength(1);
     created[0]!({}, contents);
-    expect(opened).toEqual([{ action: 'deny' }]);
+    expect(openResults).toEqual([{ action: 'deny' }]);
     expect(prevented.sort()).toEqual(['will-attach-webview', 'will-navigate', 'will-redirect']);
   });
 

@@ -4,34 +4,33 @@ import { LogFile } from '../status/logFile';
 import { app } from './electron';
 import type { KioskWindow } from './window';
 
-/** The time between two attempts to start a kiosk. */
 const RETRY_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
-export async function showStartFailure(opened: KioskWindow, why: LocalizedMessage): Promise<void> {
-  const { window, ipc, folder } = opened;
-  const message = toEnglish(why);
-  if (message !== opened.failure) {
+export async function showStartFailure(kioskWindow: KioskWindow, reason: LocalizedMessage): Promise<void> {
+  const { window, ipc, folder } = kioskWindow;
+  const message = toEnglish(reason);
+  if (message !== kioskWindow.failure) {
     attachLogFile(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${RETRY_MS / 1_000} s: ${message}`);
   }
-  ipc.serve(async () => ({ ok: false, error: why }));
-  if (opened.failure === null) {
+  ipc.serve(async () => ({ ok: false, error: reason }));
+  if (kioskWindow.failure === null) {
     // The page may already show a kiosk.
     window.webContents.reload();
     window.once('closed', () => {
-      if (opened.failure !== null) app.exit(0);
+      if (kioskWindow.failure !== null) app.exit(0);
     });
   }
-  opened.failure = message;
-  opened.mayClose = true;
+  kioskWindow.failure = message;
+  kioskWindow.mayClose = true;
   await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
 }
 
 /** Replaces the error message, if there is one, with the kiosk's page. Call it when the kiosk has started. */
-export function clearStartFailure(opened: KioskWindow): void {
-  if (opened.failure === null) return;
-  opened.failure = null;
-  opened.mayClose = false;
-  opened.window.webContents.reload();
+export function clearStartFailure(kioskWindow: KioskWindow): void {
+  if (kioskWindow.failure === null) return;
+  kioskWindow.failure = null;
+  kioskWindow.mayClose = false;
+  kioskWindow.window.webContents.reload();
 }

@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 
 const PING_MS = 1_000;
-/** This is far more than a page gets, because ending a kiosk that is only busy could cost the site its majority. */
+/** The limit is far higher than the page's, because killing a kiosk that is merely busy could cost the site its majority. */
 const MISSED_PINGS_MAX = 30;
 
 /**
@@ -28,7 +28,6 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
  * The main thread hangs then: the window is frozen, and signals have no effect. Nothing is logged, because that thread writes the log.
  */
 export function watchMainThread(): () => void {
-  /** Null before the first ping. */
   let missedPings: number | null = null;
   setInterval(() => {
     if (missedPings === null) return;

@@ -47,29 +47,29 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
   }
   if (locked && !isSupervised()) {
     app.releaseSingleInstanceLock();
-    const why = await handOverToSystemd();
-    if (why === null) {
+    const handOverError = await handOverToSystemd();
+    if (handOverError === null) {
       app.exit(0);
       return null;
     }
-    log(`this kiosk will not restart after a crash: ${why}`);
+    log(`this kiosk will not restart after a crash: ${handOverError}`);
     app.requestSingleInstanceLock();
   }
   // Prevents Electron's default menu. A window that is locked to the counter gets no menu at all.
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();
-  const window = createBrowserWindow(title, locked, () => opened.mayClose);
-  const opened: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => opened.stop());
+  const window = createBrowserWindow(title, locked, () => kioskWindow.mayClose);
+  const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
+  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
   // Starting the kiosk again shows this window.
   app.on('second-instance', () => {
     if (window.isDestroyed()) return;
     if (window.isMinimized()) window.restore();
     window.focus();
   });
-  if (locked) lockToCounter(window, () => opened.mayClose);
-  return opened;
+  if (locked) lockToCounter(window, () => kioskWindow.mayClose);
+  return kioskWindow;
 }
 
 /**
@@ -108,7 +108,6 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
   return window;
 }
 
-/** Returns the number in `--name=N` on the command line, or undefined. */
 function numberSwitch(name: string): number | undefined {
   const value = switchValue(name);
   return /^-?\d+$/.test(value) ? Number(value) : undefined;

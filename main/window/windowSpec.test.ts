@@ -42,9 +42,9 @@ describe('the kiosk to open a window for', () => {
 
   it.each([[['1', '2']], [['one']], [['1', '--data']], [['1', '--data=']], [['1', '--data', '--rejoin']]])(
     'is none for %j, which the kiosk refuses',
-    async (wrong) => {
+    async (invalid) => {
       await write(site, SITE);
-      const argv = ['--site', site, ...wrong];
+      const argv = ['--site', site, ...invalid];
       expect(peekWindowSpec(argv, true)).toBeNull();
       expect(readKioskArguments(argv)).toMatchObject({ ok: false, unnamed: null, message: expect.stringContaining('; use: ') });
     },
@@ -75,8 +75,8 @@ describe('the kiosk to open a window for', () => {
   it('is left to the full reading if the arguments or the installation are invalid', async () => {
     await write(site, SITE);
     expect(peekWindowSpec(['0', '--site', site], true)).toBeNull();
-    for (const wrong of [{ site: 'match', kiosk: 300 }, { site: '..', kiosk: 1 }, { kiosk: 1 }]) {
-      await write(path.join(home, 'installed.json'), wrong);
+    for (const invalid of [{ site: 'match', kiosk: 300 }, { site: '..', kiosk: 1 }, { kiosk: 1 }]) {
+      await write(path.join(home, 'installed.json'), invalid);
       expect(peekWindowSpec([], true)).toBeNull();
     }
   });

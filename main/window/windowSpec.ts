@@ -5,7 +5,6 @@ import { dataFolder, demoSiteFile, fromCaller, installationFile, installedSiteFi
 
 const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--provision', '--code-file'];
 
-/** What is needed to open a kiosk's window. */
 export interface WindowSpec {
   /** The kiosk's data folder. */
   readonly folder: string;
@@ -32,8 +31,8 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? demoSiteFile(), dataPath, false);
   // These options change the installation, so the saved one does not count.
   if (!mayBeInstalled || args.has('--provision') || args.has('--metrics')) return null;
-  const installed = readJson(installationFile());
-  const { site, kiosk, kioskMode } = installed ?? {};
+  const installation = readJson(installationFile());
+  const { site, kiosk, kioskMode } = installation ?? {};
   if (typeof site !== 'string' || !NAME_ID.test(site) || !isKioskId(kiosk)) return null;
   return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
 }
@@ -43,28 +42,29 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
  * later, because loading commander would delay the window by 10 ms.
  */
 function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
-  const found = new Map<string, string>();
+  const args = new Map<string, string>();
   const rest = [...argv];
   while (rest.length > 0) {
     const [word = '', inlineValue] = rest.shift()!.split(/=(.*)/s);
     if (OPTIONS_WITH_VALUE.includes(word)) {
       const value = inlineValue ?? rest.shift();
       if (!value || value.startsWith('-')) return null;
-      found.set(word, value);
+      args.set(word, value);
     } else if (!word.startsWith('-')) {
-      if (!/^\d+$/.test(word) || found.has('id')) return null;
-      found.set('id', word);
+      if (!/^\d+$/.test(word) || args.has('id')) return null;
+      args.set('id', word);
     }
   }
-  return found;
+  return args;
 }
 
 function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
   const { site, kiosks } = readJson(sitePath) ?? {};
   if (typeof site !== 'string' || !NAME_ID.test(site) || !Array.isArray(kiosks)) return null;
-  const own: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
-  if (!isObject(own) || typeof own.name !== 'string') return null;
-  return { folder: dataPath === null ? dataFolder(site, kiosk) : fromCaller(dataPath), title: windowTitle(kiosk, own.name, site), locked };
+  const entry: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
+  if (!isObject(entry) || typeof entry.name !== 'string') return null;
+  const folder = dataPath === null ? dataFolder(site, kiosk) : fromCaller(dataPath);
+  return { folder, title: windowTitle(kiosk, entry.name, site), locked };
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

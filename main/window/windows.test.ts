@@ -11,7 +11,7 @@ import { HiddenPage } from './print/hiddenPage';
 import { registerScheme } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { runAssistant } from './setup/firstStart';
-import { type FakeWindow, type MenuEntry, reset, served, told, world } from './testing/electron';
+import { electronState, type FakeWindow, type MenuEntry, requestFile, reset, sessionHandlers } from './testing/electron';
 import { openWindow } from './window';
 
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
@@ -35,30 +35,29 @@ beforeEach(() => {
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 });
 
-/** Sends a request from a frame of that window. */
-function ask(route: string, senderFrame: { readonly url: string } | null, argument?: unknown): Promise<unknown> {
-  return world.handlers.get(CALL_CHANNEL)!({ senderFrame }, route, argument);
+function callRoute(route: string, senderFrame: { readonly url: string } | null, argument?: unknown): Promise<unknown> {
+  return electronState.handlers.get(CALL_CHANNEL)!({ senderFrame }, route, argument);
 }
 
-async function assistant(): Promise<FakeWindow> {
-  const before = world.windows.length;
+async function openAssistant(): Promise<FakeWindow> {
+  const windowCount = electronState.windows.length;
   void runAssistant(() => undefined);
-  await vi.waitFor(() => expect(world.handlers.has(CALL_CHANNEL)).toBe(true), 30_000);
-  return world.windows[before]!;
+  await vi.waitFor(() => expect(electronState.handlers.has(CALL_CHANNEL)).toBe(true), 30_000);
+  return electronState.windows[windowCount]!;
 }
 
 // This test has to be the first: a process has one session and sets it up once.
 it('the session of all windows grants no permissions, and serves its files with the content security policy', async () => {
   await openWindow(KIOSK);
-  expect(Object.keys(told).sort()).toEqual([
+  expect(Object.keys(sessionHandlers).sort()).toEqual([
     'app',
     'setDevicePermissionHandler',
     'setPermissionCheckHandler',
     'setPermissionRequestHandler',
   ]);
   // From now on every new page is locked down.
-  expect(world.app.listenerCount('web-contents-created')).toBe(1);
-  expect(served('GET', PAGE_URL)).toEqual({
+  expect(electronState.app.listenerCount('web-contents-created')).toBe(1);
+  expect(requestFile('GET', PAGE_URL)).toEqual({
     path: path.resolve('/app/out/renderer/index.html'),
     mimeType: 'text/html; charset=utf-8',
     headers: { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' },
@@ -68,18 +67,20 @@ it('the session of all windows grants no permissions, and serves its files with 
     ['HEAD', PAGE_URL],
     ['GET', 'app://kiosk/..%2fmain/window.js'],
   ] as const)
-    expect(served(method, url), `${method} ${url}`).toEqual({ error: -6 });
+    expect(requestFile(method, url), `${method} ${url}`).toEqual({ error: -6 });
   registerScheme();
   // The scheme does not bypass the policy, and pages can't use it with fetch.
-  expect(told.schemes).toEqual([{ scheme: 'app', privileges: { standard: true, secure: true, supportFetchAPI: false, codeCache: true } }]);
+  expect(sessionHandlers.schemes).toEqual([
+    { scheme: 'app', privileges: { standard: true, secure: true, supportFetchAPI: false, codeCache: true } },
+  ]);
 });
 
 it('every window has the common web preferences and the preload script; a hidden page runs no scripts', async () => {
   await openWindow(KIOSK);
-  world.handlers.clear();
-  await assistant();
+  electronState.handlers.clear();
+  await openAssistant();
   await new HiddenPage().use(async () => undefined, 1_000);
-  expect(world.windows.map(({ options }) => options.webPreferences)).toEqual([
+  expect(electronState.windows.map(({ options }) => options.webPreferences)).toEqual([
     { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
     { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
     { ...PAGE_PREFERENCES, javascript: false, offscreen: false },
@@ -89,7 +90,7 @@ it('every window has the common web preferences and the preload script; a hidden
 describe("the kiosk's window", () => {
   it('is zoomed only once it is shown', async () => {
     await openWindow(KIOSK);
-    const window = Object.assign(world.windows[0]!, { getContentBounds: () => ({ width: 2880, height: 1620 }) });
+    const window = Object.assign(electronState.windows[0]!, { getContentBounds: () => ({ width: 2880, height: 1620 }) });
     Object.assign(window.webContents, { setZoomFactor: (factor: number) => window.calls.push(`zoom ${factor}`) });
     window.webContents.emit('dom-ready');
     for (const event of ['resize', 'ready-to-show', 'resize']) window.emit(event);
@@ -97,125 +98,125 @@ describe("the kiosk's window", () => {
   });
 
   it('answers only its own page: no other window, no frame inside it, no other address', async () => {
-    const first = await openWindow(KIOSK);
-    const window = world.windows[0]!;
-    const asked: string[] = [];
-    first!.ipc.serve((async (route: string) => {
-      asked.push(route);
+    const kioskWindow = await openWindow(KIOSK);
+    const window = electronState.windows[0]!;
+    const calledRoutes: string[] = [];
+    kioskWindow!.ipc.serve((async (route: string) => {
+      calledRoutes.push(route);
       return { ok: true, value: null };
     }) as never);
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(PAGE_URL);
-    expect(await ask('view', mainFrame)).toEqual({ ok: true, value: null });
-    for (const frame of [null, { url: PAGE_URL }]) expect(await ask('view', frame)).toEqual(REFUSED);
+    expect(await callRoute('view', mainFrame)).toEqual({ ok: true, value: null });
+    for (const frame of [null, { url: PAGE_URL }]) expect(await callRoute('view', frame)).toEqual(REFUSED);
     // Any page in this window has the preload script.
     for (const url of ['about:blank', 'data:text/html,', 'https://kiosk/index.html', 'app://other/index.html']) {
       await window.loadURL(url);
-      expect(await ask('view', window.webContents.mainFrame), url).toEqual(REFUSED);
+      expect(await callRoute('view', window.webContents.mainFrame), url).toEqual(REFUSED);
     }
     await window.loadURL(PAGE_URL);
     window.destroyed = true;
-    expect(await ask('view', window.webContents.mainFrame)).toEqual(REFUSED);
-    expect(asked).toEqual(['view']);
+    expect(await callRoute('view', window.webContents.mainFrame)).toEqual(REFUSED);
+    expect(calledRoutes).toEqual(['view']);
   });
 
   it('is opened once for each data folder, by a lock in its profile', async () => {
-    world.first = false;
+    electronState.lockAvailable = false;
     expect(await openWindow(KIOSK)).toBeNull();
-    expect(world.asked).toEqual([`userData ${path.normalize('/data/kiosk-1/window')}`, 'lock', 'exit 1']);
-    expect(world.windows).toEqual([]);
+    expect(electronState.calls).toEqual([`userData ${path.normalize('/data/kiosk-1/window')}`, 'lock', 'exit 1']);
+    expect(electronState.windows).toEqual([]);
   });
 
   it('is shown when the kiosk is started again, even if it was minimized', async () => {
     await openWindow(KIOSK);
     // The kiosk sets its own menu later. Electron's default menu never appears.
-    expect(world.menus).toEqual([null]);
-    const window = world.windows[0]!;
-    world.app.emit('second-instance');
+    expect(electronState.menus).toEqual([null]);
+    const window = electronState.windows[0]!;
+    electronState.app.emit('second-instance');
     expect(window.calls).toEqual(['focus']);
     window.minimized = true;
-    world.app.emit('second-instance');
+    electronState.app.emit('second-instance');
     expect(window.calls).toEqual(['focus', 'restore', 'focus']);
     window.destroyed = true;
-    world.app.emit('second-instance');
+    electronState.app.emit('second-instance');
     expect(window.calls).toHaveLength(3);
   });
 
   it('stays full screen without a menu if it is locked to the counter, and returns when it is minimized, until the kiosk stops', async () => {
-    const first = await openWindow({ ...KIOSK, locked: true });
-    const window = world.windows[0]!;
-    expect([window.calls, world.menus]).toEqual([['kiosk true'], [null]]);
+    const kioskWindow = await openWindow({ ...KIOSK, locked: true });
+    const window = electronState.windows[0]!;
+    expect([window.calls, electronState.menus]).toEqual([['kiosk true'], [null]]);
     window.emit('leave-full-screen');
     window.emit('minimize');
     expect(window.calls).toEqual(['kiosk true', 'kiosk true', 'restore']);
-    const typed = (key: string, control = false) => {
-      let taken = true;
-      const event = { preventDefault: () => (taken = false) };
+    const acceptsKey = (key: string, control = false) => {
+      let accepted = true;
+      const event = { preventDefault: () => (accepted = false) };
       window.webContents.emit('before-input-event', event, { key, control, meta: false, alt: false });
-      return taken;
+      return accepted;
     };
-    expect([typed('F12'), typed('I', true), typed('1')]).toEqual([false, false, true]);
-    const closes = () => {
-      let stays = false;
-      window.emit('close', { preventDefault: () => (stays = true) });
-      return !stays;
+    expect([acceptsKey('F12'), acceptsKey('I', true), acceptsKey('1')]).toEqual([false, false, true]);
+    const tryClose = () => {
+      let prevented = false;
+      window.emit('close', { preventDefault: () => (prevented = true) });
+      return !prevented;
     };
-    expect(closes()).toBe(false);
-    first!.mayClose = true;
+    expect(tryClose()).toBe(false);
+    kioskWindow!.mayClose = true;
     window.emit('leave-full-screen');
     expect(window.calls).toHaveLength(3);
-    expect(closes()).toBe(true);
+    expect(tryClose()).toBe(true);
   });
 });
 
 describe('the assistant of the first start', () => {
   it('is loaded again after a crash', async () => {
-    const window = await assistant();
+    const window = await openAssistant();
     const load = vi.spyOn(window, 'loadURL');
     window.webContents.emit('render-process-gone', {}, { reason: 'oom' });
     await vi.waitFor(() => expect(load).toHaveBeenCalledWith(ASSISTANT_URL), 30_000);
   });
 
   it('runs once at a time', async () => {
-    world.first = false;
+    electronState.lockAvailable = false;
     expect(await runAssistant(() => undefined)).toBeNull();
-    expect(world.asked.at(-1)).toBe('lock');
-    expect(world.windows).toEqual([]);
+    expect(electronState.calls.at(-1)).toBe('lock');
+    expect(electronState.windows).toEqual([]);
   });
 
   it('answers only its own page, and refuses invalid requests with a message', async () => {
-    const window = await assistant();
+    const window = await openAssistant();
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(ASSISTANT_URL);
-    expect(await ask('state', mainFrame)).toMatchObject({ ok: true, value: { site: null } });
+    expect(await callRoute('state', mainFrame)).toMatchObject({ ok: true, value: { site: null } });
     for (const route of Object.keys(ASSISTANT_CASES) as AssistantRequest[]) {
-      for (const frame of [null, { url: ASSISTANT_URL }]) expect(await ask(route, frame), route).toEqual(REFUSED);
+      for (const frame of [null, { url: ASSISTANT_URL }]) expect(await callRoute(route, frame), route).toEqual(REFUSED);
       for (const [name, argument] of hostileArguments(ASSISTANT_CASES[route]))
-        expect(await ask(route, mainFrame, argument), `${route}: ${name}`).toMatchObject({
+        expect(await callRoute(route, mainFrame, argument), `${route}: ${name}`).toMatchObject({
           ok: false,
           error: { code: 'misunderstood' },
         });
     }
     window.close();
     window.destroyed = true;
-    expect(await ask('state', mainFrame)).toEqual(REFUSED);
+    expect(await callRoute('state', mainFrame)).toEqual(REFUSED);
   });
 });
 
 it('the kiosk is told when the machine goes to sleep and when it wakes up', () => {
-  let slept = 0;
+  let sleepEvents = 0;
   watchSleep(() => {
-    slept += 1;
+    sleepEvents += 1;
   });
-  world.power.emit('suspend');
-  expect(slept).toBe(1);
-  world.power.emit('resume');
-  expect(slept).toBe(2);
+  electronState.power.emit('suspend');
+  expect(sleepEvents).toBe(1);
+  electronState.power.emit('resume');
+  expect(sleepEvents).toBe(2);
 });
 
 it('the menu can edit text, but not reload the page or open developer tools', () => {
   setupMenu(CATALOGUES.en.menu, () => undefined);
   const roles = (entries: readonly MenuEntry[]): readonly string[] =>
     entries.flatMap(({ role, submenu = [] }) => [...(role === undefined ? [] : [role]), ...roles(submenu)]);
-  expect(roles(world.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);
+  expect(roles(electronState.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);
 });

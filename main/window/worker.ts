@@ -39,17 +39,16 @@ interface StartOptions {
 export interface KioskThread {
   /** Starts the kiosk. After a failure it may be called again. */
   start(options: StartOptions): Promise<Result<RunningKiosk['ready']>>;
-  /** Responds to a call of the page. */
   call(route: unknown, argument: unknown): Promise<IpcReply>;
   isSelling(): boolean;
-  /** The call shows that the main thread is running, and the response that this one is. */
+  /** A heartbeat in both directions: the call proves that the main thread is alive, and the response that this one is. */
   ping(): void;
   slept(): void;
   stop(): void;
 }
 
 /** What this thread can ask of the main thread (`kiosk.ts`). The spooler is used on Windows only. */
-export interface MainThread extends Desktop, Omit<Spooler, 'follows'> {
+export interface MainThread extends Desktop, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
   /** The data folder is locked, so a log file may be opened in it. */
   onFolder(folder: string): void;
@@ -67,28 +66,28 @@ process.on('unhandledRejection', (error) => {
   throw error;
 });
 
-/** The page learns of a job's steps between its start and its end after at most this long. */
+/** The maximum delay before a job's intermediate states are published to the page. */
 const PRINT_STEP_MS = 500;
 
-let running: RunningKiosk | undefined;
+let runningKiosk: RunningKiosk | undefined;
 /** The main thread holds back all calls until this is set. */
 let router: Router;
 
 const functions: KioskThread = {
   start,
   call(route, argument) {
-    running?.touched();
+    runningKiosk?.touched();
     // A page that asks for a result does not have it, for example after a reload.
     publisher.reset(route);
-    // The feed never sees a state that passes between two of its views, so it would not replace one that the page has fetched.
+    // The page may fetch a transient state that the feed never sees and so never replaces. Publish again shortly to correct it.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_MS);
     return router(route, argument);
   },
-  isSelling: () => running?.service.view().connection === 'selling',
+  isSelling: () => runningKiosk?.service.view().connection === 'selling',
   // Without a supervisor that restarts it, a kiosk with a frozen window is better off running: it still votes.
   ping: isSupervised() ? watchMainThread() : () => undefined,
-  slept: () => running?.slept(),
-  stop: () => void running?.stop(),
+  slept: () => runningKiosk?.slept(),
+  stop: () => void runningKiosk?.stop(),
 };
 const main = createBirpc<MainThread, KioskThread>(functions, {
   post: (message) => parentPort!.postMessage(message),
@@ -99,10 +98,10 @@ const publisher = new Publisher((...call) => router(...call), main.onUpdate.asEv
 const log = (line: string) => void main.log(line);
 
 async function start(options: StartOptions): ReturnType<KioskThread['start']> {
-  let saved!: Saved;
+  let saved!: SavedData;
   let routes!: StartRoutes;
   let unsubscribe = () => {};
-  const started = await startKiosk({
+  const startResult = await startKiosk({
     ...options.args,
     log,
     async onFolder(folder) {
@@ -122,25 +121,24 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
       void main.onStopping();
     },
   });
-  if (!started.ok) {
+  if (!startResult.ok) {
     unsubscribe();
-    return started;
+    return startResult;
   }
-  running = started.kiosk;
-  serve(running, options, saved, routes);
-  return { ok: true, value: running.ready };
+  runningKiosk = startResult.kiosk;
+  serve(runningKiosk, options, saved, routes);
+  return { ok: true, value: runningKiosk.ready };
 }
 
 type StartRoutes = ReturnType<typeof startRoutes>;
 
-/** What the window keeps in the data folder. */
-interface Saved {
+interface SavedData {
   readonly settings: SettingsFile;
   readonly savedQueue: SavedQueue;
 }
 
-async function loadSaved(data: string, installed: Installation | null): Promise<Saved> {
-  // As chosen when this machine was set up, until somebody changes it here.
+async function loadSaved(data: string, installed: Installation | null): Promise<SavedData> {
+  // The choices made during setup are the defaults.
   const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
   const [settings, savedQueue] = await Promise.all([
     SettingsFile.open(data, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
@@ -149,8 +147,12 @@ async function loadSaved(data: string, installed: Installation | null): Promise<
   return { settings, savedQueue };
 }
 
-/** Connects a running kiosk with its print queue and its page. */
-function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { settings, savedQueue }: Saved, routes: StartRoutes): void {
+function serve(
+  kiosk: RunningKiosk,
+  { mode, systemLanguage }: StartOptions,
+  { settings, savedQueue }: SavedData,
+  routes: StartRoutes,
+): void {
   void kiosk.stopped.then(main.onStopped);
   const language = () => settings.get().language ?? systemLanguage;
   void main.onMenuTexts(CATALOGUES[language()].menu);
@@ -158,7 +160,7 @@ function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { se
 
   const pdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;
-  const system = systemPrinting(pdf, { follows: false, printers, submit, find, cancel });
+  const system = systemPrinting(pdf, { tracksJobs: false, printers, submit, find, cancel });
   const printing = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf, system, language, log };
   const queue = setupPrinting(printing);
   kiosk.beforeStop((limitMs) => queue.finish(limitMs));
@@ -197,14 +199,14 @@ function publishQueue(queue: PrintQueue): void {
     void publisher.publish('printQueue');
   };
   queue.subscribe((view) => {
-    const before = inFlight;
+    const previousInFlight = inFlight;
     inFlight = view.inProgress;
-    if (inFlight === 0 || inFlight !== before) publish();
+    if (inFlight === 0 || inFlight !== previousInFlight) publish();
     else timer ??= setTimeout(publish, PRINT_STEP_MS);
   });
 }
 
-/** The main thread has logged the cause. */
+/** Throws the error for the clerk. The main thread has already logged the cause. */
 function throwPdfFailed(): never {
   throw appError('pdf_failed');
 }

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { builtProgram } from '../../../scripts/setup/paths.mjs';
 import type { Response } from '../../../shared/api/responses';
 
-export type LinedResponse = Response & { readonly line: number };
+export type NumberedResponse = Response & { readonly line: number };
 
 export interface ProgramRun {
   readonly status: number;
@@ -35,13 +35,12 @@ export class ProgramClient {
     this.child.stdin.write(`${line}\n`);
   }
 
-  /** Resolves when this many lines have come on standard output. */
+  /** Resolves with the first `count` lines of standard output once they have arrived. */
   async lines(count: number): Promise<readonly string[]> {
     while (this.stdout.split('\n').length <= count) await Promise.race([once(this.child.stdout, 'data'), this.closed]);
     return this.stdout.split('\n').slice(0, count);
   }
 
-  /** Ends the input. Resolves when the process has ended. */
   async end(): Promise<ProgramRun> {
     this.child.stdin.end();
     const [status] = (await this.closed) as [number];
@@ -53,10 +52,9 @@ export class ProgramClient {
   }
 }
 
-/** Parses standard output, which must have one JSON response per line. */
-export function parseResponses({ stdout }: { readonly stdout: string }): LinedResponse[] {
+export function parseResponses({ stdout }: { readonly stdout: string }): NumberedResponse[] {
   return stdout
     .split('\n')
     .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as LinedResponse);
+    .map((line) => JSON.parse(line) as NumberedResponse);
 }

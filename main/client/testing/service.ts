@@ -10,23 +10,21 @@ import { soldResult } from '../../../shared/testing/sale';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
-/** A fake kiosk that records its requests, and responds as the test's handler says. */
 export class FakeService implements KioskService {
   currency = 'USD';
-  readonly asked: Request[] = [];
-  private readonly arrivals = new EventEmitter<{ asked: [] }>();
+  readonly requests: Request[] = [];
+  private readonly arrivals = new EventEmitter<{ request: [] }>();
 
   constructor(private readonly handler: Handler) {}
 
   async handle(request: Request, _: Actor, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
-    this.asked.push(request);
-    this.arrivals.emit('asked');
+    this.requests.push(request);
+    this.arrivals.emit('request');
     return this.handler(request, onProgress);
   }
 
-  /** Resolves when this many requests have arrived. */
   async waitForRequests(count: number): Promise<void> {
-    while (this.asked.length < count) await once(this.arrivals, 'asked');
+    while (this.requests.length < count) await once(this.arrivals, 'request');
   }
 
   view(): never {
@@ -43,7 +41,6 @@ export class FakeService implements KioskService {
   }
 }
 
-/** A committed sale of one ticket. */
 export function soldResponse(request: Request, ticket = 1): Response {
   const requestId = request.op === 'buy' ? (request.id ?? '') : '';
   return {
@@ -67,7 +64,7 @@ export function showResponse(request: Extract<Request, { op: 'show' }>, applied:
   const limit = request.last ?? SHOW_ENTRIES_MAX;
   const from = Math.max(1, request.from ?? applied - limit + 1);
   const log: LogEntryView[] = [];
-  for (let slot = from; slot <= Math.min(applied, from + limit - 1); slot += 1) log.push(entry(slot));
+  for (let slot = from; slot <= Math.min(applied, from + limit - 1); slot += 1) log.push(logEntry(slot));
   return {
     ok: true,
     op: 'show',
@@ -95,7 +92,7 @@ export function showResponse(request: Extract<Request, { op: 'show' }>, applied:
   };
 }
 
-function entry(slot: number): LogEntryView {
+function logEntry(slot: number): LogEntryView {
   if (slot === 1)
     return { slot, ballot: '1.0.2', kind: 'founding', commands: [], members: [1, 2, 3], events: [{ id: 'match', capacity: 100_000 }] };
   const items = [{ event: 'match', category: 'adult', n: 1 }];

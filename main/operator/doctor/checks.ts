@@ -9,13 +9,11 @@ import { loadTicketPublicKeys, TICKET_KEY_FILE } from '../../site/ticketKeys';
 import { readOfflineSales } from '../offlineSales';
 import { readOwner } from '../source';
 
-/** The result of one check. */
 export interface Check {
   readonly name: string;
-  /** warning: it works but needs attention; bad: it does not work, or soon will not. */
+  /** `warning` means that it works but needs attention, and `bad` that it does not work or will soon fail. */
   readonly state: 'good' | 'warning' | 'bad';
   readonly what: string;
-  /** What to do about it; null for nothing. */
   readonly remedy: string | null;
 }
 
@@ -27,21 +25,20 @@ export function warning(name: string, what: string, remedy: string): Check {
   return { name, state: 'warning', what, remedy };
 }
 
-/** @param remedy null if `what` already says what to do */
+/** Returns a failed check. `remedy` may be omitted if `what` already says what to do. */
 export function bad(name: string, what: string, remedy: string | null = null): Check {
   return { name, state: 'bad', what, remedy };
 }
 
 const NODE_MINIMUM = [20, 18] as const;
-const OTHERS = 0o077;
+const GROUP_AND_OTHERS_MODE = 0o077;
 const MIB = 1024 * 1024;
 /** A season with a million sales needs about 500 MiB at each kiosk. */
 const SPACE_WARNING_BYTES = 2_048 * MIB;
 const SPACE_BAD_BYTES = 200 * MIB;
-/** Number of small test writes. Each is synced, like a vote. */
-const PROBES = 30;
+const PROBE_COUNT = 30;
 const PROBE_BYTES = 4_096;
-/** Every sale waits for such a write at two kiosks. */
+/** Thresholds for fsync latency. Every sale waits for an fsync on a majority of the kiosks. */
 const SYNC_WARNING_MS = 30;
 const SYNC_BAD_MS = 300;
 
@@ -60,19 +57,19 @@ export async function checkCertificate(
   bundle: Bundle,
   now: number,
 ): Promise<readonly Check[]> {
-  const renew = renewal(kiosk);
+  const renewalAdvice = renewal(kiosk);
   const expires = readExpiry(bundle);
   const date = new Date(expires).toISOString().slice(0, 10);
   const checks: Check[] = [];
   if (site.revoked?.includes(readSerial(bundle.cert)) === true)
-    checks.push(bad('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renew}`));
+    checks.push(bad('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renewalAdvice}`));
   else if (expires - now < EXPIRY_WARNING_MS)
-    checks.push(warning('certificate', `it ends on ${date}, and no kiosk links with it after that`, renew));
+    checks.push(warning('certificate', `it ends on ${date}, and no kiosk links with it after that`, renewalAdvice));
   else checks.push(good('certificate', `good until ${date}`));
   for (const name of [BUNDLE_FILES.key, TICKET_KEY_FILE]) {
     const file = path.join(bundleFolder(folder, kiosk), name);
-    const found = await stat(file).catch(() => null);
-    if (found === null)
+    const stats = await stat(file).catch(() => null);
+    if (stats === null)
       checks.push(
         warning(
           'keys',
@@ -80,33 +77,33 @@ export async function checkCertificate(
           `copy certificates/kiosk-${kiosk} whole from where the site was made`,
         ),
       );
-    else if (process.platform !== 'win32' && (found.mode & OTHERS) !== 0)
+    else if (process.platform !== 'win32' && (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
       checks.push(bad('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`));
   }
-  const known = await loadTicketPublicKeys(folder);
-  if (!known.ok) checks.push(warning('keys', known.message, 'until then this kiosk knows no tickets of a changed key'));
+  const publicKeys = await loadTicketPublicKeys(folder);
+  if (!publicKeys.ok) checks.push(warning('keys', publicKeys.message, 'until then this kiosk knows no tickets of a changed key'));
   return checks;
 }
 
 export async function checkData(data: string, uid: string, kiosk: number): Promise<Check> {
-  const found = await lstat(data).catch((error: NodeJS.ErrnoException) => error);
-  if (found instanceof Error) {
-    if (found.code === 'ENOENT') return good('data folder', `${data} will be made at the first start`);
-    return bad('data folder', `${data} can't be looked at (${found.code})`, 'run the kiosk and the doctor as the user whose folder it is');
+  const stats = await lstat(data).catch((error: NodeJS.ErrnoException) => error);
+  if (stats instanceof Error) {
+    if (stats.code === 'ENOENT') return good('data folder', `${data} will be made at the first start`);
+    return bad('data folder', `${data} can't be looked at (${stats.code})`, 'run the kiosk and the doctor as the user whose folder it is');
   }
-  const refused = await access(data, constants.R_OK | constants.W_OK | constants.X_OK).then(
+  const accessError = await access(data, constants.R_OK | constants.W_OK | constants.X_OK).then(
     () => null,
     ({ code }: NodeJS.ErrnoException) => code,
   );
-  if (refused === 'EROFS')
+  if (accessError === 'EROFS')
     return bad(
       'data folder',
       `${data} is on a disk that can only be read`,
       'the system makes a failing disk so: look at its log, and check the disk',
     );
-  if (refused !== null)
+  if (accessError !== null)
     return bad('data folder', `${data} can't be written by this user`, 'run the kiosk and the doctor as the user whose folder it is');
-  if (process.platform !== 'win32' && (found.mode & OTHERS) !== 0)
+  if (process.platform !== 'win32' && (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
     return warning('data folder', `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
   const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))
@@ -143,11 +140,11 @@ export async function checkSpeed(data: string): Promise<Check> {
     const handle = await open(probe, 'wx', 0o600);
     try {
       const bytes = Buffer.alloc(PROBE_BYTES, 1);
-      for (let count = 0; count < PROBES; count += 1) {
-        const began = performance.now();
+      for (let count = 0; count < PROBE_COUNT; count += 1) {
+        const startedAt = performance.now();
         await handle.write(bytes);
         await handle.datasync();
-        times.push(performance.now() - began);
+        times.push(performance.now() - startedAt);
       }
     } finally {
       await handle.close();
@@ -162,7 +159,7 @@ export async function checkSpeed(data: string): Promise<Check> {
     await rm(probe, { force: true });
   }
   times.sort((a, b) => a - b);
-  const median = times[PROBES >> 1]!;
+  const median = times[PROBE_COUNT >> 1]!;
   const what = `a durable write takes ${median.toFixed(1)} ms, at worst ${times.at(-1)!.toFixed(0)} ms`;
   const remedy =
     'use an SSD for the data folder, and nothing else that writes a lot; a disk that has become slow may be failing: look at its SMART figures';
@@ -170,10 +167,9 @@ export async function checkSpeed(data: string): Promise<Check> {
   return median > SYNC_WARNING_MS ? warning('disk speed', what, remedy) : good('disk speed', what);
 }
 
-/** The folder, or its nearest parent that exists. */
 async function findExistingFolder(folder: string): Promise<string> {
-  for (let at = folder; ; at = path.dirname(at)) {
-    const found = await stat(at).catch(() => null);
-    if (found?.isDirectory() || at === path.dirname(at)) return at;
+  for (let candidate = folder; ; candidate = path.dirname(candidate)) {
+    const stats = await stat(candidate).catch(() => null);
+    if (stats?.isDirectory() || candidate === path.dirname(candidate)) return candidate;
   }
 }

@@ -13,6 +13,7 @@ import type { KioskService } from '../../../shared/api/service';
 import type { SiteFile } from '../../../shared/domain/site';
 import { skipOnWindows } from '../../../shared/testing/platform';
 import { skipBecause } from '../../../shared/testing/skip';
+import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
 import { createKioskCertificate } from '../../site/authority';
@@ -47,11 +48,10 @@ afterEach(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-/** Starts a server that looks like a kiosk to the doctor. It uses the certificate of kiosk `as`, and reports `date` as its time. */
-async function peer(kiosk: number, as = kiosk, date: string | null = null): Promise<void> {
-  const bundle = await loadBundle(folder, as);
-  if (!bundle.ok) throw new Error(bundle.message);
-  const server = https.createServer({ ...bundle.value, requestCert: true, rejectUnauthorized: true }, (_request, response) => {
+/** Starts a server that looks like a kiosk to the doctor. It uses the certificate of kiosk `certificateOf`, and reports `date` as its time. */
+async function startPeer(kiosk: number, certificateOf = kiosk, date: string | null = null): Promise<void> {
+  const bundle = unwrap(await loadBundle(folder, certificateOf));
+  const server = https.createServer({ ...bundle, requestCert: true, rejectUnauthorized: true }, (_request, response) => {
     if (date !== null) response.setHeader('date', date);
     response.writeHead(404).end();
   });
@@ -62,16 +62,16 @@ async function peer(kiosk: number, as = kiosk, date: string | null = null): Prom
   });
 }
 
-async function find(name: string) {
-  const found = (await runChecks(1, siteFileIn(folder), data)).filter((check) => check.name === name);
-  expect(found.length, name).toBeGreaterThan(0);
-  return found[0]!;
+async function findCheck(name: string) {
+  const checks = (await runChecks(1, siteFileIn(folder), data)).filter((check) => check.name === name);
+  expect(checks.length, name).toBeGreaterThan(0);
+  return checks[0]!;
 }
 
 describe('the doctor', () => {
   it('finds nothing wrong with a good kiosk, and changes nothing', async () => {
     await mkdir(data, { mode: 0o700 });
-    await Promise.all([peer(2), peer(3)]);
+    await Promise.all([startPeer(2), startPeer(3)]);
     const checks = await runChecks(1, siteFileIn(folder), data);
     expect(checks.filter(({ state }) => state === 'bad')).toEqual([]);
     for (const name of [
@@ -94,19 +94,19 @@ describe('the doctor', () => {
   });
 
   it('finds a wrong clock, the wrong kiosk at an address, and one that is away', async () => {
-    await Promise.all([peer(2, 2, new Date(Date.now() - 3_600_000).toUTCString()), peer(3, 2)]);
-    expect(await find('clock of kiosk 2')).toMatchObject({
+    await Promise.all([startPeer(2, 2, new Date(Date.now() - 3_600_000).toUTCString()), startPeer(3, 2)]);
+    expect(await findCheck('clock of kiosk 2')).toMatchObject({
       state: 'bad',
       what: expect.stringMatching(/^3(599|600|601) s apart/),
       remedy: expect.stringContaining('NTP'),
     });
-    expect(await find('kiosk 3')).toMatchObject({
+    expect(await findCheck('kiosk 3')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('answers kiosk-2'),
       remedy: expect.stringContaining('change address 3'),
     });
     await closers.splice(0).reduce((before, close) => before.then(() => void close()), Promise.resolve());
-    expect(await find('kiosk 2')).toMatchObject({
+    expect(await findCheck('kiosk 2')).toMatchObject({
       state: 'warning',
       what: expect.stringContaining('nothing listens'),
       remedy: expect.stringContaining('start kiosk 2'),
@@ -116,47 +116,46 @@ describe('the doctor', () => {
   it('finds faults of certificate, keys and data folder', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
     await cli('site', 'renew', folder, '--kiosk', '1', '--days', '10');
-    expect(await find('certificate')).toMatchObject({
+    expect(await findCheck('certificate')).toMatchObject({
       state: 'warning',
       what: expect.stringMatching(/^it ends on 20/),
       remedy: expect.stringContaining('renew'),
     });
     await cli('site', 'revoke', folder, '--kiosk', '1');
-    expect(await find('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('revoked') });
+    expect(await findCheck('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('revoked') });
     await chmod(path.join(bundleFolder(folder, 1), 'kiosk.key'), 0o644);
-    expect(await find('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
+    expect(await findCheck('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
     await chmod(path.join(bundleFolder(folder, 1), 'kiosk.key'), 0o600);
     await rm(path.join(folder, 'tickets.pub'));
-    expect(await find('keys')).toMatchObject({
+    expect(await findCheck('keys')).toMatchObject({
       state: 'warning',
       what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
     });
-    const authority = await readAuthority(folder, site);
-    if (!authority.ok) throw new Error(authority.message);
-    const expired = await createKioskCertificate(authority.value, 1, '127.0.0.1', -1);
+    const authority = unwrap(await readAuthority(folder, site));
+    const expired = await createKioskCertificate(authority, 1, '127.0.0.1', -1);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expired.key);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.crt'), expired.cert);
-    expect(await find('certificate')).toMatchObject({
+    expect(await findCheck('certificate')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('set the clock, or renew them'),
       remedy: expect.stringMatching(/^if this machine's clock is right: a new bundle, .* renew <folder> --kiosk 1/),
     });
     await rm(path.join(bundleFolder(folder, 1), 'kiosk.crt'));
-    expect(await find('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('there is no certificate') });
+    expect(await findCheck('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('there is no certificate') });
     await mkdir(data);
     await chmod(data, 0o755);
-    expect(await find('data folder')).toMatchObject({ state: 'warning', remedy: expect.stringContaining('chmod 700') });
+    expect(await findCheck('data folder')).toMatchObject({ state: 'warning', remedy: expect.stringContaining('chmod 700') });
     await chmod(data, 0o700);
     await writeFile(path.join(data, 'journal.exists'), JSON.stringify({ kiosk: 2, uid: site.uid }));
-    expect(await find('data folder')).toMatchObject({ state: 'bad', what: expect.stringContaining('belongs to kiosk 2') });
+    expect(await findCheck('data folder')).toMatchObject({ state: 'bad', what: expect.stringContaining('belongs to kiosk 2') });
   });
 
   it('finds a port used by another program, and asks the kiosk if it is running', async () => {
     const server = net.createServer();
     await new Promise<void>((resolve) => server.listen(site.kiosks[0]!.port, '127.0.0.1', resolve));
     closers.push(() => server.close());
-    expect(await find('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
-    expect(await find('kiosk')).toMatchObject({
+    expect(await findCheck('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
+    expect(await findCheck('kiosk')).toMatchObject({
       state: 'warning',
       remedy: expect.stringContaining('start it: npm run kiosk -- 1'),
     });
@@ -175,11 +174,11 @@ describe('the doctor', () => {
     const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
     closers.push(() => endpoint.close());
     // The kiosk is running but waits for its port.
-    expect(await find('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
+    expect(await findCheck('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
     server.close();
-    await peer(1);
-    expect(await find('port')).toMatchObject({ state: 'good', what: expect.stringContaining("is this kiosk's") });
-    expect(await find('kiosk')).toMatchObject({
+    await startPeer(1);
+    expect(await findCheck('port')).toMatchObject({ state: 'good', what: expect.stringContaining("is this kiosk's") });
+    expect(await findCheck('kiosk')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('linked with nobody of the members 1, 2, 3'),
       remedy: expect.stringContaining('start each with --rejoin'),
@@ -187,31 +186,31 @@ describe('the doctor', () => {
   });
 
   it('finds hosts in the site file that lead to the wrong machine', async (context) => {
-    const hosts = (...names: readonly string[]) => {
-      site = { ...site, kiosks: site.kiosks.map((one, at) => ({ ...one, host: names[at]! })) };
+    const setHosts = (...names: readonly string[]) => {
+      site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, host: names[index]! })) };
     };
     // Check only the address, because a full examination would connect to addresses outside this machine.
-    const ownAddress = () => checkAddress(site, site.kiosks[0]!);
-    expect(await find('address')).toMatchObject({ state: 'good' });
-    const own = Object.values(os.networkInterfaces())
+    const checkOwnAddress = () => checkAddress(site, site.kiosks[0]!);
+    expect(await findCheck('address')).toMatchObject({ state: 'good' });
+    const localAddress = Object.values(os.networkInterfaces())
       .flat()
       .find((address) => address?.internal === false && address.family === 'IPv4')?.address;
-    if (own === undefined) return skipBecause(context, 'this machine has no network');
-    const remedy = expect.stringContaining(own);
-    hosts(own, 'localhost', 'localhost');
+    if (localAddress === undefined) return skipBecause(context, 'this machine has no network');
+    const remedy = expect.stringContaining(localAddress);
+    setHosts(localAddress, 'localhost', 'localhost');
     await writeFile(siteFileIn(folder), JSON.stringify(site));
-    expect(await find('address')).toMatchObject({ state: 'good', what: `${own} leads to this machine` });
-    expect(await find('kiosk 2')).toMatchObject({ state: 'bad', what: 'localhost leads to this machine itself' });
-    hosts('127.0.0.1', '203.0.113.8', '203.0.113.7');
-    expect(await ownAddress()).toMatchObject({ state: 'bad', what: "others can't reach this kiosk at 127.0.0.1", remedy });
-    hosts('203.0.113.6', '203.0.113.8', '203.0.113.7');
-    expect(await ownAddress()).toMatchObject({
+    expect(await findCheck('address')).toMatchObject({ state: 'good', what: `${localAddress} leads to this machine` });
+    expect(await findCheck('kiosk 2')).toMatchObject({ state: 'bad', what: 'localhost leads to this machine itself' });
+    setHosts('127.0.0.1', '203.0.113.8', '203.0.113.7');
+    expect(await checkOwnAddress()).toMatchObject({ state: 'bad', what: "others can't reach this kiosk at 127.0.0.1", remedy });
+    setHosts('203.0.113.6', '203.0.113.8', '203.0.113.7');
+    expect(await checkOwnAddress()).toMatchObject({
       state: 'bad',
       what: expect.stringMatching(/^the site file says 203\.0\.113\.6, and this machine is/),
       remedy,
     });
-    hosts('nowhere.invalid', '203.0.113.8', '203.0.113.7');
-    expect(await ownAddress()).toMatchObject({ state: 'warning', what: 'no name service knows nowhere.invalid', remedy });
+    setHosts('nowhere.invalid', '203.0.113.8', '203.0.113.7');
+    expect(await checkOwnAddress()).toMatchObject({ state: 'warning', what: 'no name service knows nowhere.invalid', remedy });
   });
 
   it('distinguishes a read-only disk from a wrong user', async (context) => {
@@ -221,7 +220,7 @@ describe('the doctor', () => {
     await mkdir(data);
     await mounts.run('mount -t tmpfs -o ro,mode=0700 none $1', data);
     data = mounts.fromOutside(data);
-    expect(await find('data folder')).toMatchObject({
+    expect(await findCheck('data folder')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('can only be read'),
       remedy: expect.stringContaining('check the disk'),
@@ -229,20 +228,19 @@ describe('the doctor', () => {
   });
 
   it('lists characters of the site file that no font on this machine has', async () => {
-    const loaded = await loadSite(siteFileIn(folder));
-    if (!loaded.ok) throw new Error(loaded.message);
-    const [event, ...events] = loaded.value.events;
-    const named = {
-      ...loaded.value,
+    const baseSite = unwrap(await loadSite(siteFileIn(folder)));
+    const [event, ...events] = baseSite.events;
+    const multilingualSite = {
+      ...baseSite,
       place: 'Malmö',
       events: [{ ...event!, name: '漢字 Ночь かな', categories: event!.categories }, ...events],
     };
-    const asked: string[] = [];
-    const has = (missing: string) => async (letter: string) => {
-      asked.push(letter);
+    const queriedLetters: string[] = [];
+    const fontsWithout = (missing: string) => async (letter: string) => {
+      queriedLetters.push(letter);
       return !missing.includes(letter);
     };
-    expect(await checkFonts(named, has('漢かな'), 'linux')).toEqual([
+    expect(await checkFonts(multilingualSite, fontsWithout('漢かな'), 'linux')).toEqual([
       {
         name: 'fonts',
         state: 'warning',
@@ -250,11 +248,11 @@ describe('the doctor', () => {
         remedy: expect.stringContaining('fonts-noto-cjk'),
       },
     ]);
-    expect(asked).toEqual(['漢', '字', 'か', 'な']);
-    expect(await checkFonts(named, has(''), 'linux')).toMatchObject([{ name: 'fonts', state: 'good' }]);
+    expect(queriedLetters).toEqual(['漢', '字', 'か', 'な']);
+    expect(await checkFonts(multilingualSite, fontsWithout(''), 'linux')).toMatchObject([{ name: 'fonts', state: 'good' }]);
     // If the system can't be asked, the check is left out.
-    expect(await checkFonts(named, async () => null, 'linux')).toEqual([]);
-    expect(await checkFonts(named, has('漢'), 'win32')).toEqual([]);
+    expect(await checkFonts(multilingualSite, async () => null, 'linux')).toEqual([]);
+    expect(await checkFonts(multilingualSite, fontsWithout('漢'), 'win32')).toEqual([]);
   });
 
   it('asks the system for a character', async (context) => {
@@ -267,17 +265,19 @@ describe('the doctor', () => {
   it('checks the printers like the kiosk does: one that is ready is enough', async (context) => {
     skipOnWindows(context, 'Windows has no CUPS');
     const printer = (name: string, state: PrinterState) => ({ name, label: `The ${name}`, isDefault: false, state, detail: null });
-    const found = (...printers: readonly PrinterView[]) => checkPrinter({ printers: async () => printers });
-    expect(await found(printer('box', 'ready'))).toEqual([{ name: 'printer', state: 'good', what: 'The box', remedy: null }]);
-    expect(await found(printer('box', 'stopped'))).toMatchObject([
+    const checkWith = (...printers: readonly PrinterView[]) => checkPrinter({ printers: async () => printers });
+    expect(await checkWith(printer('box', 'ready'))).toEqual([{ name: 'printer', state: 'good', what: 'The box', remedy: null }]);
+    expect(await checkWith(printer('box', 'stopped'))).toMatchObject([
       { state: 'bad', what: 'The box: stopped', remedy: expect.stringContaining('cupsenable box') },
     ]);
-    expect(await found(printer('box', 'out_of_paper'), printer('office', 'ready'))).toMatchObject([
+    expect(await checkWith(printer('box', 'out_of_paper'), printer('office', 'ready'))).toMatchObject([
       { state: 'warning', what: 'The box: out of paper', remedy: expect.stringContaining('put paper in') },
       { state: 'good' },
     ]);
-    expect(await found(printer('box', 'unreachable'))).toMatchObject([{ state: 'bad', remedy: expect.stringContaining('switched on') }]);
-    expect(await found()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no printer is set up') }]);
+    expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([
+      { state: 'bad', remedy: expect.stringContaining('switched on') },
+    ]);
+    expect(await checkWith()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no printer is set up') }]);
     expect(await checkPrinter({ printers: async () => null })).toMatchObject([
       { state: 'warning', what: expect.stringContaining('no printing system'), remedy: expect.stringContaining('systemctl start cups') },
     ]);
@@ -300,14 +300,13 @@ describe('the doctor', () => {
 });
 
 it('gives up on a peer that trickles its response', async () => {
-  const bundle = await loadBundle(folder, 2);
-  if (!bundle.ok) throw new Error(bundle.message);
-  const server = createTlsServer({ ...bundle.value }, (socket) => {
+  const bundle = unwrap(await loadBundle(folder, 2));
+  const server = createTlsServer({ ...bundle }, (socket) => {
     socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\nSlow: ');
     const trickle = setInterval(() => socket.write('x'), 100);
     socket.on('close', () => clearInterval(trickle));
   });
   await new Promise<void>((resolve) => server.listen(site.kiosks[1]!.port, '127.0.0.1', resolve));
   closers.push(() => server.close());
-  expect(await checkPeer(site, site.kiosks[1]!, bundle.value)).toMatchObject([{ what: expect.stringContaining('(no answer)') }]);
+  expect(await checkPeer(site, site.kiosks[1]!, bundle)).toMatchObject([{ what: expect.stringContaining('(no answer)') }]);
 });

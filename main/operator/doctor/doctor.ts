@@ -7,8 +7,8 @@ import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
 
-/** Runs all checks that are possible, and changes nothing. @param givenData the data folder; null for the default one */
-export async function runChecks(kiosk: number, siteFile: string, givenData: string | null): Promise<readonly Check[]> {
+/** Runs every applicable check without changing anything. If `dataPath` is null, the default data folder is checked. */
+export async function runChecks(kiosk: number, siteFile: string, dataPath: string | null): Promise<readonly Check[]> {
   const checks: Check[] = [checkRuntime(process.versions.node)];
   const site = await loadSite(siteFile);
   if (!site.ok) return [...checks, bad('site file', site.message)];
@@ -19,38 +19,37 @@ export async function runChecks(kiosk: number, siteFile: string, givenData: stri
   const bundle = await loadBundle(folder, kiosk, site.value.uid);
   if (bundle.ok) checks.push(...(await checkCertificate(folder, site.value, kiosk, bundle.value, Date.now())));
   else checks.push(bad('certificate', bundle.message, `if this machine's clock is right: a new bundle, ${renewal(kiosk)}`));
-  const data = givenData ?? dataFolder(site.value.site, kiosk);
+  const data = dataPath ?? dataFolder(site.value.site, kiosk);
   checks.push(...(await checkDisk(data, site.value.uid, kiosk)));
   const status = await fetchStatus(data);
   checks.push(checkStatus(status, kiosk, siteFile));
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
-  const linked = status?.connected ?? [];
+  const linkedKiosks = status?.connected ?? [];
   const address = await checkAddress(site.value, self.value);
   // A wrong address is only a warning if the kiosk is linked with others in spite of it.
-  checks.push(address.state === 'bad' && linked.length > 0 ? { ...address, state: 'warning' } : address);
+  checks.push(address.state === 'bad' && linkedKiosks.length > 0 ? { ...address, state: 'warning' } : address);
   if (bundle.ok) {
-    const others = site.value.kiosks.filter(({ id }) => id !== kiosk);
-    const found = await Promise.all(others.map((peer) => checkPeer(site.value, peer, bundle.value)));
-    for (const [index, { id }] of others.entries()) {
-      const [first, ...more] = found[index]!;
+    const peers = site.value.kiosks.filter(({ id }) => id !== kiosk);
+    const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, bundle.value)));
+    for (const [index, { id }] of peers.entries()) {
+      const [linkCheck, ...otherChecks] = peerChecks[index]!;
       // A link needs only one of the two kiosks to reach the other.
-      const isLinked = first!.state !== 'good' && linked.includes(id);
-      checks.push(isLinked ? good(first!.name, 'linked, though it can not be called from here') : first!, ...more);
+      const isLinked = linkCheck!.state !== 'good' && linkedKiosks.includes(id);
+      checks.push(isLinked ? good(linkCheck!.name, 'linked, though it can not be called from here') : linkCheck!, ...otherChecks);
     }
   }
   checks.push(...(await checkPrinter()), ...(await checkFonts(site.value)));
   return checks;
 }
 
-/** Time limit for all checks of the disk together. */
-const DISK_MS = 20_000;
+const DISK_TIMEOUT_MS = 20_000;
 
 function checkDisk(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
   const check = async () =>
     [await checkData(data, uid, kiosk), await checkSpace(data), await checkSpeed(data), await checkLedger(data, uid)].filter(
-      (found) => found !== null,
+      (result) => result !== null,
     );
-  return withTimeout(check(), DISK_MS, `checking ${data}`).catch((error: unknown) => {
+  return withTimeout(check(), DISK_TIMEOUT_MS, `checking ${data}`).catch((error: unknown) => {
     if (!(error instanceof TimeoutError)) throw error;
     return [bad('disk', error.message, 'check the disk, or replace it')];
   });

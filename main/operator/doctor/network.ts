@@ -17,12 +17,12 @@ import { bad, type Check, good, warning } from './checks';
 
 const LOCAL_HOST = '127.0.0.1';
 const PEER_TIMEOUT_MS = 3_000;
-const MS = 1_000;
-/** Certificates and reports depend on the clock; sales don't. */
+const MS_PER_SECOND = 1_000;
+/** Thresholds for clock skew. It affects certificates and reports, but not sales. */
 const SKEW_WARNING_S = 5;
 const SKEW_BAD_S = 300;
 
-/** The status of this kiosk's process; null if it is not running. */
+/** Returns the status of the kiosk that uses this data folder, or null if it is not running. */
 export async function fetchStatus(data: string): Promise<StatusResponse | null> {
   try {
     const connection = await Connection.open(await findEndpoint(data));
@@ -55,7 +55,7 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
   return good('kiosk', `it runs (${status.role}, version ${status.version}) and reaches a majority`);
 }
 
-/** Checks that the port is free, or in use by this kiosk. @param running whether the kiosk is running */
+/** Checks that the port is free or, if the kiosk is running, that the kiosk itself is listening on it. */
 export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle | null, running: boolean): Promise<Check> {
   const name = 'port';
   const { port } = self;
@@ -84,26 +84,26 @@ export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Che
   const name = 'address';
   const { host } = self;
   if (listenHost(site, self) !== undefined) return good(name, `${host}, as all kiosks of this site are on one machine`);
-  const own = Object.values(os.networkInterfaces()).flatMap((addresses) =>
+  const localAddresses = Object.values(os.networkInterfaces()).flatMap((addresses) =>
     (addresses ?? []).filter(({ internal, scopeid }) => !internal && !scopeid).map(({ address }) => address),
   );
-  if (own.length === 0) return bad(name, 'this machine has no network address now', 'plug the cable in, or join the Wi-Fi');
-  const remedy = `put an address of this machine into the site file (${own.join(' or ')}), or correct the name service`;
+  if (localAddresses.length === 0) return bad(name, 'this machine has no network address now', 'plug the cable in, or join the Wi-Fi');
+  const remedy = `put an address of this machine into the site file (${localAddresses.join(' or ')}), or correct the name service`;
   if (isLoopback(host)) return bad(name, `others can't reach this kiosk at ${host}`, remedy);
-  const found = await resolveHost(host);
+  const resolvedAddresses = await resolveHost(host);
   // Debian maps the machine's own name to a loopback address. The others ask the name service.
-  const outside = found.length > 0 && found.every(isLoopback) ? await askNameServer(host) : found;
-  if (outside.some((address) => own.includes(address))) return good(name, `${host} leads to this machine`);
-  if (outside.length > 0)
+  const externalAddresses = resolvedAddresses.length > 0 && resolvedAddresses.every(isLoopback) ? await queryDns(host) : resolvedAddresses;
+  if (externalAddresses.some((address) => localAddresses.includes(address))) return good(name, `${host} leads to this machine`);
+  if (externalAddresses.length > 0)
     return bad(
       name,
-      `the site file says ${host}${outside.includes(host) ? '' : ` (${outside.join(', ')})`}, and this machine is ${own.join(', ')}`,
+      `the site file says ${host}${externalAddresses.includes(host) ? '' : ` (${externalAddresses.join(', ')})`}, and this machine is ${localAddresses.join(', ')}`,
       remedy,
     );
   return warning(name, `no name service knows ${host}`, `the others need it in their hosts files; or ${remedy}`);
 }
 
-function askNameServer(host: string): Promise<readonly string[]> {
+function queryDns(host: string): Promise<readonly string[]> {
   const resolver = new Resolver();
   return withTimeout(resolver.resolve4(host), PEER_TIMEOUT_MS, host)
     .catch(() => [])
@@ -114,63 +114,52 @@ async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
-/** Checks another kiosk's address, certificate and clock. */
 export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle): Promise<readonly Check[]> {
   const name = `kiosk ${peer.id}`;
-  const where = `${peer.host}:${peer.port}`;
-  const found = await resolveHost(peer.host);
-  if (listenHost(site, peer) === undefined && found.length > 0 && found.every(isLoopback))
+  const address = `${peer.host}:${peer.port}`;
+  const resolvedAddresses = await resolveHost(peer.host);
+  if (listenHost(site, peer) === undefined && resolvedAddresses.length > 0 && resolvedAddresses.every(isLoopback))
     return [bad(name, `${peer.host} leads to this machine itself`, 'correct its host in the site file, or the hosts file of this machine')];
-  const began = Date.now();
+  const startedAt = Date.now();
   const result = await probe(peer, bundle);
-  const took = Date.now() - began;
-  if (result.kind === 'error') {
-    if (isCertificateFault(result.code))
-      return [
-        bad(
-          name,
-          `at ${where}: ${certificateFault(result.code)}`,
-          'set the clocks of both machines; if they are right, renew the certificates where the site was made, or correct the address',
-        ),
-      ];
-    if (result.code === 'ECONNREFUSED')
-      return [
-        warning(
-          name,
-          `nothing listens at ${where}`,
-          `start kiosk ${peer.id} there, or correct its address: change address ${peer.id} HOST:PORT`,
-        ),
-      ];
-    if (result.code === 'ENOTFOUND' || result.code === 'EAI_AGAIN')
-      return [bad(name, `the name ${peer.host} is not known here`, "correct its host in the site file, or the network's name service")];
-    if (result.code === 'ECONNRESET' || result.code === 'EPROTO')
-      return [
-        bad(
-          name,
-          `at ${where} something hangs up at once`,
-          "is it this site's kiosk, and does it take this kiosk's certificate? Look at its log file",
-        ),
-      ];
-    return [
-      bad(
-        name,
-        `${where} does not answer (${result.code})`,
-        'is the machine on, and the cable in? One of the two firewalls must let the other kiosk in',
-      ),
-    ];
-  }
+  const elapsedMs = Date.now() - startedAt;
+  if (result.kind === 'error') return [explainProbeError(peer, result.code)];
   if (result.commonName !== certificateName(peer.id))
     return [
-      bad(name, `at ${where} answers ${result.commonName}`, `correct the address of one of them: change address ${peer.id} HOST:PORT`),
+      bad(name, `at ${address} answers ${result.commonName}`, `correct the address of one of them: change address ${peer.id} HOST:PORT`),
     ];
-  return [good(name, `answers at ${where} in ${took} ms`), checkClock(peer.id, result.date, (began + Date.now()) / 2)];
+  return [good(name, `answers at ${address} in ${elapsedMs} ms`), checkClock(peer.id, result.date, (startedAt + Date.now()) / 2)];
+}
+
+function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
+  const name = `kiosk ${id}`;
+  const address = `${host}:${port}`;
+  if (isCertificateFault(code)) {
+    const remedy =
+      'set the clocks of both machines; if they are right, renew the certificates where the site was made, or correct the address';
+    return bad(name, `at ${address}: ${certificateFault(code)}`, remedy);
+  }
+  if (code === 'ECONNREFUSED')
+    return warning(
+      name,
+      `nothing listens at ${address}`,
+      `start kiosk ${id} there, or correct its address: change address ${id} HOST:PORT`,
+    );
+  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
+    return bad(name, `the name ${host} is not known here`, "correct its host in the site file, or the network's name service");
+  if (code === 'ECONNRESET' || code === 'EPROTO') {
+    const remedy = "is it this site's kiosk, and does it take this kiosk's certificate? Look at its log file";
+    return bad(name, `at ${address} something hangs up at once`, remedy);
+  }
+  const remedy = 'is the machine on, and the cable in? One of the two firewalls must let the other kiosk in';
+  return bad(name, `${address} does not answer (${code})`, remedy);
 }
 
 function checkClock(kiosk: number, date: number, localTime: number): Check {
   const name = `clock of kiosk ${kiosk}`;
   if (Number.isNaN(date)) return warning(name, 'it does not tell its time', `update kiosk ${kiosk}`);
   // The Date header has only whole seconds.
-  const skew = Math.abs(date + MS / 2 - localTime) / MS;
+  const skew = Math.abs(date + MS_PER_SECOND / 2 - localTime) / MS_PER_SECOND;
   const what = skew < 1 ? 'agrees with this one' : `${skew.toFixed(0)} s apart from this one`;
   const remedy = 'set both clocks by the network (NTP): on Debian, apt install systemd-timesyncd';
   if (skew > SKEW_BAD_S) return bad(name, what, remedy);
@@ -218,27 +207,26 @@ const PRINTER_PROBLEMS: Readonly<Record<Exclude<PrinterState, 'ready' | 'untold'
   none: ['gone', 'choose another printer at the kiosk'],
 };
 
-/** Checks that a printer is ready. */
 export async function checkPrinter(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
   if (process.platform === 'win32') return [good('printer', "Windows tells of its printers in the kiosk's window alone")];
-  const folder = 'or go on with the PDF folder';
+  const pdfAdvice = 'or go on with the PDF folder';
   const printers = await spooler.printers();
   if (printers === null)
     return [
       warning(
         'printer',
         'no printing system answers here: tickets go to the PDF folder',
-        `on Debian: apt install cups; if it is installed, systemctl start cups; ${folder}`,
+        `on Debian: apt install cups; if it is installed, systemctl start cups; ${pdfAdvice}`,
       ),
     ];
   if (printers.length === 0)
-    return [warning('printer', 'no printer is set up: tickets go to the PDF folder', `set it up at http://localhost:631, ${folder}`)];
+    return [warning('printer', 'no printer is set up: tickets go to the PDF folder', `set it up at http://localhost:631, ${pdfAdvice}`)];
   // One ready printer is enough.
-  const notReady = printers.some(({ state }) => isReady(state)) ? warning : bad;
+  const reportProblem = printers.some(({ state }) => isReady(state)) ? warning : bad;
   return printers.map(({ label, name, state, detail }) => {
     if (isReady(state)) return good('printer', label);
     const [what, remedy] = PRINTER_PROBLEMS[state];
-    return notReady('printer', `${label}: ${what}${detail === null ? '' : ` (${detail})`}`, remedy.replace('NAME', name ?? label));
+    return reportProblem('printer', `${label}: ${what}${detail === null ? '' : ` (${detail})`}`, remedy.replace('NAME', name ?? label));
   });
 }
 

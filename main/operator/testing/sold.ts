@@ -11,7 +11,7 @@ import { Tickets } from '../../tickets';
 /** Makes histories like those of a kiosk, without running one. */
 
 export const UID = 'uid00000';
-const AT = 1_790_000_000_000;
+const START_TIME = 1_790_000_000_000;
 
 const BOOTSTRAP: Bootstrap = {
   kind: 'founding',
@@ -31,18 +31,18 @@ const BOOTSTRAP: Bootstrap = {
   ],
 };
 
-function command(slot: number, what: Record<string, unknown>): Command {
+function command(slot: number, fields: Record<string, unknown>): Command {
   return {
-    requestId: `r-${slot}-${String(what.op)}`,
+    requestId: `r-${slot}-${String(fields.op)}`,
     kiosk: 1,
     clerk: 'operator',
     issued: slot - 1,
-    at: AT + slot,
-    ...what,
+    at: START_TIME + slot,
+    ...fields,
   } as unknown as Command;
 }
 
-/** The entry of a slot: mostly sales, and sometimes a cancel or void. */
+/** Returns the value for a slot: usually a sale, sometimes a void or a no-op. */
 function valueAt(slot: number): Value {
   if (slot === 1) return BOOTSTRAP;
   if (slot % 10 === 0) return { kind: 'no-op' };
@@ -54,7 +54,6 @@ function valueAt(slot: number): Value {
   };
 }
 
-/** The history of slots 1 to `last`, and the state after it. */
 export function makeHistory(last: number, valueOfSlot = valueAt): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
   const tickets = new Tickets();
   const entries: AppliedEntry[] = [];
@@ -72,7 +71,6 @@ export function makeHistory(last: number, valueOfSlot = valueAt): { readonly ent
   return { entries, tickets };
 }
 
-/** Writes a data folder with this history, optionally with a snapshot of the last slot. */
 export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
   const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
   await store.archive.append(entries);
@@ -93,7 +91,7 @@ export async function writeOfflineFolder(folder: string, count: number, reported
       requestId: `offline-${index + 1}`,
       kiosk: 1,
       clerk: 'operator',
-      at: AT,
+      at: START_TIME,
       shift: null,
       secret: index + 1,
       payment: { kind: 'cash', given: 1200, change: 0, rounding: 0 },
@@ -104,9 +102,9 @@ export async function writeOfflineFolder(folder: string, count: number, reported
   );
   const { entries } = makeHistory(2 + reported, (slot) => {
     if (slot === 1) return { ...BOOTSTRAP, version: RESERVES_VERSION, events: [{ ...BOOTSTRAP.events[0]!, keep: 40 }] };
-    const what =
+    const fields =
       slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
-    return { kind: 'batch', at: AT, commands: [command(slot, { ...what, incarnation })] };
+    return { kind: 'batch', at: START_TIME, commands: [command(slot, { ...fields, incarnation })] };
   });
   const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
   await store.archive.append(entries);

@@ -8,10 +8,10 @@ import { promisify } from 'node:util';
 
 const execute = promisify(execFile);
 const CUPSD = '/usr/sbin/cupsd';
-const START_MS = 30_000;
-const LOOK_MS = 20;
+const START_TIMEOUT_MS = 30_000;
+const POLL_MS = 20;
 /** Debian's CUPS runs its backends as this user when root starts it. */
-const LP = { uid: 7, gid: 7 };
+const LP_USER = { uid: 7, gid: 7 };
 const TOOLS = [CUPSD, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbarimg'];
 
 /**
@@ -20,7 +20,6 @@ const TOOLS = [CUPSD, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbari
  */
 export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half';
 
-/** Returns the reason why printing can't be tested on this machine, or null if it can. */
 export function missingTools(): string | null {
   if (process.platform !== 'linux') return 'a private CUPS is only set up on Linux';
   const missing = TOOLS.filter((file) => !existsSync(file));
@@ -50,10 +49,10 @@ export class PrivateCups {
     await rm(this.socket, { force: true });
     const args = ['-f', '-c', path.join(this.folder, 'cupsd.conf'), '-s', path.join(this.folder, 'cups-files.conf')];
     this.child = spawn(CUPSD, args, { stdio: 'ignore' });
-    const deadline = Date.now() + START_MS;
+    const deadline = Date.now() + START_TIMEOUT_MS;
     while (!existsSync(this.socket)) {
       if (this.child.exitCode !== null || Date.now() > deadline) throw new Error(`cupsd did not start:\n${await this.log()}`);
-      await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
   }
 
@@ -78,7 +77,7 @@ export class PrivateCups {
       await rm(path.join(this.folder, name), { recursive: true, force: true });
       await mkdir(path.join(this.folder, name));
     }
-    await this.give();
+    await this.chownFolders();
   }
 
   async stop(): Promise<void> {
@@ -100,7 +99,6 @@ export class PrivateCups {
     return names.sort().map((name) => path.join(out, name));
   }
 
-  /** Restarts a stopped queue, as an administrator would. */
   async enable(printer: string): Promise<void> {
     await execute('cupsenable', [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
@@ -114,39 +112,40 @@ export class PrivateCups {
   }
 
   private async configure(printers: readonly string[]): Promise<void> {
-    const at = (...deps: string[]) => path.join(this.folder, ...deps);
+    const resolvePath = (...segments: string[]) => path.join(this.folder, ...segments);
     // CUPS runs no backend from a folder that its group can write to.
     for (const name of ['etc/ppd', 'cache', 'state/certs', 'spool', 'bin/backend', 'bin/filter', 'tmp', 'out'])
-      await mkdir(at(name), { recursive: true, mode: 0o755 });
+      await mkdir(resolvePath(name), { recursive: true, mode: 0o755 });
     for (const kind of ['daemon', 'notifier'])
-      if (existsSync(`/usr/lib/cups/${kind}`)) await symlink(`/usr/lib/cups/${kind}`, at('bin', kind));
-    await writeFile(at('cups-files.conf'), this.files());
-    await writeFile(at('cupsd.conf'), conf(this.socket));
-    await writeFile(at('bin/backend/kiosktest'), backend(this.folder), { mode: 0o755 });
-    await writeFile(at('etc/printers.conf'), printers.map((name, index) => printerConf(name, index === 0)).join(''));
-    for (const name of printers) await writeFile(at('etc/ppd', `${name}.ppd`), PPD);
+      if (existsSync(`/usr/lib/cups/${kind}`)) await symlink(`/usr/lib/cups/${kind}`, resolvePath('bin', kind));
+    await writeFile(resolvePath('cups-files.conf'), this.filesConf());
+    await writeFile(resolvePath('cupsd.conf'), daemonConf(this.socket));
+    await writeFile(resolvePath('bin/backend/kiosktest'), backendScript(this.folder), { mode: 0o755 });
+    await writeFile(resolvePath('etc/printers.conf'), printers.map((name, index) => printerConf(name, index === 0)).join(''));
+    for (const name of printers) await writeFile(resolvePath('etc/ppd', `${name}.ppd`), PPD);
     await this.mode('ok');
-    await this.give();
+    await this.chownFolders();
   }
 
-  /** Gives the folders to the user that runs the backends. */
-  private async give(): Promise<void> {
+  /** Makes the backends' user the owner of the folders. This is needed only when running as root. */
+  private async chownFolders(): Promise<void> {
     if (process.getuid?.() !== 0) return;
     await chmod(this.folder, 0o755);
-    for (const name of ['out', 'tmp', 'spool', 'cache', 'state', 'state/certs']) await chown(path.join(this.folder, name), LP.uid, LP.gid);
+    for (const name of ['out', 'tmp', 'spool', 'cache', 'state', 'state/certs'])
+      await chown(path.join(this.folder, name), LP_USER.uid, LP_USER.gid);
   }
 
-  private files(): string {
-    const at = (name: string) => path.join(this.folder, name);
-    return `ServerRoot ${at('etc')}
-RequestRoot ${at('spool')}
-CacheDir ${at('cache')}
-StateDir ${at('state')}
-ServerBin ${at('bin')}
-TempDir ${at('tmp')}
-AccessLog ${at('access_log')}
-ErrorLog ${at('error_log')}
-PageLog ${at('page_log')}
+  private filesConf(): string {
+    const resolvePath = (name: string) => path.join(this.folder, name);
+    return `ServerRoot ${resolvePath('etc')}
+RequestRoot ${resolvePath('spool')}
+CacheDir ${resolvePath('cache')}
+StateDir ${resolvePath('state')}
+ServerBin ${resolvePath('bin')}
+TempDir ${resolvePath('tmp')}
+AccessLog ${resolvePath('access_log')}
+ErrorLog ${resolvePath('error_log')}
+PageLog ${resolvePath('page_log')}
 Sandboxing relaxed
 SystemGroup ${execFileSync('id', ['-gn'], { encoding: 'utf8' }).trim()}
 ${process.getuid?.() === 0 ? 'User lp\nGroup lp' : ''}
@@ -154,7 +153,7 @@ ${process.getuid?.() === 0 ? 'User lp\nGroup lp' : ''}
   }
 }
 
-function conf(socket: string): string {
+function daemonConf(socket: string): string {
   return `Listen ${socket}
 LogLevel debug
 MaxLogSize 0
@@ -182,8 +181,8 @@ DefaultAuthType None
 `;
 }
 
-function printerConf(name: string, standard: boolean): string {
-  return `<${standard ? 'DefaultPrinter' : 'Printer'} ${name}>
+function printerConf(name: string, isDefault: boolean): string {
+  return `<${isDefault ? 'DefaultPrinter' : 'Printer'} ${name}>
 Info The ${name} printer
 DeviceURI kiosktest:/${name}
 State Idle
@@ -195,8 +194,8 @@ OpPolicy default
 `;
 }
 
-/** The backend writes the page to a file named by time and job. It reads the mode file again and again while it waits. */
-function backend(folder: string): string {
+/** Returns the backend script, which writes each page to a file named after the time and the job. It polls the mode file. */
+function backendScript(folder: string): string {
   return `#!/bin/sh
 # job-id user title copies options [file]
 [ $# -lt 5 ] && { echo 'direct kiosktest "Unknown" "Simulated printer"'; exit 0; }

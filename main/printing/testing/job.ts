@@ -1,6 +1,5 @@
 import type { PrintJob } from '../records';
 
-/** Returns a queued job for the ticket with this number. */
 export const job = (number: number): PrintJob => ({
   id: `qk-1-a-${number}`,
   kind: 'tickets',

@@ -9,9 +9,9 @@ import { localized, messageFields, toMessageFields } from '../../../shared/i18n/
 import { currentLocality } from '../../status/status';
 import { reserveOfSale } from '../../tickets';
 import { hasOtherKey, readCode } from '../codes';
-import { type HandlerDeps, refusing, type Submitter } from './submitter';
+import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
-/** Lets somebody in with a ticket. The log decides whether it is the first time, or the ledger if the kiosk is offline. */
+/** Admits a ticket holder. The log decides whether the ticket was already used; on an offline kiosk, the ledger does. */
 export async function admit(
   request: AdmitRequest,
   approver: string | undefined,
@@ -20,7 +20,7 @@ export async function admit(
 ): Promise<Response> {
   const base = submitter.base(request, approver);
   const code = readTicket(request.code, deps);
-  if (!code.ok) return refusing('admit', base.requestId)('bad_code', toMessageFields(code.why));
+  if (!code.ok) return refusalFactory('admit', base.requestId)('bad_code', toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
   const gate = resolveGate(request, deps);
@@ -29,10 +29,10 @@ export async function admit(
 
 export async function submitAdmit(command: AdmitCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
   const response = await submitter.submit(command, timeoutMs);
-  return response.ok ? response : detailed(response, command, deps);
+  return response.ok ? response : addRefusalDetails(response, command, deps);
 }
 
-/** Checks a code by its signature, and by the log as far as it is known here. */
+/** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
 export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyResponse | Refusal {
   const code = readTicket(request.code, deps);
   if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...toMessageFields(code.why) };
@@ -45,9 +45,10 @@ export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyRespons
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
   const at = deps.engine.siteTime;
-  const known = deps.engine.escrow.ledger.check({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
-  if (!known.ok && (isKnown || known.reason !== 'unknown_sale')) return { ...detailed(known, ticket, deps), op: 'verify' };
-  const details = known.ok && isKnown ? { check: known.check, ...(known.unreported && { unreported: true as const }) } : { check: null };
+  const verdict = deps.engine.escrow.ledger.check({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
+  if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };
+  const details =
+    verdict.ok && isKnown ? { check: verdict.check, ...(verdict.unreported && { unreported: true as const }) } : { check: null };
   return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown ? 'log' : 'signature' };
 }
 
@@ -57,39 +58,40 @@ function readTicket(text: string, { files, engine: { tickets, escrow } }: Handle
   const reserve = code.ok && tickets.sale(code.sale) === null ? tickets.reserves.get(reserveOfSale(code.sale)) : undefined;
   if (reserve === undefined) return code;
   if (files.isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
-  // The thief also knows the reserves of the other kiosks. One that is connected reports its real sales within seconds.
+  // A thief could also forge tickets from other kiosks' reserves. A connected kiosk reports its real sales within seconds.
   const mayBeForged = Boolean(files.site.revoked?.length) && hasOtherKey(text, files.ticketKey);
   return mayBeForged && escrow.reaches(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
 }
 
-/** By default the gate lets in the events of today. */
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {
   return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
 
-/** Adds when and where a ticket was used, when its sale was undone, or the date of its event. */
-function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
+/** Adds details to a refusal: when and where the ticket was used or refunded, or when its event starts. */
+function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
   const { tickets } = deps.engine;
   const { timeZone } = currentLocality(deps);
-  const clock = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
+  const formatTime = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {
     case 'already_used': {
       const { kiosk, at } = refusal.first!;
-      const message = `ticket ${number} of ${event} was used before, at kiosk ${kiosk} on ${clock(at)}; let nobody else in with it`;
+      const message = `ticket ${number} of ${event} was used before, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
       return { ...refusal, message };
     }
     case 'wrong_event': {
       const starts = tickets.events().find(({ id }) => id === event)?.starts;
-      return starts === undefined ? refusal : { ...refusal, message: `${refusal.message} (it begins on ${clock(Date.parse(starts))})` };
+      return starts === undefined
+        ? refusal
+        : { ...refusal, message: `${refusal.message} (it begins on ${formatTime(Date.parse(starts))})` };
     }
     case 'already_void':
     case 'cancelled': {
-      const all = tickets.sale(sale)?.reversals ?? [];
-      const undone = all.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
-      // Its event was cancelled.
-      if (undone === undefined) return refusal;
-      const { at, slot, kiosk, clerk } = undone;
-      const message = `this ticket of sale ${sale} was refunded, at kiosk ${kiosk} on ${clock(at)}; let nobody in with it`;
+      const reversals = tickets.sale(sale)?.reversals ?? [];
+      const reversal = reversals.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
+      // Without a reversal, the ticket is invalid because its event was cancelled.
+      if (reversal === undefined) return refusal;
+      const { at, slot, kiosk, clerk } = reversal;
+      const message = `this ticket of sale ${sale} was refunded, at kiosk ${kiosk} on ${formatTime(at)}; let nobody in with it`;
       return { ...refusal, ...messageFields('ticket_undone', sale), message, undone: { at, slot, kiosk, clerk } };
     }
     default:

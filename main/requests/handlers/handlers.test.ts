@@ -5,9 +5,8 @@ import { recover } from './recover';
 import { show } from './show';
 import type { HandlerDeps } from './submitter';
 
-/** A kiosk that reaches no majority. */
-function stranded(fetching: { readonly have: number; readonly of: number } | null) {
-  const recovered: unknown[] = [];
+function createIsolatedKiosk(fetching: { readonly have: number; readonly of: number } | null) {
+  const recoveries: unknown[] = [];
   const events = [
     { id: 'match', remaining: 9 },
     // All remaining tickets are on hold.
@@ -19,12 +18,12 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
     self: { id: 1 },
     files: { site: { site: 'test' } },
     engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { soldAt: null } },
-    driver: { view: () => replica, input: ({ heldBack }: { heldBack: unknown }) => recovered.push(heldBack) },
+    driver: { view: () => replica, input: ({ heldBack }: { heldBack: unknown }) => recoveries.push(heldBack) },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },
     log: () => {},
   };
-  return { deps: deps as unknown as HandlerDeps, recovered };
+  return { deps: deps as unknown as HandlerDeps, recoveries };
 }
 
 it('a kiosk is not recovered while it installs a snapshot', () => {
@@ -32,34 +31,34 @@ it('a kiosk is not recovered while it installs a snapshot', () => {
     { have: 3, of: 7 },
     { have: 1, of: 1 },
   ]) {
-    const { deps, recovered } = stranded(fetching);
+    const { deps, recoveries } = createIsolatedKiosk(fetching);
     expect(recover({ op: 'recover', site: 'test' }, deps)).toMatchObject({
       ok: false,
       reason: 'not_allowed',
       said: { code: 'recover_while_fetching' },
     });
-    expect(recovered).toEqual([]);
+    expect(recoveries).toEqual([]);
   }
-  const { deps, recovered } = stranded(null);
-  const ask = (more: object) => recover({ op: 'recover', site: 'test', ...more }, deps);
-  expect(ask({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
-  expect(recovered).toEqual([undefined]);
+  const { deps, recoveries } = createIsolatedKiosk(null);
+  const runRecover = (overrides: object) => recover({ op: 'recover', site: 'test', ...overrides }, deps);
+  expect(runRecover({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
+  expect(recoveries).toEqual([undefined]);
 });
 
 it('recover needs the highest sold number of each event that has tickets left', () => {
-  const { deps, recovered } = stranded(null);
-  const ask = (...heldBack: { event: string; upTo: number }[]) => recover({ op: 'recover', site: 'test', heldBack }, deps);
-  expect(ask()).toMatchObject({
+  const { deps, recoveries } = createIsolatedKiosk(null);
+  const runRecover = (...heldBack: { event: string; upTo: number }[]) => recover({ op: 'recover', site: 'test', heldBack }, deps);
+  expect(runRecover()).toMatchObject({
     reason: 'bad_request',
     message: expect.stringMatching(
       /for match the highest number .*for cup the lowest number .*recover test match=N cup=N\. Not reached from here: kiosk 2/,
     ),
   });
-  expect(ask({ event: 'match', upTo: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
-  expect(ask({ event: 'final', upTo: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
-  expect(recovered).toEqual([]);
-  expect(ask({ event: 'match', upTo: 57 }, { event: 'cup', upTo: 0 })).toMatchObject({ ok: true });
-  expect(recovered).toEqual([[{ event: 'match', upTo: 57 }]]);
+  expect(runRecover({ event: 'match', upTo: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
+  expect(runRecover({ event: 'final', upTo: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
+  expect(recoveries).toEqual([]);
+  expect(runRecover({ event: 'match', upTo: 57 }, { event: 'cup', upTo: 0 })).toMatchObject({ ok: true });
+  expect(recoveries).toEqual([[{ event: 'match', upTo: 57 }]]);
 });
 
 it.each([
@@ -67,42 +66,42 @@ it.each([
   ['the same, of one event', 28, 'match'],
   ['no-ops', 0, undefined],
 ])('`show` answers a long log in pages: %s', async (_, sales, event) => {
-  const LAST = 2_000;
+  const LAST_SLOT = 2_000;
   const entry = (slot: number): LogEntryView => ({ slot, commands: Array(sales).fill({}) }) as unknown as LogEntryView;
-  let longest = 0;
+  let largestRange = 0;
   const range = async (from: number, to: number) => {
-    longest = Math.max(longest, to - from + 1);
+    largestRange = Math.max(largestRange, to - from + 1);
     return Array.from({ length: to - from + 1 }, (_unused, index) => entry(from + index));
   };
   const engine = {
     config: { self: {} },
     problem: null,
     siteTime: 0,
-    tickets: { events: () => [], applied: LAST, hash: '', reserves: { all: [], alarms: [] } },
+    tickets: { events: () => [], applied: LAST_SLOT, hash: '', reserves: { all: [], alarms: [] } },
     reads: { ageSeconds: () => 0 },
   };
   const deps = {
     engine,
     driver: { engine, now: () => 0, view: () => ({ members: [], leader: null, peers: [] }) },
-    history: { last: LAST, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
+    history: { last: LAST_SLOT, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
   } as unknown as HandlerDeps;
   const slots: number[] = [];
   let responses = 0;
   for (let from: number | undefined = 1; from !== undefined; responses += 1) {
-    const response = await show({ op: 'show', from, last: LAST, confirm: false, ...(event === undefined ? {} : { event }) }, deps);
+    const response = await show({ op: 'show', from, last: LAST_SLOT, confirm: false, ...(event === undefined ? {} : { event }) }, deps);
     expect(response.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
     slots.push(...response.log.map(({ slot }) => slot));
     from = response.nextSlot;
   }
-  expect(slots).toEqual(Array.from({ length: LAST }, (_unused, index) => index + 1));
+  expect(slots).toEqual(Array.from({ length: LAST_SLOT }, (_unused, index) => index + 1));
   expect(responses).toBe(sales === 0 ? 1 : 11);
-  expect(longest).toBe(64);
+  expect(largestRange).toBe(64);
   // A shorter request ends earlier and names the next slot, unless the log ends there.
   for (const [from, last, nextSlot] of [
     [1, 3, 4],
-    [LAST - 2, 3, undefined],
-    [LAST - 2, 2, LAST],
-    [LAST + 5, 9, undefined],
+    [LAST_SLOT - 2, 3, undefined],
+    [LAST_SLOT - 2, 2, LAST_SLOT],
+    [LAST_SLOT + 5, 9, undefined],
   ] as const) {
     expect(await show({ op: 'show', from, last, confirm: false }, deps)).toMatchObject({
       ok: true,

@@ -5,9 +5,8 @@ import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
-import { explainOutcome, type HandlerDeps, type Outbox, refusing, unable } from './submitter';
+import { explainNotSent, explainOutcome, type HandlerDeps, type Outbox, refusalFactory } from './submitter';
 
-/** How often the progress of a change is checked. */
 const PROGRESS_MS = 100;
 
 /** Executes membership requests (add, remove, readmit, move, change the leader) and reports their progress. */
@@ -28,20 +27,20 @@ export class Membership {
     onProgress: (progress: ProgressResponse) => void,
   ): Promise<Response> {
     const { op, kiosk } = request;
-    const refuse = refusing(op, base.requestId);
+    const refuse = refusalFactory(op, base.requestId);
     const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const kind = op === 'add_kiosk' ? 'add' : request.change;
-    const adding = kind === 'add';
-    if (adding && request.host === undefined) await this.deps.files.refreshSite();
-    const address = adding
+    const isAdd = kind === 'add';
+    if (isAdd && request.host === undefined) await this.deps.files.refreshSite();
+    const address = isAdd
       ? request.host === undefined
         ? this.deps.links.addresses.get(kiosk)
         : { host: request.host, port: request.port }
       : undefined;
-    if (adding && address === undefined) {
-      const known = this.deps.links.addresses.all().map((other) => other.kiosk);
-      return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, known));
+    if (isAdd && address === undefined) {
+      const knownKiosks = this.deps.links.addresses.all().map((other) => other.kiosk);
+      return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
     }
     const change = buildChange(kind, request, address);
     if (change === null) return refuse('bad_request', messageFields('say_where', kiosk));
@@ -52,14 +51,14 @@ export class Membership {
   /** Submits a saved change again, unless the log already has it. */
   async resubmit(command: ChangeCommand, onProgress: (progress: ProgressResponse) => void): Promise<Response> {
     const { requestId, change } = command;
-    const refuse = refusing('change', requestId);
+    const refuse = refusalFactory('change', requestId);
     const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     if (!this.deps.engine.tickets.knownResult(command)?.ok) return this.submit('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
     if (!this.deps.driver.view().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));
-    return this.changed('change', requestId, change.kiosk, null);
+    return this.successResponse('change', requestId, change.kiosk, null);
   }
 
   private async submit(
@@ -69,29 +68,31 @@ export class Membership {
     timeoutMs = CHANGE_TIMEOUT_MS,
   ): Promise<Response> {
     const { requestId, change } = command;
-    const refuse = refusing(op, requestId);
+    const refuse = refusalFactory(op, requestId);
     this.deps.links.learnAddress(command);
-    let reported = '';
+    let lastStep = '';
     const tick = () => {
       const progress = this.progress(op, command);
       const step = `${progress.progress} ${progress.percent}`;
-      if (step !== reported) onProgress(progress);
-      reported = step;
+      if (step !== lastStep) onProgress(progress);
+      lastStep = step;
     };
-    const report = setInterval(tick, PROGRESS_MS);
+    const progressTimer = setInterval(tick, PROGRESS_MS);
     tick();
     const outcome = await this.deps.driver.request(command, timeoutMs);
-    clearInterval(report);
+    clearInterval(progressTimer);
     if (outcome.kind !== 'applied') {
-      const [reason, words] =
-        outcome.kind === 'no_majority' ? [outcome.kind, this.unchanged()] : explainOutcome(outcome, requestId, 'changed', this.deps);
-      return refuse(reason, outcome.kind === 'timeout' && change.kind === 'add' ? this.stillTrying(command) : words);
+      const [reason, message] =
+        outcome.kind === 'no_majority'
+          ? [outcome.kind, this.explainNoMajority()]
+          : explainOutcome(outcome, requestId, 'changed', this.deps);
+      return refuse(reason, outcome.kind === 'timeout' && change.kind === 'add' ? this.explainJoinTimeout(command) : message);
     }
     if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
-    return this.changed(op, requestId, change.kiosk, outcome.slot);
+    return this.successResponse(op, requestId, change.kiosk, outcome.slot);
   }
 
-  private changed(op: 'add_kiosk' | 'change', requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
+  private successResponse(op: 'add_kiosk' | 'change', requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
     const { members, inForceFrom } = this.deps.driver.view();
     return {
       ok: true,
@@ -123,50 +124,51 @@ export class Membership {
   }
 
   /** A removal waits until a majority of the remaining members has the whole history. */
-  private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, leaving: number): ProgressResponse {
-    const staying = replica.members.filter((member) => member.kiosk !== leaving);
-    const shares = staying.map((member) => {
-      if (member.kiosk === this.deps.self.id) return share(this.deps.history.firstSlot, replica.applied);
+  private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, kiosk: number): ProgressResponse {
+    const remainingMembers = replica.members.filter((member) => member.kiosk !== kiosk);
+    const fractions = remainingMembers.map((member) => {
+      if (member.kiosk === this.deps.self.id) return historyFraction(this.deps.history.firstSlot, replica.applied);
       const peer = replica.peers.find((other) => other.kiosk === member.kiosk);
-      return peer === undefined || peer.firstSlot === 0 ? 0 : share(peer.firstSlot, peer.applied);
+      return peer === undefined || peer.firstSlot === 0 ? 0 : historyFraction(peer.firstSlot, peer.applied);
     });
-    const needed = shares.sort((a, b) => b - a).slice(0, Math.floor(staying.length / 2) + 1);
-    const held = Math.min(1, ...needed);
-    return held < 1 ? { ...base, progress: 'catching_up', percent: Math.floor(100 * held) } : { ...base, progress: 'voting', percent: 0 };
+    const majorityFractions = fractions.sort((a, b) => b - a).slice(0, Math.floor(remainingMembers.length / 2) + 1);
+    const minFraction = Math.min(1, ...majorityFractions);
+    return minFraction < 1
+      ? { ...base, progress: 'catching_up', percent: Math.floor(100 * minFraction) }
+      : { ...base, progress: 'voting', percent: 0 };
   }
 
   /** Explains why there is no majority for a change, if possible by naming the members that are missing. */
-  private unchanged(): MessageFields {
+  private explainNoMajority(): MessageFields {
     const { members, peers, majority } = this.deps.driver.view();
-    const away = members.filter(
+    const unreachableMembers = members.filter(
       (member) =>
         member.kiosk !== this.deps.self.id && !peers.some((peer) => peer.kiosk === member.kiosk && peer.incarnation === member.incarnation),
     );
-    if (away.length === 0 || majority || this.deps.feed.view.role === 'removed') return unable('changed', this.deps);
+    if (unreachableMembers.length === 0 || majority || this.deps.feed.view.role === 'removed') return explainNotSent('changed', this.deps);
     return messageFields(
       'majority_away',
-      away.map(({ kiosk }) => kiosk),
+      unreachableMembers.map(({ kiosk }) => kiosk),
       this.deps.files.site.site,
     );
   }
 
-  private stillTrying(command: ChangeCommand): MessageFields {
+  private explainJoinTimeout(command: ChangeCommand): MessageFields {
     const { progress } = this.progress('add_kiosk', command);
     const { kiosk, host, port } = command.change.kind === 'add' ? command.change : { ...command.change, host: undefined, port: undefined };
     return messageFields('still_joining', kiosk, progress, host === undefined ? null : `${host}:${port}`);
   }
 }
 
-/** Builds the change for the log. Returns null if a required address is missing. */
 function buildChange(
   kind: Change['kind'],
   request: ChangeRequest | AddKioskRequest,
-  known: { readonly host: string; readonly port?: number | undefined } | undefined,
+  address: { readonly host: string; readonly port?: number | undefined } | undefined,
 ): Change | null {
   const { kiosk, host, port } = request;
   switch (kind) {
     case 'add':
-      return { kind, kiosk, ...(known?.port === undefined ? {} : { host: known.host, port: known.port }) };
+      return { kind, kiosk, ...(address?.port === undefined ? {} : { host: address.host, port: address.port }) };
     case 'address':
       return host === undefined || port === undefined ? null : { kind, kiosk, host, port };
     case 'remove':
@@ -177,7 +179,7 @@ function buildChange(
 }
 
 /** Returns the fraction of slots 1 to `last` that a kiosk has if its history begins at `firstSlot`. */
-function share(firstSlot: Slot, last: Slot): number {
+function historyFraction(firstSlot: Slot, last: Slot): number {
   return firstSlot <= 1 || last === 0 ? 1 : Math.max(0, (last - firstSlot + 1) / last);
 }
 

@@ -8,7 +8,7 @@ import type { HandlerDeps } from './submitter';
 
 /** Recovers a site that has lost its majority. Refused while a majority is reached, and at a removed kiosk. */
 export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
-  const refuse = (reason: Refusal['reason'], words: MessageFields): Refusal => ({ ok: false, op: 'recover', reason, ...words });
+  const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'recover', reason, ...explanation });
   const problem = deps.engine.problem;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
   const replica = deps.driver.view();
@@ -20,21 +20,23 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
   // The log can't be recovered while a snapshot replaces it.
   if (replica.fetching !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
   const events = deps.engine.tickets.events();
-  const known = events.map(({ id }) => id);
-  const unknown = heldBack.find(({ event }) => !known.includes(event));
-  if (unknown !== undefined) return refuse('unknown_event', unknownEvent(unknown.event, known));
-  const away = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.self.id);
-  const silent = events.filter((event) => event.remaining + countHeld(event) > 0 && !heldBack.some((known) => known.event === event.id));
-  if (nothingSince !== true && silent.length > 0) {
-    const asked = silent.map(({ id, downward = false }) => ({ id, downward }));
-    return refuse('bad_request', messageFields('recover_asks', site, asked, away));
+  const eventIds = events.map(({ id }) => id);
+  const unknownEntry = heldBack.find(({ event }) => !eventIds.includes(event));
+  if (unknownEntry !== undefined) return refuse('unknown_event', unknownEvent(unknownEntry.event, eventIds));
+  const unreachableKiosks = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.self.id);
+  const missingEvents = events.filter(
+    (event) => event.remaining + countHeld(event) > 0 && !heldBack.some((entry) => entry.event === event.id),
+  );
+  if (nothingSince !== true && missingEvents.length > 0) {
+    const eventsToAsk = missingEvents.map(({ id, downward = false }) => ({ id, downward }));
+    return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
-  const sold = deps.engine.tickets.inventory.heldBack(heldBack);
+  const withheldRanges = deps.engine.tickets.inventory.heldBack(heldBack);
   const at = recoveryTime(deps.engine.guard.soldAt, Date.now());
-  deps.driver.input({ type: 'recover', at, ...(sold.length === 0 ? {} : { heldBack: sold }) });
+  deps.driver.input({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
   // Reconnect to all peers, because the generation is part of the handshake.
   deps.links.relink();
-  return { ok: true, op: 'recover', generation, away };
+  return { ok: true, op: 'recover', generation, away: unreachableKiosks };
 }

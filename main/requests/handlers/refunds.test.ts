@@ -10,7 +10,7 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
   tickets.apply(1, bootstrap(event('match', 10), event('gala', 10)));
   const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
-  const list = (of?: string) => refunds({ op: 'refunds', event: of }, tickets);
+  const list = (eventId?: string) => refunds({ op: 'refunds', event: eventId }, tickets);
   run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
   expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
@@ -32,7 +32,7 @@ it('counts the cash of a sale with two cancelled events once, and names used tic
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
   run({ ...buy('a', '1 gala + 1 match'), payment: { kind: 'split', cash: 1_000 } });
   run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
-  for (const of of ['gala', 'match']) run({ op: 'event', ...base(of), action: { kind: 'cancel', event: of } });
+  for (const eventId of ['gala', 'match']) run({ op: 'event', ...base(eventId), action: { kind: 'cancel', event: eventId } });
   expect(
     formatResponse(await refunds({ op: 'refunds' }, tickets), 'USD')
       .split('\n')

@@ -2,11 +2,11 @@ import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
 import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { type HandlerDeps, refusing } from './submitter';
+import { type HandlerDeps, refusalFactory } from './submitter';
 
-const REPRINTS_KEPT = 1_000;
+const CACHED_RESPONSES_MAX = 1_000;
 
-/** The print queue of a window. @throws AppError if it refuses the job */
+/** Adds tickets to the window's print queue. Rejects with an AppError if the queue refuses them. */
 export type Reprint = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
 
 /** Puts tickets into the print queue of this kiosk's window, which claims and counts the copies. */
@@ -19,24 +19,27 @@ export class Reprinter {
   constructor(private readonly deps: HandlerDeps) {}
 
   async reprint(request: ReprintRequest, requestId: string): Promise<Response> {
-    const refuse = refusing('reprint', requestId);
-    const before = this.responses.get(requestId);
-    if (before !== undefined) return before.sale === request.sale ? before : refuse('id_reused', messageFields('id_reused', requestId));
+    const refuse = refusalFactory('reprint', requestId);
+    const previousResponse = this.responses.get(requestId);
+    if (previousResponse !== undefined)
+      return previousResponse.sale === request.sale ? previousResponse : refuse('id_reused', messageFields('id_reused', requestId));
     const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const sale = this.deps.engine.sale(request.sale);
     if (sale === null) return refuse('unknown_sale', messageFields('unknown_here', request.sale));
     if (sale.status !== 'live')
       return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', messageFields('no_tickets_left', sale.sale));
-    const all = sale.items.flatMap(({ event, tickets, printed, states }) =>
-      tickets.flatMap((number, place) => (states[place] === 'void' ? [] : [{ event, number, copy: printed[place] ?? 0 }])),
+    const validTickets = sale.items.flatMap(({ event, tickets, printed, states }) =>
+      tickets.flatMap((number, index) => (states[index] === 'void' ? [] : [{ event, number, copy: printed[index] ?? 0 }])),
     );
-    const wanted = request.tickets ?? all.map(({ event, number }) => ({ event, number }));
-    const found = wanted.map((ticket) => all.find(({ event, number }) => event === ticket.event && number === ticket.number));
-    if (found.includes(undefined)) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
+    const requestedTickets = request.tickets ?? validTickets.map(({ event, number }) => ({ event, number }));
+    const matches = requestedTickets.map((ticket) =>
+      validTickets.find(({ event, number }) => event === ticket.event && number === ticket.number),
+    );
+    if (matches.includes(undefined)) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
     if (this.printer === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
     try {
-      await this.printer(sale, wanted);
+      await this.printer(sale, requestedTickets);
     } catch (error) {
       return refuse('not_allowed', toMessageFields(describeError(error)));
     }
@@ -45,10 +48,10 @@ export class Reprinter {
       op: 'reprint',
       requestId,
       sale: sale.sale,
-      copies: found.map((ticket) => ticket?.copy ?? 0),
+      copies: matches.map((ticket) => ticket?.copy ?? 0),
     };
     this.responses.set(requestId, response);
-    if (this.responses.size > REPRINTS_KEPT) this.responses.delete(this.responses.keys().next().value!);
+    if (this.responses.size > CACHED_RESPONSES_MAX) this.responses.delete(this.responses.keys().next().value!);
     return response;
   }
 }

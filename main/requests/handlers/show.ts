@@ -8,14 +8,13 @@ import type { HandlerDeps } from './submitter';
 
 /** Maximum commands per `show` page: more would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;
-/** Slots read at a time for `show`. */
-const SHOW_STEP = 64;
+const SLOTS_PER_READ = 64;
 
 /** Returns the state and one page of the log. */
 export async function show(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
   const { history, engine, driver } = deps;
-  const asked = request.confirm !== false && deps.engine.problem === null;
-  const confirmed = asked && (await driver.confirm());
+  const shouldConfirm = request.confirm !== false && deps.engine.problem === null;
+  const confirmed = shouldConfirm && (await driver.confirm());
   const replica = deps.driver.view();
   const tickets = deps.engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
@@ -40,10 +39,10 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
   const end = Math.min(to, last);
   const log: LogEntryView[] = [];
   let next = from;
-  for (let commands = 0; next <= end && commands < SHOW_COMMANDS_MAX; next += SHOW_STEP) {
-    const until = Math.min(end, next + SHOW_STEP - 1);
-    const part = await (request.event === undefined ? history.range(next, until) : history.ofEvent(request.event, next, until));
-    for (const entry of part) {
+  for (let commands = 0; next <= end && commands < SHOW_COMMANDS_MAX; next += SLOTS_PER_READ) {
+    const until = Math.min(end, next + SLOTS_PER_READ - 1);
+    const entries = await (request.event === undefined ? history.range(next, until) : history.ofEvent(request.event, next, until));
+    for (const entry of entries) {
       log.push(entry);
       commands += entry.commands.length;
     }

@@ -19,7 +19,6 @@ const PROCESS_ID_BYTES = 6;
 /** How often a request checks whether a starting kiosk has read its log. */
 const POLL_MS = 100;
 
-/** The parts of a kiosk that handlers use. */
 export interface HandlerDeps {
   readonly self: KioskSpec;
   readonly files: SiteFiles;
@@ -53,7 +52,7 @@ export class Submitter {
     return `k${this.deps.self.id}-${this.processId}:${this.counter}`;
   }
 
-  /** Returns the fields that all commands have. @param approver the manager whose PIN allowed it */
+  /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
   base(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver: string | undefined) {
     const requestId = request.id ?? this.newId();
     return {
@@ -66,10 +65,9 @@ export class Submitter {
     };
   }
 
-  /** Returns the field that names the clerk's open shift at this kiosk, if there is one. */
-  drawer(clerk: string): { shift?: number } {
-    const open = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
-    return open === null ? {} : { shift: open.shift };
+  shiftField(clerk: string): { shift?: number } {
+    const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
+    return openShift === null ? {} : { shift: openShift.shift };
   }
 
   async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
@@ -81,12 +79,12 @@ export class Submitter {
   /** Returns a refusal if nothing can be submitted. A kiosk that has just started may be reading its log, so this waits a moment. */
   async checkReady(op: Command['op'], requestId: string, notDone: NotDone = findLoggedDefinition(op).notDone): Promise<Refusal | null> {
     const { deps } = this;
-    const refuse = refusing(op, requestId);
+    const refuse = refusalFactory(op, requestId);
     const problem = deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const deadline = performance.now() + NO_MAJORITY_MS;
     while (deps.engine.tickets.applied === 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    return deps.engine.tickets.applied > 0 && !deps.files.credentials.early ? null : refuse('no_majority', unable(notDone, deps));
+    return deps.engine.tickets.applied > 0 && !deps.files.credentials.early ? null : refuse('no_majority', explainNotSent(notDone, deps));
   }
 
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
@@ -94,24 +92,23 @@ export class Submitter {
     const { op, requestId } = command;
     // This refusal is not final: if this kiosk is behind, the log may already have the request.
     if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
-      return refusing(op, requestId)('no_majority', messageFields('not_yet'));
-    const unsaved = await this.outbox.save(command);
-    if (unsaved !== null) return unsaved;
+      return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
+    const saveRefusal = await this.outbox.save(command);
+    if (saveRefusal !== null) return saveRefusal;
     const outcome = await this.deps.driver.request(command, timeoutMs);
     if (outcome.kind === 'applied') return outcome;
-    return refusing(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).notDone, this.deps));
+    return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).notDone, this.deps));
   }
 }
 
-/** Returns a function that makes refusals for one request. */
-export function refusing(op: string, requestId: string) {
-  return (reason: Refusal['reason'], words: MessageFields): Refusal => ({ ok: false, op, requestId, reason, ...words });
+export function refusalFactory(op: string, requestId: string) {
+  return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, requestId, reason, ...explanation });
 }
 
 /** Turns the log's result into a response. Membership changes have responses of their own. */
 export function resultResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
   if (result.ok && (result.op === 'change' || result.op === 'lend' || result.op === 'settle'))
-    return refusing(op, requestId)('id_reused', messageFields('id_reused', requestId));
+    return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   if (result.ok && result.op === 'buy') {
     // List the fields, because copying them with a rest pattern measurably slows down a sale.
     const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
@@ -126,7 +123,7 @@ export function resultResponse(op: Exclude<Command['op'], 'change'>, requestId: 
   return 'items' in fields ? { ...fields, requestId, tickets: fields.items.flatMap((item) => item.tickets) } : { ...fields, requestId };
 }
 
-/** Explains why a request ended without a result. @param notDone what was not done, or may not have been */
+/** Explains why a request ended without a result. `notDone` names the action in the message. */
 export function explainOutcome(
   outcome: Exclude<Outcome, { kind: 'applied' }>,
   requestId: string,
@@ -135,7 +132,7 @@ export function explainOutcome(
 ): [Refusal['reason'], MessageFields] {
   switch (outcome.kind) {
     case 'no_majority':
-      return ['no_majority', unable(notDone, deps)];
+      return ['no_majority', explainNotSent(notDone, deps)];
     case 'timeout':
       return ['timeout', messageFields('unknown_yet', requestId)];
     case 'faulty':
@@ -143,8 +140,8 @@ export function explainOutcome(
   }
 }
 
-/** Says that the request never left this kiosk, and gives the reason that its screen shows. */
-export function unable(notDone: NotDone, { self, feed }: HandlerDeps): MessageFields {
+/** Returns the message for a request that was never sent, with the same reason that the kiosk's screen shows. */
+export function explainNotSent(notDone: NotDone, { self, feed }: HandlerDeps): MessageFields {
   const { reserve, why } = feed.view;
   if (reserve?.alone) return messageFields('only_selling', notDone);
   return messageFields('unable', notDone, why, self.id);

@@ -4,7 +4,6 @@ import type { Router } from '../../requests/routes';
 
 /** Sends the page what has changed in the results of routes that have no argument. */
 export class Publisher {
-  /** The last published result of each route. */
   private readonly published = new Map<unknown, object>();
 
   constructor(
@@ -12,14 +11,14 @@ export class Publisher {
     private readonly send: (route: string, update: Update) => void,
   ) {}
 
-  /** Sends nothing unless the page may call this route. */
+  /** Sends the route's current result or a patch to it. It sends nothing if the page has no access to the route. */
   async publish(route: string): Promise<void> {
     const reply = await this.router(route, undefined);
     if (!reply.ok) return;
-    const before = this.published.get(route);
+    const previous = this.published.get(route);
     const result = structuredClone(reply.value as object);
     this.published.set(route, result);
-    this.send(route, before === undefined ? { result } : { patch: compare(before, result) });
+    this.send(route, previous === undefined ? { result } : { patch: compare(previous, result) });
   }
 
   /** Makes the next update of a route complete, because the page may not have the last one. */

@@ -3,7 +3,7 @@ import type { BrowserWindow } from 'electron';
 import { expect, it, vi } from 'vitest';
 import { CALL_CHANNEL } from '../../../shared/api/ipc';
 import { PAGE_URL } from '../pages';
-import { world } from '../testing/electron';
+import { electronState } from '../testing/electron';
 import { IpcServer } from './server';
 
 vi.mock('../electron', async () => (await import('../testing/electron')).electron);
@@ -13,7 +13,7 @@ function connect() {
   const server = new IpcServer({ isDestroyed: () => false, webContents } as unknown as BrowserWindow);
   return {
     server,
-    call: (name: string) => world.handlers.get(CALL_CHANNEL)!({ senderFrame: webContents.mainFrame }, name),
+    call: (name: string) => electronState.handlers.get(CALL_CHANNEL)!({ senderFrame: webContents.mainFrame }, name),
   };
 }
 

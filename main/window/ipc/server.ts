@@ -7,8 +7,8 @@ import { isOwnPage } from '../pages';
 /** Connects the page of one window with a router. A window opens before its kiosk runs, so calls wait until their route is served. */
 export class IpcServer {
   private router: Router | null = null;
-  private only: readonly unknown[] | undefined;
-  private readonly waiting: (() => void)[] = [];
+  private servedRoutes: readonly unknown[] | undefined;
+  private readonly waiters: (() => void)[] = [];
 
   constructor(private readonly window: BrowserWindow) {
     // The kiosk's window takes over from the assistant's.
@@ -21,11 +21,11 @@ export class IpcServer {
     });
   }
 
-  /** Passes calls to this router from now on. With `only`, calls of all other routes go on waiting. */
-  serve(router: Router, only?: readonly string[]): void {
+  /** Routes calls to `router` from now on. If `servedRoutes` is given, calls to other routes keep waiting. */
+  serve(router: Router, servedRoutes?: readonly string[]): void {
     this.router = router;
-    this.only = only;
-    for (const resume of this.waiting.splice(0)) resume();
+    this.servedRoutes = servedRoutes;
+    for (const resume of this.waiters.splice(0)) resume();
   }
 
   send(route: string, update: Update): void {
@@ -33,7 +33,8 @@ export class IpcServer {
   }
 
   private async call(name: unknown, argument: unknown): Promise<IpcReply> {
-    while (this.router === null || this.only?.includes(name) === false) await new Promise<void>((resume) => this.waiting.push(resume));
+    while (this.router === null || this.servedRoutes?.includes(name) === false)
+      await new Promise<void>((resume) => this.waiters.push(resume));
     return this.router(name, argument);
   }
 

@@ -5,13 +5,12 @@ import { BrowserWindow } from '../electron';
 import { killPage } from '../pageWatchdog';
 import { PAGE_PREFERENCES } from '../security';
 
-/** Time limit for starting the page ahead of its use. */
-const WARM_MS = 5_000;
+const WARM_UP_TIMEOUT_MS = 5_000;
 
-/** A hidden page without scripts, for printing. It is kept because starting one takes longer than a print. One user at a time. */
+/** A hidden page without scripts, for printing. It is reused because starting one is slower than a print. Tasks run serially. */
 export class HiddenPage {
   private window: BrowserWindow | null = null;
-  private last: Promise<unknown> = Promise.resolve();
+  private lastTask: Promise<unknown> = Promise.resolve();
 
   /**
    * @param offscreen for a page that never goes to the system's printing. The compositor of an ordinary hidden window runs 60 times a
@@ -26,14 +25,14 @@ export class HiddenPage {
    * @throws Error if the work fails or times out, or if the page crashes meanwhile
    */
   use<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
-    const done = this.last.then(() => this.run(work, limitMs));
-    this.last = done.catch(() => undefined);
-    return done;
+    const result = this.lastTask.then(() => this.run(work, limitMs));
+    this.lastTask = result.catch(() => undefined);
+    return result;
   }
 
   /** Starts the page's process, because it will be used soon. If that fails, the next user starts it. */
   warm(): void {
-    this.use(loadBlank, WARM_MS).catch(() => undefined);
+    this.use(loadBlank, WARM_UP_TIMEOUT_MS).catch(() => undefined);
   }
 
   private async run<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {

@@ -5,12 +5,11 @@ export function pagesHtml(pages: readonly string[], { widthMm, heightMm }: PageS
   return `<style>@page{size:${widthMm}mm ${heightMm}mm;margin:0}html,body{margin:0}svg{display:block;width:${widthMm}mm;height:${heightMm}mm;break-after:page}svg:last-child{break-after:auto}</style><body>${pages.join('')}</body>`;
 }
 
-/** Wraps the content in an HTML document. @param title shown in the system's print queue; letters and digits only */
+/** Wraps the content in an HTML document. `title` appears in the system's print queue, and is not escaped. */
 export function documentHtml(content: string, title = ''): string {
   return `<!doctype html><meta charset="utf-8"><title>${title}</title>${content}`;
 }
 
-/** Returns the same document as a data URL. */
 export function documentUrl(content: string, title = ''): string {
   return `data:text/html;base64,${Buffer.from(documentHtml(content, title)).toString('base64')}`;
 }

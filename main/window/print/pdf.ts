@@ -7,13 +7,11 @@ import { HiddenPage, loadBlank } from './hiddenPage';
 import { documentHtml, pagesHtml } from './pageHtml';
 
 const MM_PER_INCH = 25.4;
-/** Time limit for a PDF, plus an allowance for each of its pages. */
-const PDF_MS = 5_000;
-const PER_PAGE_MS = 200;
+const BASE_TIMEOUT_MS = 5_000;
+const TIMEOUT_PER_PAGE_MS = 200;
 /** The second attempt gets this many times as long, in case the machine is only slow. */
 const RETRY_FACTOR = 4;
-/** Time limit for a PDF of the visible page. */
-const WINDOW_PDF_MS = 15_000;
+const WINDOW_PDF_TIMEOUT_MS = 15_000;
 
 /**
  * Prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, it tries once more in a new page. That can't print a
@@ -23,14 +21,14 @@ const WINDOW_PDF_MS = 15_000;
 export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentPrinter {
   return (pages, size) => {
     const render = async (contents: WebContents) => {
-      await write(contents, documentHtml(pagesHtml(pages, size)));
+      await setDocument(contents, documentHtml(pagesHtml(pages, size)));
       return contents.printToPDF({
         pageSize: { width: size.widthMm / MM_PER_INCH, height: size.heightMm / MM_PER_INCH },
         margins: { top: 0, bottom: 0, left: 0, right: 0 },
         printBackground: true,
       });
     };
-    const limitMs = PDF_MS + PER_PAGE_MS * pages.length;
+    const limitMs = BASE_TIMEOUT_MS + TIMEOUT_PER_PAGE_MS * pages.length;
     return page
       .use(render, limitMs)
       .catch(() => page.use(render, RETRY_FACTOR * limitMs))
@@ -46,7 +44,7 @@ export async function printWindowToPdf(window: BrowserWindow): Promise<Uint8Arra
   // The window's own colour would fill the margins.
   const colour = window.getBackgroundColor();
   window.setBackgroundColor('#ffffff');
-  return withTimeout(window.webContents.printToPDF({ pageSize: 'A4', printBackground: true }), WINDOW_PDF_MS, 'the page')
+  return withTimeout(window.webContents.printToPDF({ pageSize: 'A4', printBackground: true }), WINDOW_PDF_TIMEOUT_MS, 'the page')
     .catch(throwPdfFailed)
     .finally(() => window.setBackgroundColor(colour));
 }
@@ -60,14 +58,14 @@ function throwPdfFailed(error: Error): never {
  * Writes a document into the loaded page. Loading it by its address would start a new process each time, which takes twice as long as the
  * print. This is the only other way, since the page runs no scripts.
  */
-async function write(contents: WebContents, html: string): Promise<void> {
-  const tools = contents.debugger;
-  if (!tools.isAttached()) {
+async function setDocument(contents: WebContents, html: string): Promise<void> {
+  const devTools = contents.debugger;
+  if (!devTools.isAttached()) {
     await loadBlank(contents);
-    tools.attach();
+    devTools.attach();
   }
-  const { frameTree } = (await tools.sendCommand('Page.getFrameTree')) as {
+  const { frameTree } = (await devTools.sendCommand('Page.getFrameTree')) as {
     readonly frameTree: { readonly frame: { readonly id: string } };
   };
-  await tools.sendCommand('Page.setDocumentContent', { frameId: frameTree.frame.id, html });
+  await devTools.sendCommand('Page.setDocumentContent', { frameId: frameTree.frame.id, html });
 }

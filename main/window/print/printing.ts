@@ -20,7 +20,6 @@ export interface PrintingDeps {
   readonly log: (line: string) => void;
 }
 
-/** Returns what all printed pages of this kiosk have in common. */
 export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'language'>): PageDeps {
   const { id } = kiosk.service.view().site;
   return {
@@ -30,7 +29,6 @@ export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'lang
   };
 }
 
-/** The system's spooler, and the function that makes documents in its format. */
 export interface SystemPrinting {
   readonly spooler: Spooler;
   readonly document: DocumentPrinter;
@@ -50,25 +48,25 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { spooler, document } = deps.system;
   // The queue asks for each waiting job whether the kiosk is offline, which is too often to build a view. That change is published at once.
-  let published = service.view();
+  let latestView = service.view();
   const queue = new PrintQueue({
-    kiosk: published.kiosk.id,
+    kiosk: latestView.kiosk.id,
     saved: deps.savedQueue,
     ticketFolder: deps.ticketFolder,
     spooler,
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
-    isOffline: () => published.connection !== 'selling',
+    isOffline: () => latestView.connection !== 'selling',
     owns: (sale) => deps.kiosk.owns(sale),
     // A claim names the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),
     log: deps.log,
-    firstLookMs: FIRST_POLL_MS,
+    firstPollMs: FIRST_POLL_MS,
   });
-  // Jobs wait for a majority or for the outcome of a sale. Either changes the view.
+  // Jobs may be waiting for a majority or for a sale's outcome. Both change the view, so each new view resumes the queue.
   service.subscribe((view) => {
-    published = view;
+    latestView = view;
     if (view.connection !== 'starting') setTimeout(() => queue.resume(), RESUME_DELAY_MS);
   });
   return queue;

@@ -7,30 +7,29 @@ import { type PrintingPage, SystemSpooler } from './systemSpooler';
 /** What Electron does with a print: call back with this, throw, or never answer. */
 type Response = readonly [boolean, string] | Error | 'hangs';
 
-/** A fake for Electron's page on a system without CUPS. It remembers all calls. */
 class FakePage implements PrintingPage {
-  readonly loaded: string[] = [];
-  readonly printed: WebContentsPrintOptions[] = [];
-  answer: Response = [true, ''];
-  /** Null: the page never loads. */
-  loads: Error | null | 'at once' = 'at once';
+  readonly loadedDocuments: string[] = [];
+  readonly printCalls: WebContentsPrintOptions[] = [];
+  printResult: Response = [true, ''];
+  /** With null, the page never finishes loading. */
+  loadResult: Error | null | 'at once' = 'at once';
   printers: unknown[] | Error | 'hangs' = [];
-  asked = 0;
+  listCalls = 0;
   crash = () => {};
 
   private readonly contents = {
     loadURL: async (url: string) => {
-      this.loaded.push(Buffer.from(url.replace('data:text/html;base64,', ''), 'base64').toString());
-      if (this.loads === null) await new Promise(() => undefined);
-      if (this.loads instanceof Error) throw this.loads;
+      this.loadedDocuments.push(Buffer.from(url.replace('data:text/html;base64,', ''), 'base64').toString());
+      if (this.loadResult === null) await new Promise(() => undefined);
+      if (this.loadResult instanceof Error) throw this.loadResult;
     },
     print: (options: WebContentsPrintOptions, done: (success: boolean, failureReason: string) => void) => {
-      this.printed.push(options);
-      if (this.answer instanceof Error) throw this.answer;
-      if (this.answer !== 'hangs') setTimeout(done, 1, ...this.answer);
+      this.printCalls.push(options);
+      if (this.printResult instanceof Error) throw this.printResult;
+      if (this.printResult !== 'hangs') setTimeout(done, 1, ...this.printResult);
     },
     getPrintersAsync: async () => {
-      this.asked += 1;
+      this.listCalls += 1;
       if (this.printers === 'hangs') await new Promise(() => undefined);
       if (this.printers instanceof Error) throw this.printers;
       return this.printers;
@@ -69,18 +68,18 @@ afterEach(() => {
 const html = pagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heightMm: 127 });
 const job = { name: 'qk-1-a', printer: 'Thermal_80', paper: 'ticket', document: new TextEncoder().encode(html) } as const;
 
-async function submitted(given: Parameters<SystemSpooler['submit']>[0] = job) {
-  const response = spooler.submit(given);
+async function submit(submission: Parameters<SystemSpooler['submit']>[0] = job) {
+  const response = spooler.submit(submission);
   await vi.runAllTimersAsync();
   return response;
 }
 
 describe('printers of a system without CUPS', () => {
   it("print without a dialog, by their system name, at the paper's size and without margins", async () => {
-    expect(await submitted()).toEqual({ kind: 'taken' });
+    expect(await submit()).toEqual({ kind: 'taken' });
     // The system's own queue shows this name.
-    expect(page.loaded).toEqual([`<!doctype html><meta charset="utf-8"><title>qk-1-a</title>${html}`]);
-    expect(page.printed).toEqual([
+    expect(page.loadedDocuments).toEqual([`<!doctype html><meta charset="utf-8"><title>qk-1-a</title>${html}`]);
+    expect(page.printCalls).toEqual([
       {
         silent: true,
         deviceName: 'Thermal_80',
@@ -91,44 +90,44 @@ describe('printers of a system without CUPS', () => {
         copies: 1,
       },
     ]);
-    await submitted({ ...job, paper: 'a4' });
-    expect(page.printed[1]!.pageSize).toEqual({ width: 210_000, height: 297_000 });
+    await submit({ ...job, paper: 'a4' });
+    expect(page.printCalls[1]!.pageSize).toEqual({ width: 210_000, height: 297_000 });
   });
 
   it('count as refusing a page only if Electron found an error before it sent anything', async () => {
-    page.answer = [false, 'Invalid deviceName provided'];
-    expect(await submitted()).toEqual({ kind: 'refused', detail: 'Invalid deviceName provided' });
-    page.answer = new Error('pageSize is too small');
-    expect(await submitted()).toEqual({ kind: 'refused', detail: 'pageSize is too small' });
-    page.loads = new Error('ERR_ABORTED');
-    expect(await submitted()).toEqual({ kind: 'refused', detail: 'ERR_ABORTED' });
-    page.loads = 'at once';
+    page.printResult = [false, 'Invalid deviceName provided'];
+    expect(await submit()).toEqual({ kind: 'refused', detail: 'Invalid deviceName provided' });
+    page.printResult = new Error('pageSize is too small');
+    expect(await submit()).toEqual({ kind: 'refused', detail: 'pageSize is too small' });
+    page.loadResult = new Error('ERR_ABORTED');
+    expect(await submit()).toEqual({ kind: 'refused', detail: 'ERR_ABORTED' });
+    page.loadResult = 'at once';
     // Half of the page may have been printed.
     for (const reason of ['Print job failed', 'Print job canceled', 'words of a later version']) {
-      page.answer = [false, reason];
-      expect(await submitted()).toEqual({ kind: 'unclear' });
+      page.printResult = [false, reason];
+      expect(await submit()).toEqual({ kind: 'unclear' });
     }
   });
 
   it("run into the timeout if they never answer, and the page's state is unknown", async () => {
-    page.answer = 'hangs';
+    page.printResult = 'hangs';
     const response = spooler.submit(job);
     await vi.advanceTimersByTimeAsync(59_999);
     expect(await Promise.race([response, 'waits'])).toBe('waits');
     await vi.advanceTimersByTimeAsync(1);
     expect(await response).toEqual({ kind: 'unclear' });
     // If the page never loaded, nothing was sent.
-    page.loads = null;
-    expect(await submitted()).toMatchObject({ kind: 'refused' });
+    page.loadResult = null;
+    expect(await submit()).toMatchObject({ kind: 'refused' });
   });
 
   it('may have printed if the page crashes during the print, so that the next print is a copy', async () => {
-    page.answer = 'hangs';
+    page.printResult = 'hangs';
     const response = spooler.submit(job);
     await vi.advanceTimersByTimeAsync(1);
     page.crash();
     expect(await response).toEqual({ kind: 'unclear' });
-    expect(page.printed).toHaveLength(1);
+    expect(page.printCalls).toHaveLength(1);
   });
 
   it('have a new default within a minute after it was changed in Windows', async () => {
@@ -147,14 +146,14 @@ describe('printers of a system without CUPS', () => {
       { name: 'Thermal_80', displayName: 'Thermal 80', description: '', options: {} },
       { name: 'Office', displayName: '', description: '', options: {} },
     ];
-    const listed = [
+    const expectedPrinters = [
       { name: 'Thermal_80', label: 'Thermal 80', isDefault: false, state: 'untold', detail: null },
       { name: 'Office', label: 'Office', isDefault: true, state: 'untold', detail: null },
     ];
-    expect(await Promise.all([spooler.printers(), spooler.printers()])).toEqual([listed, listed]);
+    expect(await Promise.all([spooler.printers(), spooler.printers()])).toEqual([expectedPrinters, expectedPrinters]);
     now = 4_999;
-    expect(await spooler.printers()).toEqual(listed);
-    expect(page.asked).toBe(1);
+    expect(await spooler.printers()).toEqual(expectedPrinters);
+    expect(page.listCalls).toBe(1);
     now = 5_000;
     page.printers = [];
     expect(await spooler.printers()).toEqual([]);
@@ -162,14 +161,14 @@ describe('printers of a system without CUPS', () => {
     page.printers = new Error('the print service is stopped');
     expect(await spooler.printers()).toBeNull();
     page.printers = 'hangs';
-    const asked = spooler.printers();
+    const pendingList = spooler.printers();
     await vi.advanceTimersByTimeAsync(10_000);
-    expect(await asked).toBeNull();
+    expect(await pendingList).toBeNull();
   });
 
   it("know no jobs, and can't cancel any", async () => {
-    expect(spooler.follows).toBe(false);
-    await submitted();
+    expect(spooler.tracksJobs).toBe(false);
+    await submit();
     expect(await spooler.find()).toEqual(new Map());
     await spooler.cancel();
     expect(await spooler.find()).toEqual(new Map());

@@ -6,26 +6,24 @@ import type { SpooledState, Spooler, Submission, Submitted } from '../../printin
 import { TimeoutError } from '../../timeout';
 import { documentUrl } from './pageHtml';
 
-/** The part of `HiddenPage` that the spooler uses. */
 export interface PrintingPage {
   use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T>;
 }
 
 /** The list of printers is cached for this time, because the system asks every printer on the network. */
-const PRINTERS_FRESH_MS = 5_000;
-/** Cached longer: asking Windows for its default printer takes a second. */
-const DEFAULT_FRESH_MS = 60_000;
-/** Time limit for the list of printers. */
-const PRINTERS_MS = 10_000;
-/** Time limit for a print. A driver that opens a dialog behind this window never ends. */
-const PRINT_MS = 60_000;
+const PRINTERS_TTL_MS = 5_000;
+/** The default printer is cached longer, because querying Windows for it takes a second. */
+const DEFAULT_PRINTER_TTL_MS = 60_000;
+const LIST_TIMEOUT_MS = 10_000;
+/** A print needs a timeout, because a driver may open a dialog behind this window and wait forever. */
+const PRINT_TIMEOUT_MS = 60_000;
 /** `pageSize` is in micrometres. */
 const SIZES: Readonly<Record<Paper, NonNullable<Exclude<WebContentsPrintOptions['pageSize'], string>>>> = {
   ticket: { width: 80_000, height: 127_000 },
   a4: { width: 210_000, height: 297_000 },
 };
 /** Electron's messages for errors that it finds before it sends anything to the system. */
-const BEFORE_PRINTING: ReadonlySet<string> = new Set([
+const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
   'Invalid printer settings',
   'Invalid deviceName provided',
   'No printers available on the network',
@@ -36,45 +34,44 @@ const BEFORE_PRINTING: ReadonlySet<string> = new Set([
  * can't cancel one. So only a clerk can say that a page was printed. Its documents are the HTML of `pagesHtml`.
  */
 export class SystemSpooler implements Spooler {
-  readonly follows = false;
-  private known: { readonly at: number; readonly printers: readonly PrinterView[] } | null = null;
-  private asking: Promise<readonly PrinterView[] | null> | null = null;
+  readonly tracksJobs = false;
+  private cache: { readonly at: number; readonly printers: readonly PrinterView[] } | null = null;
+  private pendingList: Promise<readonly PrinterView[] | null> | null = null;
   private defaultPrinter: string | null = null;
-  private defaultAskedAt = Number.NEGATIVE_INFINITY;
+  private defaultFetchedAt = Number.NEGATIVE_INFINITY;
 
-  /** @param now ms of a monotonic clock */
+  /** `now` returns the time of a monotonic clock in milliseconds. */
   constructor(
-    private readonly lister: PrintingPage,
-    private readonly printer: PrintingPage,
+    private readonly listPage: PrintingPage,
+    private readonly printPage: PrintingPage,
     private readonly now: () => number = () => performance.now(),
-    private readonly askDefault: () => Promise<string | null> = findWindowsDefaultPrinter,
+    private readonly fetchDefault: () => Promise<string | null> = findWindowsDefaultPrinter,
   ) {}
 
   async printers(): Promise<readonly PrinterView[] | null> {
-    if (this.known !== null && this.now() - this.known.at < PRINTERS_FRESH_MS) return this.known.printers;
-    this.asking ??= this.list().finally(() => {
-      this.asking = null;
+    if (this.cache !== null && this.now() - this.cache.at < PRINTERS_TTL_MS) return this.cache.printers;
+    this.pendingList ??= this.list().finally(() => {
+      this.pendingList = null;
     });
-    return this.asking;
+    return this.pendingList;
   }
 
   async submit({ name, printer, paper, document }: Submission): Promise<Submitted> {
-    // Whether anything was sent to the system.
-    let given = false;
-    const printed = this.printer.use(async (contents) => {
+    let wasSent = false;
+    const result = this.printPage.use(async (contents) => {
       await contents.loadURL(documentUrl(new TextDecoder().decode(document), name));
       return new Promise<Submitted>((resolve) => {
         contents.print(optionsFor(printer, paper), (success, failureReason) => {
           if (success) resolve({ kind: 'taken' });
-          else resolve(BEFORE_PRINTING.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unclear' });
+          else resolve(PREFLIGHT_ERRORS.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unclear' });
         });
         // Invalid settings throw before anything is sent.
-        given = true;
+        wasSent = true;
       });
-    }, PRINT_MS);
-    return printed.catch((error: Error): Submitted => {
+    }, PRINT_TIMEOUT_MS);
+    return result.catch((error: Error): Submitted => {
       // After a timeout or a crash the page may still come out. A refusal would make the next print a second original.
-      if (given) return { kind: 'unclear' };
+      if (wasSent) return { kind: 'unclear' };
       return {
         kind: 'refused',
         detail: error instanceof TimeoutError || error instanceof AppError ? localized('page_not_ready', name) : error.message,
@@ -92,13 +89,13 @@ export class SystemSpooler implements Spooler {
 
   private async list(): Promise<readonly PrinterView[] | null> {
     try {
-      const found = await this.lister.use((contents) => contents.getPrintersAsync(), PRINTERS_MS);
-      if (this.now() - this.defaultAskedAt >= DEFAULT_FRESH_MS) {
-        this.defaultAskedAt = this.now();
-        this.defaultPrinter = await this.askDefault();
+      const printerInfos = await this.listPage.use((contents) => contents.getPrintersAsync(), LIST_TIMEOUT_MS);
+      if (this.now() - this.defaultFetchedAt >= DEFAULT_PRINTER_TTL_MS) {
+        this.defaultFetchedAt = this.now();
+        this.defaultPrinter = await this.fetchDefault();
       }
-      const printers = found.map((printer) => toPrinterView(printer, this.defaultPrinter));
-      this.known = { at: this.now(), printers };
+      const printers = printerInfos.map((printer) => toPrinterView(printer, this.defaultPrinter));
+      this.cache = { at: this.now(), printers };
       return printers;
     } catch {
       return null;
@@ -125,7 +122,7 @@ function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: strin
 /** Returns the default printer of Windows, or null. Electron has not reported it since version 36. */
 async function findWindowsDefaultPrinter(): Promise<string | null> {
   const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
-  return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], PRINTERS_MS).then(
+  return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], LIST_TIMEOUT_MS).then(
     (name) => name.trim() || null,
     () => null,
   );

@@ -22,12 +22,11 @@ import { SystemSpooler } from '../print/systemSpooler';
 import { claimProfile } from '../profile';
 import { buildPath, setupSession } from '../protocol';
 import { PAGE_PREFERENCES } from '../security';
-import { findProvisioningFiles, MEDIA_MS, parseFoundFile } from './media';
+import { findProvisioningFiles, MEDIA_TIMEOUT_MS, parseFoundFile } from './media';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
 const TEST_PAGE = { widthMm: 80, heightMm: 127 };
 
-/** The assistant's result: the installation, and the chosen printer. */
 export interface FirstStart {
   readonly installation: Installation;
   readonly printer: string | null;
@@ -35,7 +34,7 @@ export interface FirstStart {
 
 export type AssistantRoutes = ReturnType<typeof assistantRoutes>;
 
-/** Asks in its own window how to set up this machine. Resolves with null if the window is closed before that is done. */
+/** Runs the setup assistant in its own window. Resolves with null if the user closes it before finishing. */
 export async function runAssistant(log: (line: string) => void): Promise<FirstStart | null> {
   if (!claimProfile(path.join(homeFolder(), 'assistant'))) return null;
   await app.whenReady();
@@ -65,7 +64,7 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
 function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (result: FirstStart) => void) {
   const fileText = z.string().max(PROVISIONING_MAX_LENGTH);
   const { spooler, document } = systemPrinting(createPdfPrinter(), new SystemSpooler(new HiddenPage(), new HiddenPage()));
-  let opened: Provisioning | null = null;
+  let openedFile: Provisioning | null = null;
   return {
     state: route(
       'anyone',
@@ -82,33 +81,33 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
       const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'], filters });
       const [file] = filePaths;
       if (file === undefined) return null;
-      const text = await withTimeout(readFile(file, 'utf8'), MEDIA_MS, `reading ${file}`);
+      const text = await withTimeout(readFile(file, 'utf8'), MEDIA_TIMEOUT_MS, `reading ${file}`);
       return parseFoundFile(text.slice(0, PROVISIONING_MAX_LENGTH + 1));
     }),
     open: route('anyone', z.strictObject({ text: fileText, code: z.string().max(200) }), async ({ text, code }): Promise<OpenedFile> => {
-      opened = null;
+      openedFile = null;
       const provisioning = await openOwn(text, code, site);
       if (!provisioning.ok) throw new AppError(provisioning.said);
-      const { site: own, kiosk } = provisioning.value;
-      opened = provisioning.value;
-      return { site: own.site, place: own.place, kiosk, name: own.kiosks.find(({ id }) => id === kiosk)?.name ?? '' };
+      const { site: openedSite, kiosk } = provisioning.value;
+      openedFile = provisioning.value;
+      return { site: openedSite.site, place: openedSite.place, kiosk, name: openedSite.kiosks.find(({ id }) => id === kiosk)?.name ?? '' };
     }),
     testPrint: route('anyone', z.string().min(1).max(200), async (printer) => {
-      if (opened === null) throw appError('file_first');
-      const page = await document([testPage(opened.kiosk, opened.site.site)], TEST_PAGE);
-      const submitted = await spooler.submit({
+      if (openedFile === null) throw appError('file_first');
+      const page = await document([testPage(openedFile.kiosk, openedFile.site.site)], TEST_PAGE);
+      const result = await spooler.submit({
         name: `quorum-kiosk-test-${process.pid}-${Date.now()}`,
         printer,
         paper: 'ticket',
         document: page,
       });
-      if (submitted.kind !== 'taken') throw appError('page_not_taken', printer, submitted.kind === 'refused' ? submitted.detail : '');
+      if (result.kind !== 'taken') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
     }),
     finish: route('anyone', installChoicesSchema, async ({ printer, ...choices }) => {
-      if (opened === null) throw appError('file_first');
-      const installed = await install(opened, choices);
-      if (!installed.ok) throw new AppError(installed.said);
-      done({ installation: installed.value, printer });
+      if (openedFile === null) throw appError('file_first');
+      const result = await install(openedFile, choices);
+      if (!result.ok) throw new AppError(result.said);
+      done({ installation: result.value, printer });
       // Send the response first.
       setImmediate(() => window.destroy());
     }),

@@ -22,38 +22,38 @@ import { isSupervised } from './supervisor';
 /** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
 export async function findInstalledKiosk(
   argv: readonly string[],
-  unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
+  baseArguments: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
-  let installation = await setUpMachine(argv, unnamed.dataPath);
+  let installation = await setUpMachine(argv, baseArguments.dataPath);
   if (installation === null) return null;
   if (argv.some((argument) => /^--metrics\b/.test(argument))) {
-    installation = { ...installation, metrics: unnamed.metrics };
+    installation = { ...installation, metrics: baseArguments.metrics };
     await writeInstallation(installation);
   }
   await setStartAtLogin(installation.startAtLogin).catch((error: Error) =>
     log(`the start at login could not be changed: ${error.message}`),
   );
-  return { args: { ...unnamed, ...locateKiosk(installation), metrics: installation.metrics }, installation };
+  return { args: { ...baseArguments, ...locateKiosk(installation), metrics: installation.metrics }, installation };
 }
 
 /** Finds the installation, or makes it from a file or with the assistant. If that fails, it returns null and ends the process. */
 async function setUpMachine(argv: readonly string[], dataPath: string | null): Promise<Installation | null> {
-  const found = await findInstallation(argv);
-  if (found.ok) return found.value ?? askForInstallation(dataPath);
-  // Whoever typed the command reads stderr.
-  if (argv.some(isProvisioning)) exitWithError(found.message);
-  else await waitForSetUp(argv, found);
+  const result = await findInstallation(argv);
+  if (result.ok) return result.value ?? askForInstallation(dataPath);
+  // With `--provision` the user is at a terminal, so the error goes to stderr.
+  if (argv.some(isProvisioning)) exitWithError(result.message);
+  else await waitForSetUp(argv, result);
   return null;
 }
 
 async function askForInstallation(dataPath: string | null): Promise<Installation | null> {
   const { runAssistant } = await import('./firstStart');
-  const chosen = await runAssistant(log);
-  if (chosen === null) {
+  const setup = await runAssistant(log);
+  if (setup === null) {
     app.exit(0);
     return null;
   }
-  const { installation, printer } = chosen;
+  const { installation, printer } = setup;
   const data = dataPath ?? dataFolder(installation.site, installation.kiosk);
   await new Records(printFolder(data), log)
     .saveChoice({ printer, paper: 'ticket' })
@@ -66,13 +66,13 @@ function isProvisioning(argument: string): boolean {
 }
 
 /** Shows what is wrong with the files of the installation, and restarts the program once they are repaired. */
-async function waitForSetUp(argv: readonly string[], failed: Result<Installation | null>): Promise<void> {
+async function waitForSetUp(argv: readonly string[], firstResult: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
-  const opened = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
-  if (opened === null) return;
-  for (let found = failed; !found.ok; found = await findInstallation(argv)) await showStartFailure(opened, found.said);
+  const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
+  if (kioskWindow === null) return;
+  for (let result = firstResult; !result.ok; result = await findInstallation(argv)) await showStartFailure(kioskWindow, result.said);
   flushLog();
-  // systemd starts it again.
+  // Under systemd, a failure status causes a restart.
   if (isSupervised()) return app.exit(1);
   app.relaunch();
   app.exit(0);
@@ -80,10 +80,10 @@ async function waitForSetUp(argv: readonly string[], failed: Result<Installation
 
 /** Reads the installation, or makes it from a provisioning file. The value is null if the assistant has to ask for it. */
 async function findInstallation(argv: readonly string[]): Promise<Result<Installation | null>> {
-  const before = await readInstallation();
-  if (!before.ok) return before;
+  const existing = await readInstallation();
+  if (!existing.ok) return existing;
   // `unattended.json` only sets up a new machine, but `--provision` also replaces an installation.
-  if (before.value !== null && !argv.some(isProvisioning)) return before;
+  if (existing.value !== null && !argv.some(isProvisioning)) return existing;
   const unattended = await findUnattended(argv);
   if (!unattended.ok) return unattended;
   if (unattended.value === null) return { ok: true, value: null };
@@ -93,12 +93,12 @@ async function findInstallation(argv: readonly string[]): Promise<Result<Install
 /** Like `peekWindowSpec`, but validates the site file. An installed kiosk gets a window even if that file is invalid. */
 export async function loadWindowSpec(
   { kiosk: id, sitePath, dataPath }: KioskArguments,
-  installed: Installation | null,
+  installation: Installation | null,
 ): Promise<Result<WindowSpec>> {
-  const loaded = await loadSite(sitePath);
-  if (!loaded.ok && installed === null) return loaded;
-  const site = loaded.ok ? loaded.value.site : installed!.site;
-  const name = loaded.ok ? loaded.value.kiosks.find((other) => other.id === id)?.name : undefined;
-  const locked = installed?.kioskMode === true;
+  const siteResult = await loadSite(sitePath);
+  if (!siteResult.ok && installation === null) return siteResult;
+  const site = siteResult.ok ? siteResult.value.site : installation!.site;
+  const name = siteResult.ok ? siteResult.value.kiosks.find((other) => other.id === id)?.name : undefined;
+  const locked = installation?.kioskMode === true;
   return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: windowTitle(id, name ?? '', site), locked } };
 }

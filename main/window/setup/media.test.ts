@@ -21,8 +21,8 @@ it('finds provisioning files on a USB stick, at the top and in its folder, and s
   await writeProvisioning(site, path.join(media, 'OTHER', 'provisioning'), 1);
   await writeFile(path.join(media, 'STICK', 'broken.provision'), 'nothing');
   await mkdir(path.join(media, 'STICK', 'folder.provision'));
-  const found = await findProvisioningFiles([media, path.join(folder, 'none')]);
-  expect(found.map(({ site: of, kiosk, name }) => ({ of, kiosk, name }))).toEqual([
+  const files = await findProvisioningFiles([media, path.join(folder, 'none')]);
+  expect(files.map(({ site: siteId, kiosk, name }) => ({ of: siteId, kiosk, name }))).toEqual([
     { of: 'gate', kiosk: 1, name: 'Kiosk 1' },
     { of: 'gate', kiosk: 2, name: 'Kiosk 2' },
   ]);

@@ -4,24 +4,22 @@ import path from 'node:path';
 import { makeFolder, writeDurably } from '../../storage/files';
 import { app } from '../electron';
 
-/** The autostart file on Linux, where Electron has no function for it. */
+/** Returns the path of the XDG autostart entry. Electron's login item API does not support Linux. */
 function autostartFile(): string {
   return path.join(process.env.XDG_CONFIG_HOME || path.join(os.homedir(), '.config'), 'autostart', 'quorum-kiosk.desktop');
 }
 
-/** An argument of an Exec line: quoted, with special characters escaped. */
 function quoteExecArgument(argument: string): string {
   return `"${argument.replace(/["`$\\]/g, '\\$&').replaceAll('%', '%%')}"`;
 }
 
-/** Turns starting at login on or off. */
-export async function setStartAtLogin(wanted: boolean): Promise<void> {
+export async function setStartAtLogin(enabled: boolean): Promise<void> {
   if (process.platform !== 'linux') {
-    app.setLoginItemSettings({ openAtLogin: wanted });
+    app.setLoginItemSettings({ openAtLogin: enabled });
     return;
   }
   const file = autostartFile();
-  if (!wanted) return rm(file, { force: true });
+  if (!enabled) return rm(file, { force: true });
   const entry = [
     '[Desktop Entry]',
     'Type=Application',

@@ -5,7 +5,6 @@ import { FATAL_STATUS } from '../../kiosk/failStop';
 import { writeDurably } from '../../storage/files';
 
 export const UNIT = 'quorum-kiosk.service';
-/** This environment variable is set if systemd started the kiosk. */
 const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
 /** This file exists if the last run ended with an internal error. It is in the user's runtime folder, and is named after the unit. */
 const FATAL_MARKER = '%t/%N.wrong';
@@ -14,12 +13,12 @@ const FATAL_MARKER = '%t/%N.wrong';
 const RESTART_S = 5;
 const FATAL_RESTART_S = 25;
 /** Time limit for a call of systemctl. A start may also have to wait for the delay above. */
-const SYSTEMCTL_MS = 10_000;
+const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
 const SETUP_OPTIONS = ['--provision', '--code-file', '--metrics'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
-/** The unit has these for its first run only. */
+/** These flags are passed to the unit's first run only, not to restarts. */
 const FIRST_RUN_FLAGS = ['--rejoin'];
 
 export function isSupervised(): boolean {
@@ -27,7 +26,7 @@ export function isSupervised(): boolean {
 }
 
 /** Quotes a text for systemd, which takes escapes as in C and needs `%` doubled. */
-function quoted(text: string): string {
+function quote(text: string): string {
   return JSON.stringify(text).replaceAll('%', '%%');
 }
 
@@ -41,9 +40,9 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
-ExecStart=:${command.map(quoted).join(' ')}
+ExecStart=:${command.map(quote).join(' ')}
 WorkingDirectory=-${folder.replaceAll('%', '%%')}
-${variables.map(([name, value]) => `Environment=${quoted(`${name}=${value}`)}`).join('\n')}
+${variables.map(([name, value]) => `Environment=${quote(`${name}=${value}`)}`).join('\n')}
 Restart=on-failure
 # This signal ends a kiosk that was told to stop and hangs.
 RestartPreventExitStatus=SIGALRM
@@ -75,17 +74,17 @@ export async function handOverToSystemd(): Promise<string | null> {
   if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
   const argv = withoutSetupArguments(process.argv.slice(1));
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
-  const write = async (own: readonly string[]) => {
-    const text = unitText([APPIMAGE ?? process.execPath, ...own], process.cwd(), process.env);
+  const writeUnit = async (args: readonly string[]) => {
+    const text = unitText([APPIMAGE ?? process.execPath, ...args], process.cwd(), process.env);
     await writeDurably(path.join(folder, UNIT), text);
-    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_MS);
+    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
   };
   try {
     await mkdir(folder, { recursive: true });
-    await write(argv);
-    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_MS + FATAL_RESTART_S * 1_000);
+    await writeUnit(argv);
+    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_S * 1_000);
     if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument)))
-      await write(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
+      await writeUnit(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
     return null;
   } catch (error) {
     return (error as Error).message.trim();

@@ -20,7 +20,7 @@ export class FakeWindow extends EventEmitter {
       isLoadingMainFrame: () => false,
       getOSProcessId: () => 0,
     });
-    world.windows.push(this);
+    electronState.windows.push(this);
   }
 
   async loadURL(url: string): Promise<void> {
@@ -37,89 +37,88 @@ export class FakeWindow extends EventEmitter {
   close = () => this.emit('closed');
 }
 
-type Asked = { readonly senderFrame: FakeFrame | null };
-type Handler = (event: Asked, route: string, argument?: unknown) => Promise<unknown>;
+type InvokeEvent = { readonly senderFrame: FakeFrame | null };
+type Handler = (event: InvokeEvent, route: string, argument?: unknown) => Promise<unknown>;
 export interface MenuEntry {
   readonly role?: string;
   readonly submenu?: readonly MenuEntry[];
 }
 
-export const world = {
+export const electronState = {
   windows: [] as FakeWindow[],
   handlers: new Map<string, Handler>(),
   /** False if another process has the profile's lock. */
-  first: true,
-  /** Calls in order. */
-  asked: [] as string[],
+  lockAvailable: true,
+  calls: [] as string[],
   menus: [] as (readonly MenuEntry[] | null)[],
   app: new EventEmitter(),
   power: new EventEmitter(),
 };
 
 export function reset(): void {
-  world.windows.length = 0;
-  world.handlers.clear();
-  world.first = true;
-  world.asked.length = 0;
-  world.menus.length = 0;
-  world.app.removeAllListeners();
-  world.power.removeAllListeners();
+  electronState.windows.length = 0;
+  electronState.handlers.clear();
+  electronState.lockAvailable = true;
+  electronState.calls.length = 0;
+  electronState.menus.length = 0;
+  electronState.app.removeAllListeners();
+  electronState.power.removeAllListeners();
 }
 
-type Served = (
+type FileHandler = (
   request: { readonly method: string; readonly url: string },
   callback: (response: Readonly<Record<string, unknown>>) => void,
 ) => void;
 /** The handlers of the session, by the name of the method that set them. Set once per process. */
-export const told: Record<string, unknown> = {};
+export const sessionHandlers: Record<string, unknown> = {};
 const session = new Proxy(
-  { protocol: { registerFileProtocol: (scheme: string, serve: Served) => Object.assign(told, { [scheme]: serve }) } },
+  { protocol: { registerFileProtocol: (scheme: string, serve: FileHandler) => Object.assign(sessionHandlers, { [scheme]: serve }) } },
   {
     get: (target, name: string) =>
-      name === 'protocol' ? target.protocol : (response: unknown) => Object.assign(told, { [name]: response }),
+      name === 'protocol' ? target.protocol : (response: unknown) => Object.assign(sessionHandlers, { [name]: response }),
   },
 );
 
-/** The answer to a page's request for a file of the app. */
-export function served(method: string, url: string): Readonly<Record<string, unknown>> {
-  let given: Readonly<Record<string, unknown>> = {};
-  (told.app as Served)({ method, url }, (response) => {
-    given = response;
+/** Requests a file through the app's protocol handler and returns the response. */
+export function requestFile(method: string, url: string): Readonly<Record<string, unknown>> {
+  let result: Readonly<Record<string, unknown>> = {};
+  (sessionHandlers.app as FileHandler)({ method, url }, (response) => {
+    result = response;
   });
-  return given;
+  return result;
 }
 
 /** Replaces `main/window/electron.ts`. */
 export const electron = {
-  app: Object.assign(world.app, {
+  app: Object.assign(electronState.app, {
     isPackaged: false,
     isReady: () => true,
     whenReady: async () => undefined,
     getAppPath: () => '/app',
-    setPath: (name: string, folder: string) => world.asked.push(`${name} ${folder}`),
+    setPath: (name: string, folder: string) => electronState.calls.push(`${name} ${folder}`),
     requestSingleInstanceLock: () => {
-      world.asked.push('lock');
-      return world.first;
+      electronState.calls.push('lock');
+      return electronState.lockAvailable;
     },
-    exit: (status: number) => world.asked.push(`exit ${status}`),
+    exit: (status: number) => electronState.calls.push(`exit ${status}`),
   }),
   BrowserWindow: FakeWindow,
   openPath: async (file: string) => {
-    world.asked.push(`open ${file}`);
+    electronState.calls.push(`open ${file}`);
     return '';
   },
   dialog: {},
   ipcMain: {
-    handle: (channel: string, handler: Handler) => world.handlers.set(channel, handler),
-    removeHandler: (channel: string) => world.handlers.delete(channel),
+    handle: (channel: string, handler: Handler) => electronState.handlers.set(channel, handler),
+    removeHandler: (channel: string) => electronState.handlers.delete(channel),
   },
   Menu: {
     buildFromTemplate: (entries: readonly MenuEntry[]) => entries,
-    setApplicationMenu: (menu: readonly MenuEntry[] | null) => world.menus.push(menu),
+    setApplicationMenu: (menu: readonly MenuEntry[] | null) => electronState.menus.push(menu),
   },
   nativeTheme: { themeSource: 'system' },
-  powerMonitor: world.power,
+  powerMonitor: electronState.power,
   powerSaveBlocker: {},
-  protocol: { registerSchemesAsPrivileged: (schemes: readonly unknown[]) => Object.assign(told, { schemes }) },
+  protocol: { registerSchemesAsPrivileged: (schemes: readonly unknown[]) => Object.assign(sessionHandlers, { schemes }) },
   session: { defaultSession: session },
 };
