@@ -7,33 +7,33 @@ files:
   - out/**
   - "!out/**/*.map"
   - "!out/.sources"
-  # Programs of the maintainer's, not of a kiosk.
+  # Developer tools, which a kiosk does not need.
   - "!out/main/{nemesis,bench,simulate,fuzz}.js"
-  # All that runs is bundled, and so are the licences: out/{main,renderer}/licences.md.
+  # All code is bundled, with its licences in out/{main,renderer}/licences.md.
   - "!node_modules/**"
   - package.json
 asar: true
-# For whoever reads licences without unpacking the archive.
+# The licences can be read without unpacking the archive.
 extraFiles: [{ from: release/.made/licences.md, to: licences.md }]
 electronLanguages: [en-US, de]
 npmRebuild: false
 publish: null
 afterPack: scripts/dist/after-pack.cjs
-# electronVersion and electronDist are set by scripts/dist.mjs, from the runtime that is really in use; it also makes
-# release/.made: the icons, the man page and the other papers of the deb.
+# scripts/dist.mjs sets electronVersion and electronDist from the installed runtime. It also generates release/.made, which
+# has the icons, the man page and the copyright file.
 icon: release/.made/icons/512x512.png
 electronFuses:
   runAsNode: false
   enableCookieEncryption: false
   enableNodeOptionsEnvironmentVariable: false
   enableNodeCliInspectArguments: false
-  # Has no effect on Linux: it is no protection against an edited archive there.
+  # This has no effect on Linux, where an edited archive goes undetected.
   enableEmbeddedAsarIntegrityValidation: true
   onlyLoadAppFromAsar: true
   loadBrowserProcessSpecificV8Snapshot: false
   # The page comes over app://, never over file://.
   grantFileProtocolExtraPrivileges: false
-  # Changing a fuse breaks Electron's signature, and a Mac with Apple silicon starts no program with a broken one.
+  # Changing a fuse invalidates Electron's signature, and Apple silicon refuses to run a program with an invalid one.
   resetAdHocDarwinSignature: true
 linux:
   target: [dir, tar.gz, deb, AppImage]
@@ -56,11 +56,11 @@ appImage:
 deb:
   compression: zst
   packageCategory: misc
-  # The builder's own list lacks libgbm1 and libasound2, which the binary links, and libx11-xcb1, which it opens when it
-  # runs, and ends without a word where there is none.
+  # The builder's default list lacks libgbm1 and libasound2, which the binary links against, and libx11-xcb1, which it loads at
+  # run time. Without that one it exits silently.
   # On Ubuntu 24.04, libasound2 alone may select an OSS emulation that lacks functions which Electron needs.
   depends: [libgtk-3-0, libnss3, libasound2t64 | libasound2, libgbm1, libx11-xcb1]
-  # libgl1: drawing by the graphics card, where there is one.
+  # libgl1 enables GPU rendering.
   recommends: [cups-client, xdg-utils, libgl1]
   fpm:
     - release/.made/quorum-kiosk.1.gz=/usr/share/man/man1/quorum-kiosk.1.gz
@@ -73,7 +73,7 @@ win:
 nsis:
   oneClick: false
   perMachine: true
-  # What was sold stays.
+  # Uninstalling must not delete the sales.
   deleteAppDataOnUninstall: false
 mac:
   target: [dmg]

@@ -3,13 +3,13 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'electron-vite';
 import type { Plugin } from 'vite';
 
-const here = import.meta.dirname;
-const entry = (path: string) => resolve(here, path);
-/** What the bundled packages ask to be handed on with them. */
+const root = import.meta.dirname;
+const entry = (path: string) => resolve(root, path);
+/** Writes the licences of the bundled packages next to each bundle. */
 const license = { fileName: 'licences.md' };
 
-/** The programs are CommonJS, in a package whose own files are modules. */
-const programs: Plugin = {
+/** Marks out/main as CommonJS, because the root package.json declares ES modules. */
+const commonJsMarker: Plugin = {
   name: 'programs',
   generateBundle() {
     this.emitFile({ type: 'asset', fileName: 'package.json', source: '{ "type": "commonjs" }\n' });
@@ -18,14 +18,14 @@ const programs: Plugin = {
 
 export default defineConfig({
   main: {
-    plugins: [programs],
+    plugins: [commonJsMarker],
     build: {
       outDir: 'out/main',
       license,
-      // The runtime may be Electron 33 or 45: build for the lower one's Node.
+      // The runtime may be Electron 33 or 45, so target the Node version of the older one.
       target: 'node20.18',
       sourcemap: true,
-      // With what they depend on: some hundred files to find and to open are half of a kiosk's start.
+      // Bundle the dependencies: resolving and opening hundreds of files would take half of a kiosk's start-up time.
       externalizeDeps: false,
       rolldownOptions: {
         // One bundle per program; all but `window` and its `worker` run under plain Node.
@@ -38,7 +38,7 @@ export default defineConfig({
           nemesis: entry('e2e/nemesis/index.ts'),
           fuzz: entry('e2e/fuzz/index.ts'),
         },
-        // Without comments and white space, which are read at every start; names stay, for what is said of an error.
+        // Strip comments and white space for a faster start, but keep names for readable stack traces.
         output: {
           format: 'cjs',
           entryFileNames: ({ name }) => (name === 'window' ? '[name].cjs' : '[name].js'),

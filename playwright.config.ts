@@ -3,10 +3,7 @@ import { findChromium } from './scripts/setup/libraries.mjs';
 import { isFallback } from './scripts/setup/runtime.mjs';
 import './scripts/test/state.mjs';
 
-/**
- * The fallback runtime has an old Chromium. So a current one shows the pages, and Electron only runs what is its own: the protection of
- * the page, the packaged app, and tests with @electron in their title.
- */
+/** The fallback runtime's Chromium is old, so with it a current one shows the pages, except in exploit, package and @electron tests. */
 const chromium: string | null = isFallback() ? findChromium() : null;
 
 // Tests don't use this machine's printers. One that needs a printer starts its own.

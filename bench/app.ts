@@ -14,9 +14,8 @@ export const ROOT = path.resolve(import.meta.dirname, '../..');
 const IDLE_MS = 300;
 
 export interface LaunchOptions {
-  /** Switches for Electron. */
   readonly switches?: readonly string[];
-  /** A command that starts Electron and becomes it. */
+  /** A command prefix that execs Electron, such as strace. */
   readonly wrapper?: readonly string[];
   readonly env?: NodeJS.ProcessEnv;
 }
@@ -27,7 +26,7 @@ type Display = Awaited<ReturnType<typeof startDisplay>>;
 export class App extends Program {
   private output = '';
 
-  /** @param startedAt in ms since 1970 */
+  /** `startedAt` is in ms since 1970. */
   private constructor(
     command: readonly string[],
     env: NodeJS.ProcessEnv,
@@ -42,7 +41,7 @@ export class App extends Program {
       });
   }
 
-  /** @param args the app's path and its arguments */
+  /** Starts Electron on a new display. `args` are the app's path and its arguments. */
   static async launch(args: readonly string[], { switches = [], wrapper = [], env }: LaunchOptions): Promise<App> {
     const electron = createRequire(import.meta.url)('electron') as unknown as string;
     const command = [...wrapper, electron, ...switches, ...sandboxArguments(electron), ...args];
@@ -51,7 +50,7 @@ export class App extends Program {
     return new App(command, { ...windowEnvironment(display), CUPS_SERVER: '/nowhere', LANGUAGE: 'en', ...env }, display);
   }
 
-  /** Waits until the app has written a text that matches. @throws Error with its output if it ends first */
+  /** Waits until the app's output matches. Throws, with the output, if the app exits first. */
   waitForOutput(pattern: RegExp): Promise<RegExpExecArray> {
     return waitFor(`the app to write ${pattern}`, () => {
       if (this.child.stdout!.closed) throw new Error(`the app has ended:\n${this.output}`);
@@ -66,13 +65,13 @@ export class App extends Program {
     const [, id] = await waitFor('the window', findWindow, 100);
     await waitFor('the window to be visible', () => query('-id', id!).includes('IsViewable'), 100);
     await waitFor('the page to be idle', async () => {
-      const used = this.measureProcessorTime();
+      const readUsage = this.measureProcessorTime();
       await sleep(IDLE_MS);
-      return used().renderer <= IDLE_MS / 10;
+      return readUsage().renderer <= IDLE_MS / 10;
     });
   }
 
-  /** Shuts the app down in order. */
+  /** Shuts the app down gracefully. */
   async stop(): Promise<void> {
     this.child.kill('SIGTERM');
     await withTimeout(once(this.child, 'exit'), TIMEOUT_MS, 'stopping the app');

@@ -13,27 +13,23 @@ import { Site } from './site';
 import { progress } from './system';
 
 const KIOSKS = 3;
-/** The pause before a leader is killed or paused. */
-const REST_MS = 500;
+const SETTLE_MS = 500;
 const BETWEEN_TAPS_MS = 200;
 /** Sales per kiosk before the evening is measured. An evening lasts for hours, so V8's compiling in its first minute is left out. */
 const WARM_UP_SALES = 20;
-const LAST_PRINT_MS = 2_000;
+const PRINT_DRAIN_MS = 2_000;
 
-/** Starts three kiosks and three nodes of etcd. */
 async function startClusters(folder: string): Promise<readonly Cluster[]> {
   const clusters: Cluster[] = [await Site.create(folder, KIOSKS), await Etcd.create(folder)];
   await Promise.all(clusters.flatMap((cluster) => cluster.nodes.map((node) => cluster.start(node))));
   return clusters;
 }
 
-/** Starts to measure all nodes. The returned function gives the processor time of each since then. */
 function measureNodes(cluster: Cluster): () => ProcessorTime[] {
   const meters = cluster.nodes.map((node) => cluster.program(node).measureProcessorTime());
   return () => meters.map((read) => read());
 }
 
-/** Measures latency and throughput next to etcd. */
 export async function latency(folder: string, { passes, seconds }: Options): Promise<Row[]> {
   const clusters = await startClusters(folder);
   const ms = 1_000 * seconds;
@@ -43,39 +39,39 @@ export async function latency(folder: string, { passes, seconds }: Options): Pro
       const leader = await cluster.waitForLeader();
       const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
       await sell(cluster, node, clients, { ms: ms / 3 });
-      const used = measureNodes(cluster);
+      const usage = measureNodes(cluster);
       const { latencies, perSecond } = await sell(cluster, node, clients, { ms: duration });
-      const processorMs = sum(used().map(({ total }) => total)) / latencies.length;
+      const processorMs = sum(usage().map(({ total }) => total)) / latencies.length;
       return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs };
     };
     // The first pass does not count, because V8 compiles a kiosk's code while it runs.
     for (const cluster of clusters) await pass(cluster, 3 * ms);
     return compareSamples('etcd', await takeTurns(clusters, passes, (cluster) => pass(cluster, ms)));
   };
-  const many = await measure(MANY_CLIENTS, 'leader');
+  const manyClients = await measure(MANY_CLIENTS, 'leader');
   const follower = await measure(1, 'follower');
-  const one = await measure(1, 'leader');
+  const oneClient = await measure(1, 'leader');
   for (const cluster of clusters) await cluster.kill();
   return [
-    { what: '1 client at the leader, p50', unit: 'ms', ...one((pass) => pass.p50), atMost: 2 },
-    { what: '1 client at the leader, p99', unit: 'ms', ...one((pass) => pass.p99), atMost: 3 },
+    { what: '1 client at the leader, p50', unit: 'ms', ...oneClient((pass) => pass.p50), atMost: 2 },
+    { what: '1 client at the leader, p99', unit: 'ms', ...oneClient((pass) => pass.p99), atMost: 3 },
     { what: '1 client at a follower, p50', unit: 'ms', ...follower((pass) => pass.p50), atMost: 2 },
     { what: '1 client at a follower, p99', unit: 'ms', ...follower((pass) => pass.p99), atMost: 3 },
-    { what: '64 clients, sales per second', unit: '/s', ...many((pass) => pass.perSecond), atLeast: 1 },
-    { what: '64 clients, p99', unit: 'ms', ...many((pass) => pass.p99) },
-    { what: 'processor time per sale, 1 client', unit: 'ms', ...one((pass) => pass.processorMs) },
-    { what: 'processor time per sale, 64 clients', unit: 'ms', ...many((pass) => pass.processorMs) },
+    { what: '64 clients, sales per second', unit: '/s', ...manyClients((pass) => pass.perSecond), atLeast: 1 },
+    { what: '64 clients, p99', unit: 'ms', ...manyClients((pass) => pass.p99) },
+    { what: 'processor time per sale, 1 client', unit: 'ms', ...oneClient((pass) => pass.processorMs) },
+    { what: 'processor time per sale, 64 clients', unit: 'ms', ...manyClients((pass) => pass.processorMs) },
   ];
 }
 
 /** Measures how long nothing can be sold after the leader is killed or paused, next to etcd. */
 export async function outage(folder: string, { rounds, seconds }: Options): Promise<Row[]> {
   const clusters = await startClusters(folder);
-  // A leader fails in a site that has a history.
+  // Fill the log first, so that the failover does not happen in an empty cluster.
   for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 1_000 * seconds });
   const measure = async (signal: NodeJS.Signals, count: number) => {
     const outages = await takeTurns(clusters, count, async (cluster) => {
-      await sleep(REST_MS);
+      await sleep(SETTLE_MS);
       const leader = await cluster.waitForLeader();
       const ms = await measureOutage(cluster, leader, signal);
       progress(`  ${signal}, ${cluster instanceof Site ? 'kiosk' : 'etcd'} ${leader}: ${ms.toFixed(0)} ms`);
@@ -84,20 +80,18 @@ export async function outage(folder: string, { rounds, seconds }: Options): Prom
       await cluster.waitForLeader();
       return ms;
     });
-    return compareSamples(
-      'etcd',
-      outages.map((all) => [all]),
-    );
+    const singlePass = outages.map((samplesMs) => [samplesMs]);
+    return compareSamples('etcd', singlePass);
   };
-  const killed = await measure('SIGKILL', rounds);
-  const paused = await measure('SIGSTOP', Math.ceil(rounds / 2));
+  const afterKill = await measure('SIGKILL', rounds);
+  const afterPause = await measure('SIGSTOP', Math.ceil(rounds / 2));
   for (const cluster of clusters) await cluster.kill();
-  const worst = (all: number[]) => Math.max(...all);
+  const worst = (samplesMs: number[]) => Math.max(...samplesMs);
   return [
-    { what: 'leader killed, median', unit: 'ms', ...killed(median), atMost: 0.25 },
-    { what: `leader killed, worst of ${rounds}`, unit: 'ms', ...killed(worst), atMost: 1 },
-    { what: 'leader paused, median', unit: 'ms', ...paused(median), atMost: 0.8 },
-    { what: 'leader paused, worst', unit: 'ms', ...paused(worst) },
+    { what: 'leader killed, median', unit: 'ms', ...afterKill(median), atMost: 0.25 },
+    { what: `leader killed, worst of ${rounds}`, unit: 'ms', ...afterKill(worst), atMost: 1 },
+    { what: 'leader paused, median', unit: 'ms', ...afterPause(median), atMost: 0.8 },
+    { what: 'leader paused, worst', unit: 'ms', ...afterPause(worst) },
   ];
 }
 
@@ -116,7 +110,7 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
   for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
     const site = await Site.create(path.join(folder, `${sites.length}`), KIOSKS, checkout);
     for (const kiosk of site.nodes) {
-      // Every version reads this file.
+      // The baseline checkout may be older, but every version reads this settings file.
       mkdirSync(site.files.data(kiosk));
       writeFileSync(path.join(site.files.data(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
     }
@@ -126,11 +120,11 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
   await Promise.all(sites.map(({ pages }) => sellInTurns(pages, WARM_UP_SALES, serve)));
   const sales = KIOSKS * seconds;
   const results = await takeTurns(sites, passes, async ({ site, pages }) => {
-    const [used, start] = [measureNodes(site), performance.now()];
+    const [usage, start] = [measureNodes(site), performance.now()];
     await sellInTurns(pages, seconds, serve);
-    return { perSecond: (1_000 * sales) / (performance.now() - start), used: used() };
+    return { perSecond: (1_000 * sales) / (performance.now() - start), used: usage() };
   });
-  await sleep(LAST_PRINT_MS);
+  await sleep(PRINT_DRAIN_MS);
   for (const { site } of sites) {
     for (const kiosk of site.nodes) site.assertPrinted(kiosk, WARM_UP_SALES + passes * seconds);
     await site.kill();
@@ -139,7 +133,7 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
   // At one sale per second, 10 ms per sale are 1 % of a core.
   const time = (type: keyof ProcessorTime) => ({
     unit: 'ms/sale',
-    ...samples(({ used }) => sum(used.map((kiosk) => kiosk[type])) / KIOSKS / sales),
+    ...samples(({ used: usage }) => sum(usage.map((kiosk) => kiosk[type])) / KIOSKS / sales),
   });
   return [
     {

@@ -31,13 +31,13 @@ export async function durability(folder: string): Promise<Row[]> {
   // Each sale may have a different majority, and a kiosk that is behind syncs several sales at once.
   const syncs = countSyncs().map((after, index) => Math.min(after - before[index]!, SINGLE_SALES));
 
-  const acknowledged = await sellUntilCut(site, leader, () => copyFileSync(image, copy));
-  const restarted = new Site(mount(copy), site.nodes);
-  const journals = site.nodes.map((kiosk) => readRequestIds(restarted.files.data(kiosk)));
-  const onMajority = acknowledged.filter((id) => journals.filter((ids) => ids.has(id)).length >= 2).length;
-  await Promise.all(site.nodes.map((kiosk) => restarted.start(kiosk)));
-  const sold = await restarted.countSoldTickets();
-  await restarted.kill();
+  const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, copy));
+  const restartedSite = new Site(mount(copy), site.nodes);
+  const journals = site.nodes.map((kiosk) => readRequestIds(restartedSite.files.data(kiosk)));
+  const durableCount = acknowledgedIds.filter((id) => journals.filter((ids) => ids.has(id)).length >= 2).length;
+  await Promise.all(site.nodes.map((kiosk) => restartedSite.start(kiosk)));
+  const soldCount = await restartedSite.countSoldTickets();
+  await restartedSite.kill();
   return [
     {
       what: `syncs for ${SINGLE_SALES} single sales`,
@@ -45,8 +45,8 @@ export async function durability(folder: string): Promise<Row[]> {
       samples: [sum(syncs)],
       atLeast: 2 * SINGLE_SALES,
     },
-    { what: 'power cut: acknowledged sales at a majority', unit: 'sales', samples: [onMajority], atLeast: acknowledged.length },
-    { what: 'power cut: sold after the restart', unit: 'sales', samples: [sold], atLeast: SINGLE_SALES + acknowledged.length },
+    { what: 'power cut: acknowledged sales at a majority', unit: 'sales', samples: [durableCount], atLeast: acknowledgedIds.length },
+    { what: 'power cut: sold after the restart', unit: 'sales', samples: [soldCount], atLeast: SINGLE_SALES + acknowledgedIds.length },
   ];
 }
 
@@ -64,15 +64,15 @@ async function sellUntilCut(site: Site, leader: number, copyDisk: () => void): P
   const clients = await Promise.all(Array.from({ length: MANY_CLIENTS }, () => site.openClient(leader)));
   const ids: string[] = [];
   // The loops end when the kiosks are killed.
-  const selling = clients.map(async (client) => {
+  const sellers = clients.map(async (client) => {
     for (;;) ids.push(await mustSell(client));
   });
-  await Promise.race([...selling, waitFor('enough sales', () => ids.length >= SALES_BEFORE_CUT)]);
+  await Promise.race([...sellers, waitFor('enough sales', () => ids.length >= SALES_BEFORE_CUT)]);
   for (const kiosk of site.nodes) process.kill(site.program(kiosk).pid, 'SIGSTOP');
-  const acknowledged = [...ids];
+  const acknowledgedIds = [...ids];
   copyDisk();
   await site.kill();
-  return acknowledged;
+  return acknowledgedIds;
 }
 
 /** Returns the request ids of all commands in a kiosk's journal. */

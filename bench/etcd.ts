@@ -8,7 +8,7 @@ import { install, progress, run, waitFor } from './system';
 const PROGRAM = '/usr/bin/etcd';
 /** The faster of etcd's recommended settings, for the fastest failover on one machine. */
 const TIMING = ['--heartbeat-interval', '50', '--election-timeout', '500'];
-/** As long as a sale's command in the log. */
+/** A value of the same size as a sale's command in the log. */
 const VALUE = 'x'.repeat(200);
 
 interface Status {
@@ -28,7 +28,6 @@ export class Etcd implements Cluster {
     private readonly ports: readonly number[],
   ) {}
 
-  /** Installs etcd if it is missing. It starts no node. */
   static async create(folder: string): Promise<Etcd> {
     install('etcd', 'etcd-server');
     progress(`  ${run(PROGRAM, '--version').split('\n')[0]}`);
@@ -54,10 +53,10 @@ export class Etcd implements Cluster {
     return waitFor('etcd to agree on a leader', async () => {
       const states = await Promise.all(this.nodes.map((node) => this.fetchStatus(node)));
       const first = states[0]!;
-      const agreed = states.every(
+      const haveAgreed = states.every(
         ({ leader, raftIndex }) => leader === first.leader && Math.abs(Number(raftIndex) - Number(first.raftIndex)) <= 2,
       );
-      return agreed && this.nodes.find((_, index) => states[index]!.header?.member_id === first.leader);
+      return haveAgreed && this.nodes.find((_, index) => states[index]!.header?.member_id === first.leader);
     });
   }
 
@@ -83,7 +82,7 @@ export class Etcd implements Cluster {
     return `http://127.0.0.1:${this.ports[node - 1]}`;
   }
 
-  /** The status is empty if the node does not respond. */
+  /** Returns a node's status, or an empty object if it does not respond. */
   private fetchStatus(node: number): Promise<Status> {
     return fetch(`${this.url(node)}/v3/maintenance/status`, { method: 'POST', body: '{}', signal: AbortSignal.timeout(1_000) })
       .then((response) => response.json())

@@ -19,10 +19,7 @@ function varint(value: number): number[] {
 const OK = '0';
 const REQUEST = { ':method': 'POST', ':path': '/etcdserverpb.KV/Put', 'content-type': 'application/grpc', te: 'trailers' };
 
-/**
- * A minimal etcd client: Node's HTTP/2 and one message encoded by hand. The gRPC library needs twice the processor time, which the
- * servers would lack.
- */
+/** A minimal etcd client on Node's HTTP/2. The gRPC library uses twice the processor time, and would take it from the servers. */
 export class EtcdClient {
   private readonly session: http2.ClientHttp2Session;
 
@@ -32,7 +29,7 @@ export class EtcdClient {
     this.session.on('error', () => {});
   }
 
-  /** @returns whether the value was committed */
+  /** Stores a value, and reports whether it was committed. */
   put(key: string, value: string): Promise<boolean> {
     return new Promise((resolve) => {
       if (this.session.closed || this.session.destroyed) {
@@ -41,12 +38,10 @@ export class EtcdClient {
       }
       const call = this.session.request(REQUEST);
       let status = '';
-      call.on('response', (headers) => {
-        status = String(headers['grpc-status'] ?? status);
-      });
-      call.on('trailers', (headers) => {
-        status = String(headers['grpc-status'] ?? status);
-      });
+      for (const event of ['response', 'trailers'])
+        call.on(event, (headers) => {
+          status = String(headers['grpc-status'] ?? status);
+        });
       call.on('error', () => {});
       call.on('close', () => resolve(status === OK));
       call.resume();

@@ -2,15 +2,14 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Hosts } from '../e2e/harness/hosts';
 import type { Options } from './options';
-import { Page, PRINTED } from './page';
+import { Page, PRINTED_SELECTOR } from './page';
 import { quantile, type Row } from './report';
 import { Site } from './site';
 import { progress, waitFor } from './system';
 
-const KEEP = 10;
-const CUSTOMER_MS = 2_000;
-/** The clerk prints this long after the sale. */
-const PRINT_MS = 1_000;
+const RESERVE_SIZE = 10;
+const ARRIVAL_INTERVAL_MS = 2_000;
+const PRINT_DELAY_MS = 1_000;
 const SERVED_WITHIN_MS = 3_000;
 const DOWN_MS = 5_000;
 const UP_MS = [2_000, 3_000, 2_500];
@@ -31,21 +30,21 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
   const hosts = await Hosts.open(site.nodes);
   if (typeof hosts === 'string') throw new Error(hosts);
   await site.files.placeOn(hosts);
-  await site.files.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: KEEP })) }));
+  await site.files.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: RESERVE_SIZE })) }));
   const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk, { wrapper: hosts.on(kiosk) })));
   // The first sale loads the code for printing.
   await Promise.all(pages.map(serve));
   const rows: Row[] = [];
   for (const [name, pattern] of Object.entries(PATTERNS)) {
     progress(`dropping ${name}`);
-    const end = performance.now() + rounds * CUSTOMER_MS;
+    const end = performance.now() + rounds * ARRIVAL_INTERVAL_MS;
     const [resumeMs, ...waits] = await Promise.all([
       flap(site, hosts, pattern, end),
-      ...pages.map((page, index) => serveQueue(page, rounds, (index * CUSTOMER_MS) / pages.length)),
+      ...pages.map((page, index) => serveQueue(page, rounds, (index * ARRIVAL_INTERVAL_MS) / pages.length)),
     ]);
-    const served = waits.map((own) => (100 * own.filter((ms) => ms <= SERVED_WITHIN_MS).length) / rounds);
+    const servedPercents = waits.map((kioskWaits) => (100 * kioskWaits.filter((ms) => ms <= SERVED_WITHIN_MS).length) / rounds);
     rows.push(
-      { what: `${name}: customers served in 3 s, worst kiosk`, unit: '%', samples: [Math.min(...served)], atLeast: 95 },
+      { what: `${name}: customers served in 3 s, worst kiosk`, unit: '%', samples: [Math.min(...servedPercents)], atLeast: 95 },
       { what: '  longest wait for a printed ticket', unit: 'ms', samples: [quantile(waits.flat(), 1)] },
       { what: '  from the return of the link until a leader is reached', unit: 'ms', samples: resumeMs, atMost: 500 },
     );
@@ -57,26 +56,26 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
 }
 
 /** Cuts and restores links until `end`. Returns the time that the kiosks took to use each restored link. */
-async function flap(site: Site, hosts: Hosts, [whose, chains]: (typeof PATTERNS)[keyof typeof PATTERNS], end: number): Promise<number[]> {
+async function flap(site: Site, hosts: Hosts, [target, chains]: (typeof PATTERNS)[keyof typeof PATTERNS], end: number): Promise<number[]> {
   const resumeMs: number[] = [];
   let leader = await site.waitForLeader();
   const follower = site.nodes.findLast((kiosk) => kiosk !== leader)!;
   while (performance.now() < end) {
-    const kiosks = whose === 'all' ? site.nodes : [whose === 'leader' ? leader : follower];
+    const kiosks = target === 'all' ? site.nodes : [target === 'leader' ? leader : follower];
     const firewall = (action: string) =>
       Promise.all(kiosks.map((id) => hosts.run(id, chains.map((chain) => `iptables -w ${action} ${chain} -j DROP`).join('; '))));
     await firewall('-A');
     await sleep(DOWN_MS);
     await firewall('-D');
     const upAt = performance.now();
-    const up = sleep(UP_MS[resumeMs.length % UP_MS.length]);
+    const upInterval = sleep(UP_MS[resumeMs.length % UP_MS.length]);
     const findLeader = async () => {
       const statuses = await Promise.all(kiosks.map((kiosk) => site.files.status(kiosk)));
       return statuses.every(({ notSelling }) => notSelling === null) && statuses[0]!.leader;
     };
     leader = await waitFor('the link to be used', findLeader, POLL_MS);
     resumeMs.push(performance.now() - upAt);
-    await up;
+    await upInterval;
   }
   return resumeMs;
 }
@@ -86,9 +85,9 @@ async function serveQueue(page: Page, customers: number, firstMs: number): Promi
   const start = performance.now() + firstMs;
   const waits: number[] = [];
   for (let nth = 0; nth < customers; nth += 1) {
-    const cameAt = start + nth * CUSTOMER_MS;
-    await sleep(Math.max(0, cameAt - performance.now()));
-    waits.push((await serve(page)) - cameAt);
+    const arrivedAt = start + nth * ARRIVAL_INTERVAL_MS;
+    await sleep(Math.max(0, arrivedAt - performance.now()));
+    waits.push((await serve(page)) - arrivedAt);
   }
   return waits;
 }
@@ -98,9 +97,9 @@ async function serve(page: Page): Promise<number> {
   await page.tap('.key', '1', POLL_MS);
   await page.tap('.sell-button', '', POLL_MS);
   await page.waitFor('dialog[open]', POLL_MS);
-  await sleep(PRINT_MS);
+  await sleep(PRINT_DELAY_MS);
   await page.tap('dialog[open] .button-primary', 'Print', POLL_MS);
-  await page.waitFor(PRINTED, POLL_MS);
+  await page.waitFor(PRINTED_SELECTOR, POLL_MS);
   const printedAt = performance.now();
   await page.tap('dialog[open] button', 'Done', POLL_MS);
   return printedAt;

@@ -23,24 +23,20 @@ export async function growth(folder: string, { count, passes }: Options): Promis
       rows.push({ what: `${size} sales: ${what}`, unit, samples, ...bound });
     const page = await Page.open(site, KIOSK);
     const sales = size - (await site.countSoldTickets());
-    const selling = await watchPauses(site, () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
-    add('rate on the way there', '/s', [selling.result.perSecond]);
-    add('longest pause on the way there', 'ms', [selling.pauseMs], { atMost: 100 });
+    const salesPhase = await watchPauses(site, () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
+    add('rate on the way there', '/s', [salesPhase.result.perSecond]);
+    add('longest pause on the way there', 'ms', [salesPhase.pauseMs], { atMost: 100 });
     add('memory of the main process', 'MB', [memoryMb(page.app.pid)], { atMost: 300 });
     add('memory of all processes', 'MB', [page.app.memoryMb()]);
 
-    const reading = await watchPauses(site, async () => ({
+    const queryPhase = await watchPauses(site, async () => ({
       searches: await takeTurns(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),
       reportMs: await page.evaluate(timeCall, 'report', {}),
     }));
-    add(
-      'slowest kind of search',
-      'ms',
-      [Math.max(...reading.result.searches.map(median))],
-      size <= SEARCH_BOUND_SALES ? { atMost: 50 } : {},
-    );
-    add('first report', 'ms', [reading.result.reportMs]);
-    add('longest pause by a search or report', 'ms', [reading.pauseMs], { atMost: 100 });
+    const slowestSearchMs = Math.max(...queryPhase.result.searches.map(median));
+    add('slowest kind of search', 'ms', [slowestSearchMs], size <= SEARCH_BOUND_SALES ? { atMost: 50 } : {});
+    add('first report', 'ms', [queryPhase.result.reportMs]);
+    add('longest pause by a search or report', 'ms', [queryPhase.pauseMs], { atMost: 100 });
 
     const restarts: number[] = [];
     while (restarts.length < passes) {
@@ -60,7 +56,7 @@ async function watchPauses<T>(site: Site, work: () => Promise<T>): Promise<{ res
   const connection = await site.files.connect(KIOSK);
   let pauseMs = 0;
   let done = false;
-  const watching = (async () => {
+  const poller = (async () => {
     for (; !done; await sleep(5)) {
       const start = performance.now();
       await connection.execute({ op: 'status' });
@@ -69,7 +65,7 @@ async function watchPauses<T>(site: Site, work: () => Promise<T>): Promise<{ res
   })();
   const result = await work();
   done = true;
-  await watching;
+  await poller;
   connection.close();
   return { result, pauseMs };
 }

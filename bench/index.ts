@@ -9,11 +9,11 @@ import { durability } from './durability';
 import { flapping } from './flapping';
 import { growth } from './growth';
 import { defineProgram, type Options } from './options';
-import { drawChart, formatTable, judge, type Row } from './report';
+import { checkBound, drawChart, formatTable, type Row } from './report';
 import { install, progress } from './system';
 import { click, frames, memory, scroll, start, withBaseline } from './window';
 
-/** A part of a bench gets an empty folder. If it throws, the bench exits, which kills all programs that the part has started. */
+/** One part of a bench. It gets an empty folder. If it throws, the bench exits and kills every program that the part started. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
 
 const BENCHES: Record<string, Record<string, Part>> = {
@@ -31,7 +31,7 @@ async function main(options: Options): Promise<void> {
   install('xwininfo', 'x11-utils');
   const folder = mkdtempSync(path.join(options.data, 'qk-bench-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
-  // What kiosks and a killed Chromium leave outside of the data folders is deleted too.
+  // Redirect the home and temporary folders, so that files left by kiosks or a killed Chromium are deleted too.
   Object.assign(process.env, { QUORUM_HOME: path.join(folder, 'home'), TMPDIR: folder });
   const rows: Row[] = [];
   try {
@@ -44,13 +44,13 @@ async function main(options: Options): Promise<void> {
     if (rows.length > 0) process.stdout.write(formatTable(rows));
   }
   if (options.out !== undefined) save(options.out, rows, options);
-  if (rows.some((row) => judge(row) === 'MISSED')) process.exitCode = FAILURE_STATUS;
+  if (rows.some((row) => checkBound(row) === 'MISSED')) process.exitCode = FAILURE_STATUS;
 }
 
-/** Writes the rows to a folder, with what they depend on. */
+/** Saves the rows as JSON, with the commit, the date and the machine. */
 function save(out: string, rows: readonly Row[], { bench, passes, seconds, rounds, baseline }: Options): void {
   const findCommit = (cwd: string) => spawnSync('git', ['describe', '--always', '--dirty'], { cwd, encoding: 'utf8' }).stdout?.trim();
-  const about = {
+  const metadata = {
     commit: findCommit(ROOT),
     baseline: baseline && findCommit(baseline),
     date: new Date().toISOString().slice(0, 10),
@@ -58,8 +58,8 @@ function save(out: string, rows: readonly Row[], { bench, passes, seconds, round
     processors: `${os.availableParallelism()} x ${os.cpus()[0]?.model}`,
   };
   mkdirSync(out, { recursive: true });
-  writeFileSync(path.join(out, `${bench}.json`), `${JSON.stringify({ ...about, passes, seconds, rounds, rows }, null, 2)}\n`);
-  const caption = `three of each on one machine, in turns, windows open; commit ${about.commit}, Electron ${about.electron}, ${about.date}`;
+  writeFileSync(path.join(out, `${bench}.json`), `${JSON.stringify({ ...metadata, passes, seconds, rounds, rows }, null, 2)}\n`);
+  const caption = `three of each on one machine, in turns, windows open; commit ${metadata.commit}, Electron ${metadata.electron}, ${metadata.date}`;
   if (bench === 'compare') writeFileSync(path.join(out, 'compare.svg'), drawChart(rows, caption));
 }
 

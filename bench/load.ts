@@ -11,7 +11,6 @@ export interface Client {
   close(): void;
 }
 
-/** A site of kiosks, or a cluster of etcd. */
 export interface Cluster {
   readonly nodes: readonly number[];
   start(node: number): Promise<unknown>;
@@ -22,7 +21,7 @@ export interface Cluster {
   kill(): Promise<void>;
 }
 
-/** Returns the request's id. @throws Error if the sale is refused */
+/** Sells a ticket and returns the request id. Throws if the sale is refused. */
 export async function mustSell(client: Client): Promise<string> {
   const id = await client.sell();
   if (id === null) throw new Error('a sale was refused although no fault was injected');

@@ -31,7 +31,7 @@ Benches and their parts:
 
 The status is 1 if a bound is missed. The figures depend on the machine and its load, so only compare within one run.`;
 
-/** Returns the command line of the benches. @param run runs the bench that it selects */
+/** Defines the command line. `run` is called with the parsed options. */
 export function defineProgram(benches: readonly string[], run: (options: Options) => Promise<void>) {
   return createProgram('npm run bench --')
     .description(

@@ -6,8 +6,8 @@ import type { App, LaunchOptions } from './app';
 import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';
 
-export const SOLD = '[data-testid="result"][data-state="sold"]';
-export const PRINTED = '[data-testid="print-job"][data-stage="printed"]';
+export const SOLD_SELECTOR = '[data-testid="result"][data-state="sold"]';
+export const PRINTED_SELECTOR = '[data-testid="print-job"][data-stage="printed"]';
 const POLL_MS = 200;
 
 /**
@@ -28,7 +28,6 @@ export class Page {
     });
   }
 
-  /** Starts a kiosk, and returns its page once it can sell. */
   static async open(site: Site, kiosk: number, options: LaunchOptions = {}): Promise<Page> {
     const page = new Page(await site.start(kiosk, { ...options, switches: ['--remote-debugging-pipe'] }));
     const { targetInfos } = await page.send<{ targetInfos: { url: string; targetId: string }[] }>('Target.getTargets');
@@ -38,7 +37,7 @@ export class Page {
     return page;
   }
 
-  /** Calls a method of the protocol. @throws Error if it fails or times out */
+  /** Calls a DevTools method. Throws if it fails or times out. */
   async send<T>(method: string, params: object = {}): Promise<T> {
     this.lastId += 1;
     (this.app.child.stdio[3] as Writable).write(`${JSON.stringify({ id: this.lastId, sessionId: this.sessionId, method, params })}\0`);
@@ -55,7 +54,7 @@ export class Page {
   }
 
   async waitFor(selector: string, pollMs = POLL_MS): Promise<void> {
-    await waitFor(selector, () => this.evaluate((wanted) => document.querySelector(wanted) !== null, selector), pollMs);
+    await waitFor(selector, () => this.evaluate((query) => document.querySelector(query) !== null, selector), pollMs);
   }
 
   /** Waits until a button whose text starts with `text` is enabled and not covered, then presses and releases the pointer on it. */
@@ -65,7 +64,6 @@ export class Page {
       await this.send('Input.dispatchMouseEvent', { type, ...point, button: 'left', clickCount: 1 });
   }
 
-  /** Sells two tickets with two taps. */
   async sell(pauseMs: number): Promise<void> {
     await this.tap('.key', '2');
     await sleep(pauseMs);
@@ -78,7 +76,7 @@ export class Page {
     await sleep(pauseMs);
     await this.tap('dialog[open] .button-primary', 'Print');
     await sleep(pauseMs);
-    await this.waitFor(PRINTED);
+    await this.waitFor(PRINTED_SELECTOR);
     await this.tap('dialog[open] button', 'Done');
   }
 }

@@ -11,9 +11,9 @@ type ProcessType = (typeof PROCESS_TYPES)[number];
 /** Processor time in ms. */
 export type ProcessorTime = Record<ProcessType | 'total', number>;
 
-const running = new Set<Program>();
+const livePrograms = new Set<Program>();
 process.on('exit', () => {
-  for (const program of running) program.killNow();
+  for (const program of livePrograms) program.killNow();
 });
 
 /** Reads a file in /proc. It is empty if the process has ended. */
@@ -39,7 +39,7 @@ export class Program {
   constructor([command, ...args]: readonly string[], options: SpawnOptions) {
     this.child = spawn(command!, args, { ...options, detached: true });
     this.pid = this.child.pid!;
-    running.add(this);
+    livePrograms.add(this);
   }
 
   /** Starts a measurement. The returned function gives the processor time that was used since then. */
@@ -47,10 +47,10 @@ export class Program {
     const before = this.processes();
     return () => {
       const after = this.processes();
-      const used = Object.fromEntries(PROCESS_TYPES.map((type) => [type, 0])) as Record<ProcessType, number>;
-      for (const { pid, ownMs } of after) used[this.findType(pid)] += ownMs - (before.find((one) => one.pid === pid)?.ownMs ?? 0);
-      const total = sum(after.map((one) => one.withChildrenMs)) - sum(before.map((one) => one.withChildrenMs));
-      return { ...used, 'short-lived': total - sum(Object.values(used)), total };
+      const msByType = Object.fromEntries(PROCESS_TYPES.map((type) => [type, 0])) as Record<ProcessType, number>;
+      for (const { pid, ownMs } of after) msByType[this.findType(pid)] += ownMs - (before.find((entry) => entry.pid === pid)?.ownMs ?? 0);
+      const total = sum(after.map((entry) => entry.withChildrenMs)) - sum(before.map((entry) => entry.withChildrenMs));
+      return { ...msByType, 'short-lived': total - sum(Object.values(msByType)), total };
     };
   }
 
@@ -60,23 +60,23 @@ export class Program {
 
   /** Kills all its processes, and resolves when they have ended. */
   async kill(): Promise<void> {
-    if (!running.has(this)) return;
+    if (!livePrograms.has(this)) return;
     const hasExited = () => this.child.exitCode !== null || this.child.signalCode !== null;
     await waitFor('killed processes to end', () => this.killNow() === 0 && hasExited());
-    running.delete(this);
+    livePrograms.delete(this);
   }
 
   /** Sends SIGKILL to all its processes, and returns their number. */
   killNow(): number {
-    const alive = this.processes().filter(({ state }) => state !== 'Z');
-    for (const { pid } of alive) {
+    const liveProcesses = this.processes().filter(({ state }) => state !== 'Z');
+    for (const { pid } of liveProcesses) {
       try {
         process.kill(pid, 'SIGKILL');
       } catch {
         // It has ended meanwhile.
       }
     }
-    return alive.length;
+    return liveProcesses.length;
   }
 
   private findType(pid: number): ProcessType {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareSamples, drawChart, judge, quantile, takeTurns } from './report';
+import { checkBound, compareSamples, drawChart, quantile, takeTurns } from './report';
 
 const ROW = { what: 'latency', unit: 'ms', samples: [30, 15, 100] };
 const COMPARED = { ...ROW, reference: { name: 'etcd', samples: [20, 10, 10] } };
@@ -16,7 +16,7 @@ test.each([
   [{ ...COMPARED, atLeast: 2 }, 'MISSED'],
   [{ ...COMPARED, atLeast: 1 }, 'ahead'],
 ])('a bound applies to the median of the ratios, or else of the samples (%#)', (row, result) => {
-  expect(judge(row)).toBe(result);
+  expect(checkBound(row)).toBe(result);
 });
 
 test('contenders go first in turns, and keep their own results', async () => {

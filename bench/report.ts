@@ -49,7 +49,7 @@ function ratios({ samples, reference }: Row): number[] | undefined {
 }
 
 /** Reports whether a row is within its bound. "ahead" means that it also reaches the aim: to be at least as good as its reference. */
-export function judge(row: Row): '' | 'holds' | 'ahead' | 'MISSED' {
+export function checkBound(row: Row): '' | 'holds' | 'ahead' | 'MISSED' {
   const bound = row.atMost ?? row.atLeast;
   if (bound === undefined) return '';
   const value = median(ratios(row) ?? row.samples);
@@ -62,14 +62,12 @@ function formatNumber(value: number): string {
   return `${value >= 100 ? Math.round(value) : Number(value.toPrecision(3))}`;
 }
 
-/** Formats the median and the range. */
 function formatSamples(samples: readonly number[] | undefined): string {
   if (!samples?.every(Number.isFinite)) return '';
-  const [least, middle, most] = [0, 0.5, 1].map((share) => formatNumber(quantile(samples, share)));
-  return least === most ? middle! : `${middle} [${least}..${most}]`;
+  const [min, middle, max] = [0, 0.5, 1].map((share) => formatNumber(quantile(samples, share)));
+  return min === max ? middle! : `${middle} [${min}..${max}]`;
 }
 
-/** Formats the rows as a table in Markdown. */
 export function formatTable(rows: readonly Row[]): string {
   const head = ['figure', 'unit', 'Quorum Kiosk', 'next to', 'ratio', 'bound', 'result'];
   const bound = (sign: string, value?: number) => (value === undefined ? '' : `${sign} ${formatNumber(value)}`);
@@ -80,7 +78,7 @@ export function formatTable(rows: readonly Row[]): string {
     row.reference === undefined ? '' : `${row.reference.name} ${formatSamples(row.reference.samples)}`,
     formatSamples(ratios(row)),
     bound('<=', row.atMost) + bound('>=', row.atLeast),
-    judge(row),
+    checkBound(row),
   ]);
   const widths = head.map((_, column) => Math.max(...[head, ...body].map((cells) => cells[column]!.length)));
   const lines = [head, widths.map((width) => '-'.repeat(width)), ...body];
@@ -93,30 +91,30 @@ const BAR_WIDTH = 400;
 const ROW_HEIGHT = 46;
 const TOP = 58;
 
-function xml(text: string): string {
+function escapeXml(text: string): string {
   return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-/** Draws the rows with a bound relative to etcd as SVG, for light and dark pages. @param caption what was run, and where */
+/** Draws the rows that have a bound relative to etcd as an SVG chart, for light and dark pages. */
 export function drawChart(rows: readonly Row[], caption: string): string {
-  const shown = rows.filter((row) => row.reference?.name === 'etcd' && (row.atMost ?? row.atLeast) !== undefined);
-  const height = TOP + shown.length * ROW_HEIGHT + 18;
-  const parts = shown.map((row, index) => {
+  const chartRows = rows.filter((row) => row.reference?.name === 'etcd' && (row.atMost ?? row.atLeast) !== undefined);
+  const height = TOP + chartRows.length * ROW_HEIGHT + 18;
+  const parts = chartRows.map((row, index) => {
     const y = TOP + index * ROW_HEIGHT;
     const [ours, theirs] = [median(row.samples), median(row.reference!.samples)];
     const longest = Math.max(ours, theirs);
     const bar = (value: number, top: number, kind: string) => {
       const width = Math.max(2, (value / longest) * BAR_WIDTH);
-      return `<rect class="${kind}" x="${LABEL_WIDTH}" y="${top}" width="${width.toFixed(1)}" height="14" rx="2"/><text class="value" x="${(LABEL_WIDTH + width + 6).toFixed(1)}" y="${top + 11}">${xml(`${formatNumber(value)} ${row.unit}`)}</text>`;
+      return `<rect class="${kind}" x="${LABEL_WIDTH}" y="${top}" width="${width.toFixed(1)}" height="14" rx="2"/><text class="value" x="${(LABEL_WIDTH + width + 6).toFixed(1)}" y="${top + 11}">${escapeXml(`${formatNumber(value)} ${row.unit}`)}</text>`;
     };
     return [
-      `<text class="label" x="${LABEL_WIDTH - 12}" y="${y + 15}">${xml(row.what)}</text>`,
-      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${xml(`${formatNumber(median(ratios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
+      `<text class="label" x="${LABEL_WIDTH - 12}" y="${y + 15}">${escapeXml(row.what)}</text>`,
+      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${escapeXml(`${formatNumber(median(ratios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
       bar(ours, y + 3, 'ours'),
       bar(theirs, y + 20, 'theirs'),
     ].join('\n');
   });
-  return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${xml(caption)}">
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${escapeXml(caption)}">
 <style>
 text { font: 12px system-ui, sans-serif; fill: #24292f; }
 .label, .ratio { text-anchor: end; }
@@ -130,7 +128,7 @@ text { font: 12px system-ui, sans-serif; fill: #24292f; }
 <rect class="back" width="${WIDTH}" height="${height}" rx="6"/>
 <rect class="ours" x="16" y="14" width="12" height="12" rx="2"/><text x="34" y="24">Quorum Kiosk</text>
 <rect class="theirs" x="132" y="14" width="12" height="12" rx="2"/><text x="150" y="24">etcd</text>
-<text class="caption" x="16" y="44">${xml(caption)}</text>
+<text class="caption" x="16" y="44">${escapeXml(caption)}</text>
 ${parts.join('\n')}
 </svg>
 `;

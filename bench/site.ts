@@ -14,7 +14,7 @@ export class Site implements Cluster {
   private readonly apps = new Map<number, App>();
   private requests = 0;
 
-  /** Uses a folder that `create` has filled. @param checkout a built checkout of the app */
+  /** `folder` must have been filled by `create`. `checkout` is a built checkout of the app. */
   constructor(
     folder: string,
     readonly nodes: readonly number[],
@@ -43,7 +43,6 @@ export class Site implements Cluster {
     return app;
   }
 
-  /** Starts a kiosk, and resolves when its window is up. */
   async start(kiosk: number, options?: LaunchOptions): Promise<App> {
     const app = await this.launch(kiosk, options);
     await app.waitForWindow();
@@ -56,11 +55,11 @@ export class Site implements Cluster {
       const states = responses.flatMap((response) => (response.ok && response.op === 'status' ? [response] : []));
       if (states.length < this.nodes.length) return false;
       const first = states[0]!;
-      const linked = states.every(({ connected, majority }) => majority && connected.length === states.length - 1);
-      const agreed = states.every(
+      const areLinked = states.every(({ connected, majority }) => majority && connected.length === states.length - 1);
+      const haveAgreed = states.every(
         ({ leader, applied }) => leader === first.leader && applied > 0 && Math.abs(applied - first.applied) <= 2,
       );
-      return linked && agreed && first.leader;
+      return areLinked && haveAgreed && first.leader;
     });
   }
 

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 export const TIMEOUT_MS = 60_000;
 
-/** Calls `check` until it returns a truthy value, and returns that value. @throws Error after a minute */
+/** Calls `check` until it returns a truthy value, and returns that value. Throws after a minute. */
 export async function waitFor<T>(what: string, check: () => T | false | Promise<T | false>, intervalMs = 20): Promise<NonNullable<T>> {
   for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline; await sleep(intervalMs)) {
     const value = await check();
@@ -13,12 +13,11 @@ export async function waitFor<T>(what: string, check: () => T | false | Promise<
   throw new Error(`timed out waiting for ${what}`);
 }
 
-/** Runs a program and returns its output. @throws Error if it fails */
 export function run(command: string, ...args: string[]): string {
   return execFileSync(command, args, { encoding: 'utf8', stdio: 'pipe' });
 }
 
-/** Installs a program's Debian package if it is missing. @throws Error with the command to run, if this user is not root */
+/** Installs a program's Debian package if it is missing. For a user other than root, it throws an error with the command to run. */
 export function install(program: string, debianPackage: string): void {
   if (existsSync(`/usr/bin/${program}`)) return;
   const command = `apt-get install -y --no-install-recommends ${debianPackage}`;

@@ -4,16 +4,16 @@ import { writeSeason } from '../e2e/harness/season';
 import { App, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';
-import { Page, PRINTED, SOLD } from './page';
+import { Page, PRINTED_SELECTOR, SOLD_SELECTOR } from './page';
 import { compareSamples, median, quantile, type Row, sum, takeTurns } from './report';
 import { Site } from './site';
 
 /** The measured kiosk, and the one at which others sell. */
-const [KIOSK, OTHER] = [1, 2];
+const [KIOSK, OTHER_KIOSK] = [1, 2];
 /** Chromium writes its code cache some time after the page was loaded. */
-const CACHE_MS = 3_000;
+const CACHE_WRITE_MS = 3_000;
 /** The pause before memory is measured, in which V8 releases what it no longer needs. */
-const REST_MS = 20_000;
+const GC_PAUSE_MS = 20_000;
 const WARM_UP_SALES = 10;
 const BETWEEN_TAPS_MS = 150;
 const SALES_PER_SECOND = 200;
@@ -25,7 +25,7 @@ async function prepareSite(folder: string, size = 3, checkout = ROOT): Promise<S
   for (const kiosks of [site.nodes, [KIOSK]]) {
     await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
     await site.waitForLeader();
-    await sleep(CACHE_MS);
+    await sleep(CACHE_WRITE_MS);
     await site.program(KIOSK).stop();
   }
   return site;
@@ -35,8 +35,8 @@ async function prepareSite(folder: string, size = 3, checkout = ROOT): Promise<S
 export function withBaseline(part: (folder: string, options: Options, checkout: string) => Promise<Row[]>) {
   return async (folder: string, options: Options): Promise<Row[]> => {
     const rows = await part(folder, options, ROOT);
-    const others = options.baseline === undefined ? [] : await part(path.join(folder, 'baseline'), options, options.baseline);
-    return [...rows, ...others.map(({ atMost: _, ...row }) => ({ ...row, what: `baseline: ${row.what}` }))];
+    const baselineRows = options.baseline === undefined ? [] : await part(path.join(folder, 'baseline'), options, options.baseline);
+    return [...rows, ...baselineRows.map(({ atMost: _, ...row }) => ({ ...row, what: `baseline: ${row.what}` }))];
   };
 }
 
@@ -62,17 +62,16 @@ export async function start(folder: string, { rounds }: Options, checkout: strin
   return [{ what: 'start until it can sell', unit: 'ms', ...samples((ms) => ms), atMost: 1.5 }];
 }
 
-/** Measures the time from a tap until its result is drawn. */
 export async function click(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
   const site = await prepareSite(folder, 3, checkout);
   const page = await Page.open(site, KIOSK);
   const taps = [
-    { what: 'tap on Sell to the result', button: '.sell-button', text: '', result: SOLD, atMost: 50 },
+    { what: 'tap on Sell to the result', button: '.sell-button', text: '', result: SOLD_SELECTOR, atMost: 50 },
     {
       what: 'tap on Print to two tickets in a PDF',
       button: '.button-primary',
       text: 'Print',
-      result: PRINTED,
+      result: PRINTED_SELECTOR,
       atMost: 150,
     },
   ];
@@ -83,9 +82,9 @@ export async function click(folder: string, { rounds }: Options, checkout: strin
   await sleep(BETWEEN_TAPS_MS);
   const rows: Row[] = [];
   for (const { what, atMost } of taps) {
-    const all = await page.evaluate((name) => performance.getEntriesByName(name).map(({ duration }) => duration), what);
-    if (all.length !== sales) throw new Error(`${what}: ${all.length} times were recorded for ${sales} sales`);
-    const times = all.slice(WARM_UP_SALES);
+    const durations = await page.evaluate((name) => performance.getEntriesByName(name).map(({ duration }) => duration), what);
+    if (durations.length !== sales) throw new Error(`${what}: ${durations.length} times were recorded for ${sales} sales`);
+    const times = durations.slice(WARM_UP_SALES);
     rows.push({ what: `${what}, p50`, unit: 'ms', samples: [median(times)] });
     rows.push({ what: `${what}, p95`, unit: 'ms', samples: [quantile(times, 0.95)], atMost });
   }
@@ -117,10 +116,10 @@ export async function memory(folder: string, { count }: Options): Promise<Row[]>
   const page = await Page.open(site, KIOSK);
   await page.tap('.key', '2');
   await page.tap('.sell-button');
-  await sleep(REST_MS);
+  await sleep(GC_PAUSE_MS);
   const reference = { name: 'before', samples: [page.app.memoryMb()] };
   await sell(site, KIOSK, MANY_CLIENTS, { sales: count });
-  await sleep(REST_MS);
+  await sleep(GC_PAUSE_MS);
   const samples = [page.app.memoryMb()];
   await site.kill();
   return [{ what: `memory after ${count} sales`, unit: 'MB', samples, reference, atMost: 1.3 }];
@@ -139,7 +138,7 @@ export async function frames(folder: string, { seconds }: Options): Promise<Row[
   for (const screen of ['Sell', 'Sales', 'Reports', 'Kiosks', 'Log']) {
     await page.tap('nav button', screen);
     const idle = await countDropped();
-    const [busy] = await Promise.all([countDropped(), sellAtRate(site, OTHER, SALES_PER_SECOND, seconds + 2)]);
+    const [busy] = await Promise.all([countDropped(), sellAtRate(site, OTHER_KIOSK, SALES_PER_SECOND, seconds + 2)]);
     const what = `${screen}: dropped at ${SALES_PER_SECOND} sales per second`;
     rows.push({ what, unit: 'frames', samples: [Math.max(0, busy - idle)], atMost: 0 });
   }
@@ -169,7 +168,7 @@ export async function scroll(folder: string, { count, seconds }: Options): Promi
   ];
 }
 
-/** Runs in the page. Returns the ms between frames. @param list the selector of a list to scroll by twenty rows per frame */
+/** Runs in the page. Returns the ms between frames. If `list` is a selector, that list scrolls by twenty rows per frame. */
 async function recordFrames(seconds: number, list: string | null): Promise<number[]> {
   const times = [await new Promise(requestAnimationFrame)];
   while (times.at(-1)! - times[0]! < 1_000 * seconds) {

@@ -1,13 +1,13 @@
 import { randomInt } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from './harness/cluster';
-import { auditLog, wholeLog } from './helpers/books';
+import { auditLog, readWholeLog } from './helpers/books';
 import { numbersIn } from './helpers/boxOffice';
 import { sellAndDismiss } from './helpers/clerk';
 
 /** Takes about 20 seconds. `npm run nightly` repeats it 45 times. */
 const STEPS = 300;
-const ANSWER_MS = 5_000;
+const REACTION_TIMEOUT_MS = 5_000;
 
 /** The next action. A click has the index of its target, modulo the number of targets. */
 const step = fc.oneof(
@@ -26,47 +26,44 @@ test('random clicks never break the page: each has an effect, and everything sho
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   page.on('console', (line) => line.type() === 'error' && errors.push(line.text()));
-  const said = new Map<string, readonly number[]>();
+  const ticketsBySale = new Map<string, readonly number[]>();
   const seed = randomInt(2 ** 31);
   process.stdout.write(`random clicks from seed ${seed}\n`);
-  const done: string[] = [];
+  const actionLog: string[] = [];
   try {
     await sellAndDismiss(page, 1);
-    for (const next of fc.sample(step, { seed, numRuns: STEPS })) {
-      const { targets, sold } = await page.evaluate(look, ANSWER_MS);
-      if (sold !== null) said.set(sold.sale, numbersIn(sold.tickets));
-      if ('reload' in next) {
-        done.push('reload');
+    for (const action of fc.sample(step, { seed, numRuns: STEPS })) {
+      const { targets, sold } = await page.evaluate(scanPage, REACTION_TIMEOUT_MS);
+      if (sold !== null) ticketsBySale.set(sold.sale, numbersIn(sold.tickets));
+      if ('reload' in action) {
+        actionLog.push('reload');
         await page.reload();
         await expect(page.getByTestId('majority-bar')).toBeVisible();
-      } else if ('type' in next) {
-        done.push(`type ${JSON.stringify(next.type)}`);
-        await page.keyboard.type(next.type);
-      } else if ('press' in next) {
-        done.push(`press ${next.press}`);
-        await page.keyboard.press(next.press);
+      } else if ('type' in action) {
+        actionLog.push(`type ${JSON.stringify(action.type)}`);
+        await page.keyboard.type(action.type);
+      } else if ('press' in action) {
+        actionLog.push(`press ${action.press}`);
+        await page.keyboard.press(action.press);
       } else {
-        const target = targets[next.click % targets.length]!;
-        done.push(`click ${target.name}`);
+        const target = targets[action.click % targets.length]!;
+        actionLog.push(`click ${target.name}`);
         await page.mouse.click(target.x, target.y);
         const isAnswered = () => page.evaluate(() => (window as unknown as { answered: Promise<boolean> }).answered);
         if (target.answers) expect(await isAnswered(), 'the last click is answered').toBe(true);
       }
       expect(errors).toEqual([]);
     }
-    const sales = auditLog((await wholeLog(cluster, 1)).log);
-    for (const [sale, tickets] of said) expect(sales.get(sale)?.tickets.map(({ number }) => number)).toEqual(tickets);
-    expect(said.size).toBeGreaterThan(0);
+    const sales = auditLog((await readWholeLog(cluster, 1)).log);
+    for (const [sale, tickets] of ticketsBySale) expect(sales.get(sale)?.tickets.map(({ number }) => number)).toEqual(tickets);
+    expect(ticketsBySale.size).toBeGreaterThan(0);
   } catch (error) {
-    throw new Error(`seed ${seed}, after ${done.slice(-12).join(', ')}: ${(error as Error).message}`);
+    throw new Error(`seed ${seed}, after ${actionLog.slice(-12).join(', ')}: ${(error as Error).message}`);
   }
 });
 
-/**
- * Finds everything that can be clicked, except what would not change anything, and the current sale. From now on `answered` waits until
- * the page changes or a field gets the focus. Runs in the page.
- */
-function look(timeoutMs: number) {
+/** Runs in the page. Returns the clickable targets and the sale on screen, and sets `window.answered` to wait for the next change. */
+function scanPage(timeoutMs: number) {
   const answered = new Promise<boolean>((resolve) => {
     const changes = new MutationObserver((records) => {
       // These change without a click: the time, and React's generated ids.
@@ -82,11 +79,11 @@ function look(timeoutMs: number) {
     setTimeout(() => resolve(false), timeoutMs);
   });
   Object.assign(window, { answered });
-  const done = ':disabled, :focus:not(button), :checked, [aria-pressed="true"], [aria-current]';
+  const inertSelector = ':disabled, :focus:not(button), :checked, [aria-pressed="true"], [aria-current]';
   const targets = [...document.querySelectorAll<HTMLElement>('button, input')].flatMap((element) => {
     const box = element.getBoundingClientRect();
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    if (element.matches(done) || !element.contains(document.elementFromPoint(x, y))) return [];
+    if (element.matches(inertSelector) || !element.contains(document.elementFromPoint(x, y))) return [];
     const name = element.getAttribute('aria-label') ?? (element.textContent || element.outerHTML);
     // An extra digit only highlights its key.
     return [{ name, x, y, answers: element.closest('.keys-pad') === null }];

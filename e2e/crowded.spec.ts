@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { saveSettings } from './helpers/api';
-import { BY_HAND, openAlone, resize, result } from './helpers/clerk';
-import { tidy } from './helpers/looks';
+import { HUMAN_PACE, openSoloKiosk, resize, result } from './helpers/clerk';
+import { expectTidy } from './helpers/looks';
 
 /** The hardest layout: many events, long names and large amounts on the smallest screen. */
 
@@ -24,8 +24,7 @@ const CATEGORIES = [
 ] as const;
 const EVENTS = 12;
 
-/** Finds text that leaves its element or is covered by other text. */
-function sticking(page: Page): Promise<string[]> {
+function findOverflows(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const boxes = document.querySelectorAll<HTMLElement>('.choice, .event, .cart-text, .till-total, .key, .event-card, .result');
     return [...boxes].flatMap((box) => {
@@ -36,17 +35,19 @@ function sticking(page: Page): Promise<string[]> {
       return parts
         .filter((part) => {
           const inner = part.getBoundingClientRect();
-          const across = inner.left < outer.left - 1 || inner.right > outer.right + 1 || part.scrollWidth > part.clientWidth + 1;
-          const down = !box.matches('.result') && (inner.top < outer.top - 1 || inner.bottom > outer.bottom + 1);
-          // Text that ends with dots was cut off on purpose.
-          return getComputedStyle(part).textOverflow !== 'ellipsis' && getComputedStyle(part).display !== 'inline' && (across || down);
+          const overflowsX = inner.left < outer.left - 1 || inner.right > outer.right + 1 || part.scrollWidth > part.clientWidth + 1;
+          const overflowsY = !box.matches('.result') && (inner.top < outer.top - 1 || inner.bottom > outer.bottom + 1);
+          // Text with an ellipsis is truncated on purpose.
+          return (
+            getComputedStyle(part).textOverflow !== 'ellipsis' && getComputedStyle(part).display !== 'inline' && (overflowsX || overflowsY)
+          );
         })
         .map((part) => `${box.className}: ${part.textContent}`);
     });
   });
 }
 
-test('many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible', async ({ one }, info) => {
+test('many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible', async ({ soloSite }, info) => {
   const categories = CATEGORIES.map(([name, price], index) => ({ id: `c${index}`, name, price }));
   const events = Array.from({ length: EVENTS }, (_, index) => ({
     id: `e${index}`,
@@ -54,16 +55,16 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
     capacity: 1_000_000,
     categories: index === 0 ? categories : categories.slice(0, 2),
   }));
-  await one.editSite((site) => ({ ...site, currency: 'BHD', events }));
-  const { app, page } = await openAlone(one);
+  await soloSite.editSite((site) => ({ ...site, currency: 'BHD', events }));
+  const { app, page } = await openSoloKiosk(soloSite);
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
   await page.reload();
   await resize(app, page, 1024, 600);
   const tab = (name: 'Programm' | 'Kasse') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
-  const shown = async (name: string) => {
+  const checkLayout = async (name: string) => {
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
-    expect.soft(await sticking(page), name).toEqual([]);
-    await tidy(page, name);
+    expect.soft(await findOverflows(page), name).toEqual([]);
+    await expectTidy(page, name);
   };
 
   // The page must be ready to receive keys.
@@ -71,7 +72,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   for (let event = 1; event < EVENTS; event += 1) await page.keyboard.press('ArrowDown');
   await expect(page.locator('.event[aria-pressed="true"]')).toContainText(`Spieltag ${EVENTS - 1}`);
   await expect(page.locator('.event[aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
-  await shown('last event');
+  await checkLayout('last event');
   await page.locator('.event').first().click();
   for (const [index] of CATEGORIES.entries()) {
     if (index > 0) await page.keyboard.press('ArrowRight');
@@ -80,19 +81,17 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
     await expect(page.locator('.cart-line[data-chosen="true"]')).toBeInViewport({ ratio: 0.9 });
   }
   await expect(page.locator('.till-amount')).toHaveText('30.267,597 BHD');
-  await shown('cart');
+  await checkLayout('cart');
   await page.getByRole('button', { name: 'Anderer Betrag' }).click();
-  await page.keyboard.type('99999999', BY_HAND);
+  await page.keyboard.type('99999999', HUMAN_PACE);
   await expect(page.getByRole('spinbutton')).toHaveText('99.999,999 BHD');
   await page.keyboard.press('Enter');
   await page.locator('.sell-button').click();
   await page.getByRole('button', { name: 'Später' }).click();
-  // Even with eight lines, the change is visible.
   await expect(page.getByTestId('change-due')).toBeInViewport({ ratio: 0.9 });
   await expect(page.getByTestId('change-due')).toContainText('69.732,402 BHD');
   await expect(result(page).getByRole('listitem')).toHaveCount(CATEGORIES.length);
-  await shown('sold');
-  // The next sale starts with the first price and no cash given.
+  await checkLayout('sold');
   await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
   await page.keyboard.press('1');
   await expect(page.locator('.till-amount')).toHaveText('12,500 BHD');
@@ -100,7 +99,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await expect(page.locator('.till-change')).toHaveCount(0);
 
   await tab('Programm');
-  await shown('events');
+  await checkLayout('events');
   await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
   await expect(page.getByRole('textbox', { name: 'Preis der Kategorie 1' })).toHaveValue('12,500');
   await page.getByLabel('Tickets insgesamt').fill('1');

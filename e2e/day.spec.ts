@@ -2,27 +2,27 @@ import { expect } from '@playwright/test';
 import { suggestCashAmounts } from '../renderer/sell/tender';
 import { type Cluster, test } from './harness/cluster';
 import { call } from './helpers/api';
-import { auditLog, wholeLog } from './helpers/books';
+import { auditLog, readWholeLog } from './helpers/books';
 import {
   type Clerk,
   closeShift,
+  disableAutoLock,
+  dismissOutcomes,
   dollars,
   fillCart,
-  find,
+  findSale,
   type Line,
-  neverLock,
   numbersIn,
   type Order,
-  type Priced,
-  printTo,
-  readAnswers,
-  type ShiftPaper,
+  type PricedEvent,
+  type ShiftReport,
   type ShownSale,
   scan,
+  selectPrinter,
   sellAndPrint,
+  sellCart,
   signInByTouch,
   totalOf,
-  touchSell,
   typeSale,
 } from './helpers/boxOffice';
 import {
@@ -34,7 +34,7 @@ import {
   openShift,
   print,
   printDialog,
-  printOpen,
+  printUnfinished,
   refund,
   result,
   runInConsole,
@@ -48,7 +48,7 @@ import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
 
 const SALES = 40;
 /** This many of them are sold in the manager's console and printed from the list of unfinished sales. */
-const TYPED = 4;
+const CONSOLE_SALES = 4;
 const MANAGER: Clerk = { id: 'mia', name: 'Mia', pin: '471100' };
 const CLERKS = {
   1: MANAGER,
@@ -59,12 +59,12 @@ const KIOSKS = [1, 2, 3] as const;
 type KioskId = (typeof KIOSKS)[number];
 const FLOATS: Readonly<Record<KioskId, number>> = { 1: 15_000, 2: 10_000, 3: 8_055 };
 
-const MATCH: Priced = { id: 'match', name: 'match', prices: { Adult: 1_250 } };
-/** It does not take place. */
-const CONCERT: Priced = { id: 'concert', name: 'Concert', prices: { Adult: 2_000 } };
-const CUP: Priced = { id: 'cup', name: 'City cup', prices: { Adult: 1_800, Child: 750, Guest: 0 } };
+const MATCH: PricedEvent = { id: 'match', name: 'match', prices: { Adult: 1_250 } };
+/** This event is cancelled during the evening. */
+const CONCERT: PricedEvent = { id: 'concert', name: 'Concert', prices: { Adult: 2_000 } };
+const CUP: PricedEvent = { id: 'cup', name: 'City cup', prices: { Adult: 1_800, Child: 750, Guest: 0 } };
 
-interface Sold extends ShownSale {
+interface RecordedSale extends ShownSale {
   readonly kiosk: KioskId;
   readonly order: Order;
 }
@@ -73,7 +73,7 @@ interface Sold extends ShownSale {
 interface Till {
   cash: number;
   shift: number;
-  z: ShiftPaper | null;
+  z: ShiftReport | null;
 }
 
 test.use({ site: ['--event', 'match=500:1250'] });
@@ -99,33 +99,33 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   await test.step('everybody signs in, chooses a printer and opens a shift with a float', async () => {
-    await neverLock(page(1));
+    await disableAutoLock(page(1));
     for (const kiosk of [2, 3] as const) {
       await signInByTouch(page(kiosk), MANAGER);
-      await neverLock(page(kiosk));
+      await disableAutoLock(page(kiosk));
       await call(page(kiosk), 'signOut');
       await signInByTouch(page(kiosk), CLERKS[kiosk]);
     }
     // One kiosk has a ticket printer. The others save tickets as PDF files.
-    await printTo(page(1), 'PDF to a folder');
-    await printTo(page(2), 'The front printer');
-    await printTo(page(3), 'PDF to a folder');
+    await selectPrinter(page(1), 'PDF to a folder');
+    await selectPrinter(page(2), 'The front printer');
+    await selectPrinter(page(3), 'PDF to a folder');
     for (const kiosk of KIOSKS) {
       day.tills[kiosk].shift = await openShift(page(kiosk), FLOATS[kiosk]);
       await go(page(kiosk), 'Sell');
     }
   });
 
-  const forVoid = await test.step('the first customers: cash with change, a card, a guest, a cart of three lines', async () => {
+  const saleToVoid = await test.step('the first customers: cash with change, a card, a guest, a cart of three lines', async () => {
     const cash = { lines: [line(MATCH, 'Adult', 2)], pay: 'cash', given: 3_000 } as const;
-    const sold = day.book(2, cash, await sellAndPrint(page(2), cash));
+    const sold = day.recordSale(2, cash, await sellAndPrint(page(2), cash));
     for (const order of [
       { lines: [line(CUP, 'Adult', 2)], pay: 'card' },
       { lines: [line(CUP, 'Guest', 1)], pay: 'free' },
       // This amount is not among the suggested notes, so it has to be typed.
       { lines: [line(CUP, 'Child', 3), line(CUP, 'Adult', 1), line(MATCH, 'Adult', 1)], pay: 'cash', given: 5_725 },
     ] as const)
-      day.book(3, order, await sellAndPrint(page(3), order));
+      day.recordSale(3, order, await sellAndPrint(page(3), order));
     return sold;
   });
 
@@ -133,13 +133,12 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await cups.mode('stop');
     const order = { lines: [line(MATCH, 'Adult', 2)], pay: 'card' } as const;
     await fillCart(page(2), order);
-    day.book(2, order, await touchSell(page(2)));
+    day.recordSale(2, order, await sellCart(page(2)));
     const dialog = printDialog(page(2));
     await expect(dialog.getByRole('button', { name: 'Print', exact: true })).toBeFocused();
     await picture(2, 'print');
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Stopped. Check the printer');
-    // The printer's state is visible at every kiosk.
     await go(page(1), 'Kiosks');
     await expect(page(1).getByTestId('kiosk-2').getByTestId('kiosk-printer')).toHaveAttribute('data-state', 'stopped');
     await go(page(1), 'Sell');
@@ -152,20 +151,20 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('a kiosk dies between the commit and the print: its tickets are offered again, as originals', async () => {
     const order = { lines: [line(CUP, 'Adult', 1), line(CUP, 'Child', 2)], pay: 'cash', given: 4_000 } as const;
     await fillCart(page(3), order);
-    const shown = day.book(3, order, await touchSell(page(3)));
+    const shownSale = day.recordSale(3, order, await sellCart(page(3)));
     await day.crash(3);
     await expect(page(3).getByTestId('open-sales')).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/);
-    const open = await openMessages(page(3));
-    await printOpen(page(3), open, shown.sale);
-    await open.getByRole('button', { name: 'Close' }).click();
-    await readAnswers(page(3));
+    const messages = await openMessages(page(3));
+    await printUnfinished(page(3), messages, shownSale.sale);
+    await messages.getByRole('button', { name: 'Close' }).click();
+    await dismissOutcomes(page(3));
   });
 
   await test.step('a kiosk dies while its page waits for paper: the page comes out, and is not sent again', async () => {
     await cups.mode('paper');
     const order = { lines: [line(MATCH, 'Adult', 1)], pay: 'cash' } as const;
     await fillCart(page(2), order);
-    day.book(2, order, await touchSell(page(2)));
+    day.recordSale(2, order, await sellCart(page(2)));
     const dialog = printDialog(page(2));
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Out of paper');
@@ -173,10 +172,10 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await cluster.close(2);
     await cups.mode('ok');
     await expect.poll(async () => (await cups.pages()).length).toBe(before + 1);
-    await day.comeBack(2);
+    await day.reopen(2);
     await go(page(2), 'Printing');
     await expect(page(2).getByTestId('print-row').first()).toHaveAttribute('data-state', 'done');
-    await readAnswers(page(2));
+    await dismissOutcomes(page(2));
     expect(await cups.pages()).toHaveLength(before + 1);
     await go(page(2), 'Sell');
   });
@@ -189,19 +188,19 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await page(3).getByRole('button', { name: 'Approved: sell' }).click();
     await expect(result(page(3))).toHaveAttribute('data-state', 'checking');
     await day.crash(3);
-    const open = await openMessages(page(3));
+    const messages = await openMessages(page(3));
     // Alone, the kiosk can't confirm any of its recent sales.
-    const row = open.getByTestId('delayed-action').filter({ hasText: '3 × match, Adult' });
+    const row = messages.getByTestId('delayed-action').filter({ hasText: '3 × match, Adult' });
     await expect(row).toHaveAttribute('data-state', 'checking');
     await expect(row).toContainText('not known yet');
     for (const other of [1, 2]) cluster.signal(other, 'SIGCONT');
     await cluster.selling(3);
     await expect(row).toHaveAttribute('data-state', 'done');
     const [, sale = '', tickets = ''] = /Sale ([\d.]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
-    day.book(3, order, { sale, tickets: numbersIn(tickets), total: totalOf(order), change: 0 });
-    await printOpen(page(3), open, sale);
-    await open.getByRole('button', { name: 'Close' }).click();
-    await readAnswers(page(3));
+    day.recordSale(3, order, { sale, tickets: numbersIn(tickets), total: totalOf(order), change: 0 });
+    await printUnfinished(page(3), messages, sale);
+    await messages.getByRole('button', { name: 'Close' }).click();
+    await dismissOutcomes(page(3));
   });
 
   await test.step('the leader falls asleep: the others sell on, and it wakes to what they sold', async () => {
@@ -213,15 +212,15 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       await expect(page(kiosk).getByTestId('majority-bar')).not.toContainText(`kiosk ${leader} leads`);
       await cluster.selling(kiosk);
       const order = { lines: [line(MATCH, 'Adult', 1), line(CUP, 'Child', 1)], pay: 'cash', given: 2_500 } as const;
-      day.book(kiosk, order, await sellAndPrint(page(kiosk), order));
+      day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order));
     }
     cluster.signal(leader, 'SIGCONT');
     await cluster.selling(leader);
   });
 
-  const voidedPaper = await test.step('a void: the clerk asks, the manager allows it with a PIN, and the cash goes back', async () => {
-    const paper = (await readPages(await cups.pages())).find(({ sale }) => sale === forVoid.sale)!;
-    const details = await find(page(2), forVoid.sale);
+  const voidedPdf = await test.step('a void: the clerk asks, the manager allows it with a PIN, and the cash goes back', async () => {
+    const paper = (await readPages(await cups.pages())).find(({ sale }) => sale === saleToVoid.sale)!;
+    const details = await findSale(page(2), saleToVoid.sale);
     await refund(page(2), 'Customer changed their mind');
     const approval = page(2).getByRole('dialog', { name: 'Ask a manager' });
     await approval.getByLabel('Approved by').selectOption(MANAGER.name);
@@ -229,14 +228,14 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await approval.getByRole('button', { name: 'Approve' }).click();
     await expect(details).toHaveAttribute('data-status', 'void');
     await expect(details).toContainText(`approved by ${MANAGER.name}`);
-    day.giveBack(2, forVoid);
+    day.recordRefund(2, saleToVoid);
     await go(page(2), 'Sell');
     return paper.file;
   });
 
-  const reprinted = await test.step('a customer lost a ticket: it is printed again, marked COPY 1', async () => {
+  const reprintedSale = await test.step('a customer lost a ticket: it is printed again, marked COPY 1', async () => {
     const { sale } = day.sold.find(({ kiosk, order }) => kiosk === 3 && order.pay === 'free')!;
-    const details = await find(page(3), sale);
+    const details = await findSale(page(3), sale);
     await details.getByRole('button', { name: 'Print' }).click();
     await expect(printDialog(page(3))).toContainText('They will be marked COPY 1');
     await print(page(3));
@@ -249,52 +248,52 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       [1, { lines: [line(CONCERT, 'Adult', 2)], pay: 'cash' }],
       [2, { lines: [line(CONCERT, 'Adult', 1)], pay: 'card' }],
     ] as const;
-    const sold: Sold[] = [];
+    const sold: RecordedSale[] = [];
     for (const [kiosk, order] of orders) {
       await go(page(kiosk), 'Sell');
-      sold.push(day.book(kiosk, order, await sellAndPrint(page(kiosk), order)));
+      sold.push(day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order)));
     }
     await go(page(1), 'Console');
     expect(await runInConsole(page(1), 'event cancel concert')).toContain('concert');
     await go(page(1), 'Sales');
     await page(1).getByTestId('refunds').getByRole('button').click();
-    const due = page(1).getByTestId('due-refund');
-    await expect(due).toHaveCount(sold.length);
+    const dueRefunds = page(1).getByTestId('due-refund');
+    await expect(dueRefunds).toHaveCount(sold.length);
     await picture(1, 'refunds');
-    for (const [index, one] of sold.entries()) {
-      await due.first().getByRole('button').click();
+    for (const [index, refundedSale] of sold.entries()) {
+      await dueRefunds.first().getByRole('button').click();
       await page(1)
         .getByRole('button', { name: /^(Void|Refund) (the sale|\d tickets?)$/ })
         .click();
-      await expect(due).toHaveCount(sold.length - index - 1);
-      day.giveBack(1, one);
+      await expect(dueRefunds).toHaveCount(sold.length - index - 1);
+      day.recordRefund(1, refundedSale);
     }
     await page(1).getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   });
 
   await test.step('customers queue at all three counters, until all have their tickets', async () => {
-    const queue = Array.from({ length: SALES - day.sold.length - TYPED }, (_, customer) => orderOf(customer));
+    const queue = Array.from({ length: SALES - day.sold.length - CONSOLE_SALES }, (_, customer) => makeOrder(customer));
     await Promise.all(
       KIOSKS.map(async (kiosk) => {
         await go(page(kiosk), 'Sell');
         for (let order = queue.shift(); order !== undefined; order = queue.shift())
-          day.book(kiosk, order, await sellAndPrint(page(kiosk), order));
+          day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order));
       }),
     );
     await go(page(1), 'Console');
-    for (let customer = 0; customer < TYPED; customer += 1) {
-      const order = orderOf(customer);
-      day.book(1, order, await typeSale(page(1), order));
+    for (let customer = 0; customer < CONSOLE_SALES; customer += 1) {
+      const order = makeOrder(customer);
+      day.recordSale(1, order, await typeSale(page(1), order));
     }
-    const open = await openMessages(page(1));
-    await expect(open.getByTestId('unprinted-sale')).toHaveCount(TYPED);
-    for (const { sale } of day.sold.slice(-TYPED)) await printOpen(page(1), open, sale);
-    await closeFinished(open);
+    const messages = await openMessages(page(1));
+    await expect(messages.getByTestId('unprinted-sale')).toHaveCount(CONSOLE_SALES);
+    for (const { sale } of day.sold.slice(-CONSOLE_SALES)) await printUnfinished(page(1), messages, sale);
+    await closeFinished(messages);
     expect(day.sold).toHaveLength(SALES);
   });
 
   await test.step('the gate: a ticket lets one in, its second scan says where the first was, a voided one nobody', async () => {
-    const [copy] = (await pdfsIn(day.folder(3))).filter((file) => file.includes(`-sale-${reprinted}-`));
+    const [copy] = (await pdfsIn(day.folder(3))).filter((file) => file.includes(`-sale-${reprintedSale}-`));
     const code = await scanFirstCode(copy!, `${cluster.folder}/scanner`);
     await go(page(3), 'Gate');
     await expect(await scan(page(3), code)).toContainText('Checked in');
@@ -303,7 +302,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const second = await scan(page(1), code);
     await expect(second).toContainText('Already used');
     await expect(second).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
-    await expect(await scan(page(1), await scanFirstCode(voidedPaper, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
+    await expect(await scan(page(1), await scanFirstCode(voidedPdf, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
   });
 
   await test.step('each drawer is counted and closed with a Z report', async () => {
@@ -314,24 +313,24 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('the log of every kiosk is the same, and says what the clerks were told', async () => {
     // The last print may not be confirmed yet.
     await expect(async () => {
-      const [first, ...others] = await Promise.all(KIOSKS.map((kiosk) => wholeLog(cluster, kiosk)));
+      const [first, ...others] = await Promise.all(KIOSKS.map((kiosk) => readWholeLog(cluster, kiosk)));
       for (const other of others) expect(other.log).toEqual(first!.log);
     }).toPass();
-    const { log, state } = await wholeLog(cluster, 1);
+    const { log, state } = await readWholeLog(cluster, 1);
     const sales = auditLog(log);
     expect([...sales.keys()].sort()).toEqual(day.sold.map(({ sale }) => sale).sort());
     for (const { sale, kiosk, order, total, change, tickets } of day.sold) {
-      const logged = sales.get(sale)!;
-      expect(logged).toMatchObject({ kiosk, clerk: CLERKS[kiosk].id, shift: day.tills[kiosk].shift, pay: order.pay, total, change });
-      expect(logged.tickets.map(({ number }) => number)).toEqual(tickets);
-      expect(logged.refunded.size).toBe(day.isBack(sale) ? tickets.length : 0);
+      const loggedSale = sales.get(sale)!;
+      expect(loggedSale).toMatchObject({ kiosk, clerk: CLERKS[kiosk].id, shift: day.tills[kiosk].shift, pay: order.pay, total, change });
+      expect(loggedSale.tickets.map(({ number }) => number)).toEqual(tickets);
+      expect(loggedSale.refunded.size).toBe(day.isRefunded(sale) ? tickets.length : 0);
       // One original of each ticket, and one copy of the reprinted one.
-      expect(logged.claims).toBe(tickets.length * (sale === reprinted ? 2 : 1));
+      expect(loggedSale.claims).toBe(tickets.length * (sale === reprintedSale ? 2 : 1));
     }
-    expect(sales.get(forVoid.sale)!.voided).toEqual({ clerk: 'ben', approver: 'mia', reason: 'Customer changed their mind' });
+    expect(sales.get(saleToVoid.sale)!.voided).toEqual({ clerk: 'ben', approver: 'mia', reason: 'Customer changed their mind' });
     for (const event of [MATCH, CUP, CONCERT]) {
-      const live = [...sales.values()].filter(({ refunded }) => refunded.size === 0).flatMap(({ tickets }) => tickets);
-      expect(state.events.find(({ id }) => id === event.id)!.sold).toBe(live.filter((ticket) => ticket.event === event.id).length);
+      const liveTickets = [...sales.values()].filter(({ refunded }) => refunded.size === 0).flatMap(({ tickets }) => tickets);
+      expect(state.events.find(({ id }) => id === event.id)!.sold).toBe(liveTickets.filter((ticket) => ticket.event === event.id).length);
     }
   });
 
@@ -339,13 +338,9 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     expect(KIOSKS.map((kiosk) => day.tills[kiosk].z!.title)).toEqual(['Z report 1', 'Z report 2', 'Z report 3']);
     for (const kiosk of KIOSKS) {
       const { z, cash } = day.tills[kiosk];
-      for (const [word, kind] of [
-        ['Cash', 'cash'],
-        ['Card', 'card'],
-        ['Free', 'free'],
-      ] as const) {
-        const { tickets, cents, back, ticketsBack } = day.figures((at, { order }) => at === kiosk && order.pay === kind);
-        expect(z!.kinds[word], `kiosk ${kiosk}, ${kind}`).toEqual([String(tickets - ticketsBack), dollars(cents), dollars(back)]);
+      for (const [word, kind] of Object.entries({ Cash: 'cash', Card: 'card', Free: 'free' })) {
+        const { tickets, cents, refunds, refundedTickets } = day.totals((at, { order }) => at === kiosk && order.pay === kind);
+        expect(z!.kinds[word], `kiosk ${kiosk}, ${kind}`).toEqual([String(tickets - refundedTickets), dollars(cents), dollars(refunds)]);
       }
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
         'Opening float': dollars(FLOATS[kiosk]),
@@ -354,33 +349,34 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
         Difference: dollars(0),
       });
     }
-    const { tickets, cents, back, ticketsBack } = day.figures(() => true);
+    const { tickets, cents, refunds, refundedTickets } = day.totals(() => true);
     await go(page(1), 'Reports');
     await page(1).getByText('All', { exact: true }).first().click();
     const tiles = page(1).locator('.tile strong');
     // Three sales were refunded completely.
-    await expect(tiles).toHaveText([dollars(cents - back), String(tickets - ticketsBack), String(SALES - 3), dollars(back)]);
+    await expect(tiles).toHaveText([dollars(cents - refunds), String(tickets - refundedTickets), String(SALES - 3), dollars(refunds)]);
   });
 
   await test.step('the paper: each ticket that was sold has one original, and the one copy is marked', async () => {
     const files = [...(await cups.pages()), ...(await Promise.all(KIOSKS.map((kiosk) => pdfsIn(day.folder(kiosk))))).flat()];
     const pages = await readPages(files);
-    const nameOf = (sale: string, event: string, number: number, copy: number) => `${sale} ${event}/${number} copy ${copy}`;
-    const sales = auditLog((await wholeLog(cluster, 1)).log);
-    const wanted = [...sales.values()].flatMap(({ sale, tickets }) =>
-      tickets.flatMap(({ event, number }) => (sale === reprinted ? [0, 1] : [0]).map((copy) => nameOf(sale, event, number, copy))),
+    const describePage = (sale: string, event: string, number: number, copy: number) => `${sale} ${event}/${number} copy ${copy}`;
+    const sales = auditLog((await readWholeLog(cluster, 1)).log);
+    const expectedPages = [...sales.values()].flatMap(({ sale, tickets }) =>
+      tickets.flatMap(({ event, number }) =>
+        (sale === reprintedSale ? [0, 1] : [0]).map((copy) => describePage(sale, event, number, copy)),
+      ),
     );
-    expect(pages.map(({ sale, event, number, copy }) => nameOf(sale, event, number, copy)).sort()).toEqual(wanted.sort());
+    expect(pages.map(({ sale, event, number, copy }) => describePage(sale, event, number, copy)).sort()).toEqual(expectedPages.sort());
     for (const { sale, kiosk, clerk } of pages) expect(sales.get(sale)).toMatchObject({ kiosk, clerk });
   });
 });
 
-/** The test's own record of the evening. */
 class Day {
-  readonly sold: Sold[] = [];
+  readonly sold: RecordedSale[] = [];
   readonly tills: Readonly<Record<KioskId, Till>> = { 1: openTill(1), 2: openTill(2), 3: openTill(3) };
   /** Refunds, and the kiosk whose drawer paid them. */
-  private readonly back: { readonly kiosk: KioskId; readonly sold: Sold }[] = [];
+  private readonly refunds: { readonly kiosk: KioskId; readonly sold: RecordedSale }[] = [];
 
   constructor(private readonly cluster: Cluster) {}
 
@@ -389,43 +385,42 @@ class Day {
   }
 
   /** Records a sale and its cash, after checking what the screen showed. */
-  book(kiosk: KioskId, order: Order, shown: ShownSale): Sold {
+  recordSale(kiosk: KioskId, order: Order, shownSale: ShownSale): RecordedSale {
     const total = totalOf(order);
     const count = order.lines.reduce((sum, { n }) => sum + n, 0);
-    expect(shown).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });
-    expect(shown.tickets).toHaveLength(count);
-    const sold = { ...shown, kiosk, order };
+    expect(shownSale).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });
+    expect(shownSale.tickets).toHaveLength(count);
+    const sold = { ...shownSale, kiosk, order };
     this.sold.push(sold);
-    if (order.pay === 'cash') this.tills[kiosk].cash += (order.given ?? total) - shown.change;
+    if (order.pay === 'cash') this.tills[kiosk].cash += (order.given ?? total) - shownSale.change;
     return sold;
   }
 
-  /** Subtracts a voided sale from the drawer. */
-  giveBack(kiosk: KioskId, sold: Sold): void {
-    this.back.push({ kiosk, sold });
+  recordRefund(kiosk: KioskId, sold: RecordedSale): void {
+    this.refunds.push({ kiosk, sold });
     if (sold.order.pay === 'cash') this.tills[kiosk].cash -= sold.total;
   }
 
-  isBack(sale: string): boolean {
-    return this.back.some(({ sold }) => sold.sale === sale);
+  isRefunded(sale: string): boolean {
+    return this.refunds.some(({ sold }) => sold.sale === sale);
   }
 
-  /** Totals of some sales and refunds, in cents. @param which decides by the kiosk of the drawer, and the sale */
-  figures(which: (kiosk: KioskId, sold: Sold) => boolean) {
-    const sold = this.sold.filter((one) => which(one.kiosk, one));
-    const back = this.back.filter((one) => which(one.kiosk, one.sold)).map((one) => one.sold);
-    const cents = (some: readonly Sold[]) => some.reduce((sum, { total }) => sum + total, 0);
-    const tickets = (some: readonly Sold[]) => some.reduce((sum, one) => sum + one.tickets.length, 0);
-    return { tickets: tickets(sold), cents: cents(sold), back: cents(back), ticketsBack: tickets(back) };
+  /** Sums the sales and refunds, in cents, that `filter` accepts. It is passed the kiosk of the drawer and the sale. */
+  totals(filter: (kiosk: KioskId, sold: RecordedSale) => boolean) {
+    const sold = this.sold.filter((entry) => filter(entry.kiosk, entry));
+    const refunds = this.refunds.filter((entry) => filter(entry.kiosk, entry.sold)).map((entry) => entry.sold);
+    const cents = (entries: readonly RecordedSale[]) => entries.reduce((sum, { total }) => sum + total, 0);
+    const tickets = (entries: readonly RecordedSale[]) => entries.reduce((sum, entry) => sum + entry.tickets.length, 0);
+    return { tickets: tickets(sold), cents: cents(sold), refunds: cents(refunds), refundedTickets: tickets(refunds) };
   }
 
-  /** A power cut at a kiosk, after which its clerk continues. */
+  /** Kills a kiosk as a power cut would, restarts it, and signs its clerk in again. */
   async crash(kiosk: KioskId): Promise<void> {
     expect(await this.cluster.close(kiosk)).toBe('SIGKILL');
-    await this.comeBack(kiosk);
+    await this.reopen(kiosk);
   }
 
-  async comeBack(kiosk: KioskId): Promise<void> {
+  async reopen(kiosk: KioskId): Promise<void> {
     const { page } = await this.cluster.open(kiosk);
     await signInByTouch(page, CLERKS[kiosk]);
     await expect(page.locator('.clerk-chip')).toContainText(`Shift ${this.tills[kiosk].shift} open`);
@@ -436,12 +431,12 @@ function openTill(kiosk: KioskId): Till {
   return { cash: FLOATS[kiosk], shift: 0, z: null };
 }
 
-function line(event: Priced, category: string, n: number): Line {
+function line(event: PricedEvent, category: string, n: number): Line {
   return { event, category, n };
 }
 
-/** The next customer's order. All kinds take turns. */
-function orderOf(customer: number): Order {
+/** Returns the nth customer's order, cycling through carts and payment methods. */
+function makeOrder(customer: number): Order {
   const carts: readonly (readonly Line[])[] = [
     [line(MATCH, 'Adult', 1)],
     [line(CUP, 'Adult', 2), line(CUP, 'Child', 1)],

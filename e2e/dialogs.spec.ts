@@ -10,8 +10,8 @@ import {
   eventTile,
   go,
   lockScreen,
-  openAlone,
   openShift,
+  openSoloKiosk,
   press,
   refund,
   resize,
@@ -21,105 +21,102 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { inspect, tidy } from './helpers/looks';
+import { expectTidy, inspect } from './helpers/looks';
 
-/**
- * Checks every dialog, and the screens of a kiosk that does not sell, with axe: contrast in all themes, and the size of touch targets.
- */
+/** Checks every dialog, and the screens before sign-in, with axe: contrast in all themes, and the size of touch targets. */
 
 test.use({ site: SEASON });
 
-test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }) => {
-  const { app, page } = await openAlone(one);
+test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ soloSite }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  // The smallest size.
   await resize(app, page, 1_024, 600);
-  const look = async (name: string) => {
+  const checkLayout = async (name: string) => {
     await inspect(page, name);
     await resize(app, page, 560, 860);
-    await tidy(page, `${name}, upright`);
+    await expectTidy(page, `${name}, upright`);
     await resize(app, page, 1_024, 600);
   };
   const dialog = page.getByRole('dialog').last();
-  /** The code to tell on the phone. */
+  /** Expects the error code that a clerk would read out to support. */
   const code = (within: Locator, what: string) => expect(within.getByTestId('fault-code')).toHaveText(`Kiosk 1 · code ${what}`);
-  const put = async (name: string) => {
+  const closeWith = async (name: string) => {
     await dialog.getByRole('button', { name, exact: true }).click();
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
 
   await press(page, 'Create a manager');
-  await look('set-up');
-  await put('Later');
+  await checkLayout('set-up');
+  await closeWith('Later');
   await createManager(page, 'Maria Lopez', '4711');
   await chip(page, 'Maria Lopez').click();
-  await look('clerk-menu');
+  await checkLayout('clerk-menu');
   await dialog.getByRole('button', { name: 'Language and appearance' }).click();
-  await look('settings');
-  await put('Done');
+  await checkLayout('settings');
+  await closeWith('Done');
 
   await go(page, 'Shift');
   await press(page, 'Open a shift');
   await typeAmount(page, 'Float', 10_000);
-  await look('shift-open');
-  await put('Cancel');
+  await checkLayout('shift-open');
+  await closeWith('Cancel');
   await openShift(page, 10_000);
   await press(page, 'Pay in');
-  await look('cash-in');
-  await put('Cancel');
+  await checkLayout('cash-in');
+  await closeWith('Cancel');
   await press(page, 'Pay out');
   await typeAmount(page, 'Amount', 90_000);
   await dialog.getByLabel('Reason').fill('to the safe');
   await dialog.getByRole('button', { name: 'Confirm' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
   await code(dialog, 'drawer_short');
-  await look('cash-out-refused');
-  await put('Cancel');
+  await checkLayout('cash-out-refused');
+  await closeWith('Cancel');
   await press(page, 'Count and close');
-  await look('shift-close');
-  await put('Cancel');
+  await checkLayout('shift-close');
+  await closeWith('Cancel');
 
   await go(page, 'Sell');
   await eventTile(page, 'UCLA').click();
   await press(page, '2');
   await press(page, 'Other amount');
-  await look('cash-given');
+  await checkLayout('cash-given');
   await typeAmount(page, 'Cash received', 20_000);
-  await put('Apply');
+  await closeWith('Apply');
   await page.locator('.sell-button').click();
   await expect(dialog.getByRole('img')).toHaveCount(2);
-  await look('print');
+  await checkLayout('print');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
-  await look('printed');
-  await put('Done');
-  await look('sold');
+  await checkLayout('printed');
+  await closeWith('Done');
+  await checkLayout('sold');
   // If the ticket folder can't be written to, printing fails and the clerk is asked.
-  const tickets = path.join(one.data(1), 'tickets');
+  const tickets = path.join(soloSite.data(1), 'tickets');
   await rename(tickets, `${tickets}-before`);
   await writeFile(tickets, '');
   await sell(page, 1, 'Cal Poly');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'trouble');
   await code(dialog.getByTestId('print-job'), 'not_written');
-  await look('not-printed');
-  await put('Later');
+  await checkLayout('not-printed');
+  await closeWith('Later');
   await go(page, 'Printing');
   await code(page.getByTestId('print-row').first(), 'not_written');
   await press(page.getByTestId('print-row').first(), 'Refund');
-  await look('job-void');
-  await put('Keep the sale');
+  await checkLayout('job-void');
+  await closeWith('Keep the sale');
   await go(page, 'Sell');
   await sell(page, 1, 'UCLA');
-  await put('Later');
+  await closeWith('Later');
   await press(page, 'View');
-  await look('open-sales');
-  await put('Close');
+  await checkLayout('open-sales');
+  await closeWith('Close');
 
   await go(page, 'Sales');
   await press(page, 'CSV');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
-  await look('exported');
+  await checkLayout('exported');
   await app.evaluate(({ shell }) => {
     shell.openPath = async (file) => {
       process.env.OPENED = file;
@@ -129,41 +126,40 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await press(page, 'Open');
   await expect.poll(() => app.evaluate(() => process.env.OPENED)).toMatch(/exports.*\.csv$/);
   await press(await selectSale(page), 'Refund');
-  await look('void');
-  await put('Keep the sale');
+  await checkLayout('void');
+  await closeWith('Keep the sale');
 
   await go(page, 'Events');
   await press(page, 'New event');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  // An input error has no code.
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expect(dialog.getByTestId('fault-code')).toHaveCount(0);
-  await look('event-new');
-  await put('Cancel');
+  await checkLayout('event-new');
+  await closeWith('Cancel');
   await press(page, /^Stop sales for UC/);
-  await look('event-close');
-  await put('Cancel');
+  await checkLayout('event-close');
+  await closeWith('Cancel');
 
   await go(page, 'Clerks');
   await press(page, 'New clerk');
   await dialog.getByLabel('PIN, 4 to 12 digits').focus();
-  await look('clerk-new');
-  await put('Cancel');
+  await checkLayout('clerk-new');
+  await closeWith('Cancel');
   await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Check in']);
 
   await go(page, 'Kiosks');
   await press(page, 'Remove kiosk 1');
-  await look('kiosk-remove');
+  await checkLayout('kiosk-remove');
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
-  // The last line stays.
+  // The last member can't be removed.
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'refused');
   await code(page.getByTestId('change-result'), 'change_not_allowed');
-  await look('kiosk-refused');
+  await checkLayout('kiosk-refused');
 
   await go(page, 'Log');
-  // Both requests at once, from Electron's own page, share a log entry.
-  const own = await app.firstWindow();
-  await own.evaluate(() =>
+  // Concurrent requests share a log entry. They are sent from Electron's own page, so that they arrive together.
+  const electronPage = await app.firstWindow();
+  await electronPage.evaluate(() =>
     Promise.all(
       [...'abcdefgh'].map((id) =>
         window.kiosk.call('execute', { op: 'buy', id, items: [{ n: 1 }] }).then(() => window.kiosk.call('acknowledge', id)),
@@ -171,56 +167,56 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
     ),
   );
   await press(page, /^All \d+ commands in slot/);
-  await look('log-entry');
-  await put('Close');
+  await checkLayout('log-entry');
+  await closeWith('Close');
 
-  await gate(page, look);
+  await checkGateVerdicts(page, checkLayout);
 
   await signOut(page, 'Maria Lopez');
-  await look('sign-in');
+  await checkLayout('sign-in');
   await signIn(page, 'Tom Fischer', '9999');
   await expect(page.getByTestId('sign-in-failure')).toBeVisible();
   await code(page.getByTestId('sign-in-failure'), 'wrong_pin');
-  await look('sign-in-failed');
+  await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(chip(page, 'Tom Fischer')).toBeVisible();
   // If there is no drawer for the refund, no manager is asked to approve it.
   await selectSale(page);
   await refund(page);
   await expect(dialog.getByRole('alert')).toContainText('needs an open shift, and Tom Fischer has none');
-  await look('void-refused');
-  await put('Keep the sale');
+  await checkLayout('void-refused');
+  await closeWith('Keep the sale');
   await openShift(page, 10_000);
   await selectSale(page);
   await refund(page);
   await expect(page.getByRole('dialog', { name: 'Ask a manager' })).toBeVisible();
-  await look('approval');
+  await checkLayout('approval');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await put('Keep the sale');
+  await closeWith('Keep the sale');
   await lockScreen(page, 'Tom Fischer');
   await expect(page.getByText('Tom Fischer’s cart is saved.')).toBeVisible();
-  await look('locked');
+  await checkLayout('locked');
 });
 
-/** The gate's results, each in its colour. */
-async function gate(page: Page, look: (name: string) => Promise<void>): Promise<void> {
+/** Checks each verdict of the gate, since each has its own colour. */
+async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Promise<void>): Promise<void> {
   await go(page, 'Gate');
   const { sales } = await call(page, 'search', { limit: 1 });
   const { code, event } = (await call(page, 'tickets', sales[0]!.sale))[0]!;
   const events = page.getByLabel('Entry for');
-  const other = (await events.locator('option').evaluateAll((all) => all.map((one) => (one as HTMLOptionElement).value))).find(
-    (id) => id !== '' && id !== event,
-  );
-  for (const [name, text, tone, lets] of [
-    ['gate-other', code, 'bad', other],
+  const otherEvent = (
+    await events.locator('option').evaluateAll((options) => options.map((option) => (option as HTMLOptionElement).value))
+  ).find((id) => id !== '' && id !== event);
+  for (const [name, text, tone, gateEvent] of [
+    ['gate-other', code, 'bad', otherEvent],
     ['gate-in', code, 'good', event],
     ['gate-used', code, 'bad', event],
     ['gate-none', '4006381333931', 'bad', event],
   ] as const) {
-    await events.selectOption(lets!);
+    await events.selectOption(gateEvent!);
     await page.getByRole('textbox').fill(text);
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', tone);
-    await look(name);
+    await checkLayout(name);
   }
 }

@@ -1,7 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { access, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { access, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
@@ -17,7 +16,7 @@ import { output, ROOT, runProgram } from './harness/process';
 import { UserManager, whyNoUserManager } from './harness/userManager';
 import { call } from './helpers/api';
 import { createManager, sell } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import { inspect } from './helpers/looks';
 import { readPages, scanFirstCode } from './helpers/paper';
 import { execute } from './packages/release';
 
@@ -35,10 +34,16 @@ class Machine {
   static async make(): Promise<Machine> {
     const cluster = await Cluster.make(['--event', 'match=100:1200'], 2, 1);
     const target = path.join(cluster.folder, 'stick');
-    const said = await runProgram('site', 'provision', cluster.siteFolder, '--kiosk', '1', '--to', target);
+    const stdout = await runProgram('site', 'provision', cluster.siteFolder, '--kiosk', '1', '--to', target);
     const home = path.join(cluster.folder, 'home');
     await mkdir(home);
-    return new Machine(cluster, home, path.join(target, 'e2e-kiosk-1.provision'), / code (\S+)/.exec(said)![1]!);
+    const machine = new Machine(cluster, home, path.join(target, 'e2e-kiosk-1.provision'), / code (\S+)/.exec(stdout)![1]!);
+    await writeFile(machine.codeFile, `${machine.code}\n`);
+    return machine;
+  }
+
+  get codeFile(): string {
+    return path.join(this.home, 'code');
   }
 
   get quorumHome(): string {
@@ -64,25 +69,24 @@ class Machine {
       args: ['--lang=en-US', ...program.args, '--installed', ...args],
       env: { ...process.env, ...this.environment } as Record<string, string>,
     });
-    // Get it now: Playwright no longer has it once the process has ended.
+    // Playwright can't return the process once it has exited, so keep it now.
     this.child = app.process();
     return { app, page: await pageOf(app, await app.firstWindow()) };
   }
 
-  /** Runs the program until it ends by itself. */
+  /** Runs the program and waits for it to exit. */
   async run(environment: Readonly<Record<string, string>>, ...args: readonly string[]): Promise<void> {
-    const { executablePath, args: first, sandbox } = unpackedProgram();
-    const words = [...(sandbox ? [] : ['--no-sandbox']), ...first, '--installed', ...args];
+    const { executablePath, args: baseArgs, sandbox } = unpackedProgram();
+    const words = [...(sandbox ? [] : ['--no-sandbox']), ...baseArgs, '--installed', ...args];
     await execute(executablePath, words, { env: { ...process.env, ...this.environment, ...environment } });
   }
 
-  /** Kills the program, like a power cut. */
-  async cut(): Promise<void> {
+  async kill(): Promise<void> {
     if (this.child !== null) await killApp(this.child);
   }
 
   async remove(): Promise<void> {
-    await this.cut();
+    await this.kill();
     await this.cluster.remove();
   }
 }
@@ -96,7 +100,10 @@ const test = base.extend<{ machine: Machine }>({
   },
 });
 
-/** Drops a file with this text on the page. */
+async function expectSelling(page: Page): Promise<void> {
+  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+}
+
 async function drop(page: Page, text: string): Promise<void> {
   const data = await page.evaluateHandle((contents) => {
     const transfer = new DataTransfer();
@@ -106,24 +113,22 @@ async function drop(page: Page, text: string): Promise<void> {
   await page.getByTestId('drop').dispatchEvent('drop', { dataTransfer: data });
 }
 
-test('the assistant sets up a machine by file, code and options; the next start asks nothing', async ({ machine }, info) => {
+test('the assistant sets up a machine by file, code and options; the next start asks nothing', async ({ machine }) => {
   const { app, page } = await machine.start();
   await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_MS });
-  // It only answers its own page, not another one with the same bridge.
-  const foreign = await app.evaluate(
+  // The main process must reject another page, even one with the same preload script.
+  const foreignResponse = await app.evaluate(
     async ({ BrowserWindow }, preload) => {
-      const stranger = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
-      await stranger.loadURL('app://kiosk/assistant.html');
-      const answer: unknown = await stranger.webContents.executeJavaScript("window.kiosk.call('state')");
-      stranger.destroy();
+      const foreignWindow = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
+      await foreignWindow.loadURL('app://kiosk/assistant.html');
+      const answer: unknown = await foreignWindow.webContents.executeJavaScript("window.kiosk.call('state')");
+      foreignWindow.destroy();
       return answer;
     },
     path.join(ROOT, 'out/preload/index.cjs'),
   );
-  expect(foreign).toEqual({ ok: false, error: localized('foreign_page') });
-  await tidy(page, 'file');
-  await cleanInThemes(page, 'file');
-  await page.screenshot({ path: info.outputPath('file.png') });
+  expect(foreignResponse).toEqual({ ok: false, error: localized('foreign_page') });
+  await inspect(page, 'file');
   await drop(page, 'a letter to my aunt');
   await expect(page.getByRole('alert')).toContainText('This is not a provisioning file');
   await drop(page, await readFile(machine.file, 'utf8'));
@@ -135,9 +140,7 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await expect(page.getByRole('textbox', { name: 'Code' })).toHaveValue(/^(A{5}-?){4}$/i);
   await page.getByRole('button', { name: 'Enter', exact: true }).click();
   await expect(page.getByRole('alert')).toContainText('The code does not open the file');
-  await tidy(page, 'code');
-  await cleanInThemes(page, 'code');
-  await page.screenshot({ path: info.outputPath('code.png') });
+  await inspect(page, 'code');
   await page.getByRole('textbox', { name: 'Code' }).fill(machine.code.toLowerCase());
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: /This is kiosk 1, Kiosk 1/ })).toBeVisible();
@@ -145,13 +148,11 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await expect(page.getByRole('heading', { name: /Das ist Kiosk 1/ })).toBeVisible();
   await page.getByText('English').click();
   await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
-  await tidy(page, 'choices');
-  await cleanInThemes(page, 'choices');
-  await page.screenshot({ path: info.outputPath('options.png') });
-  const opened = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
+  await inspect(page, 'options');
+  const kioskWindow = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
   await page.getByRole('button', { name: 'Start selling' }).click();
-  const kiosk = await pageOf(app, await opened);
-  await expect(kiosk.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+  const kiosk = await pageOf(app, await kioskWindow);
+  await expectSelling(kiosk);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
   expect(JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8'))).toEqual({
     version: 1,
@@ -166,9 +167,9 @@ test('the assistant sets up a machine by file, code and options; the next start 
   const certificates = path.join(machine.quorumHome, 'e2e/certificates');
   await access(path.join(certificates, 'kiosk-1/kiosk.key'));
   await expect(access(path.join(certificates, 'kiosk-2'))).rejects.toThrow();
-  await machine.cut();
-  const again = await machine.start();
-  await expect(again.page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+  await machine.kill();
+  const secondStart = await machine.start();
+  await expectSelling(secondStart.page);
 });
 
 test('the test page is printed completely, and the kiosk then uses that printer', async ({ machine }, info) => {
@@ -184,7 +185,7 @@ test('the test page is printed completely, and the kiosk then uses that printer'
     const picker = page.getByRole('combobox');
     const print = page.getByRole('button', { name: 'Print a test page' });
     await expect(picker).toHaveValue('front');
-    // A file that was removed meanwhile is reported.
+    // A printer that was removed in the meantime is reported.
     await picker.selectOption('The back printer');
     await cups.remove('back');
     await print.click();
@@ -198,20 +199,20 @@ test('the test page is printed completely, and the kiosk then uses that printer'
     for (const word of ['TEST', 'e2e', 'kiosk 1', 'nothing is cut off']) expect(words).toContain(word);
     expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test e2e kiosk 1');
     const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await output('pdfinfo', file!))!;
-    // 80 x 127 mm in points, for a printing system that rounds.
+    // 80 x 127 mm in points, give or take the printing system's rounding.
     expect([Math.abs(Number(width) - 226.8) < 1, Math.abs(Number(height) - 360) < 1]).toEqual([true, true]);
     await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
-    const opened = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
+    const kioskWindow = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
     await page.getByRole('button', { name: 'Start selling' }).click();
-    const kiosk = await pageOf(app, await opened);
-    await expect(kiosk.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
-    // As chosen, without a question.
+    const kiosk = await pageOf(app, await kioskWindow);
+    await expectSelling(kiosk);
+    // The ticket goes to the selected printer, without a dialog.
     await sell(kiosk, 1);
     await expect.poll(() => cups.pages()).toHaveLength(2);
     expect(await readPages((await cups.pages()).slice(1))).toMatchObject([{ number: 1, kiosk: 1, copy: 0 }]);
   } finally {
     delete process.env.CUPS_SERVER;
-    await machine.cut();
+    await machine.kill();
     await cups.stop();
   }
 });
@@ -220,16 +221,14 @@ test(
   'after a crash of the page the window is still locked to the counter, and sells',
   onlyInElectron('it crashes the page'),
   async ({ machine }) => {
-    const codeFile = path.join(machine.home, 'code');
-    await writeFile(codeFile, `${machine.code}\n`);
-    const { app, page } = await machine.start('--provision', machine.file, '--code-file', codeFile, '--kiosk-mode');
-    await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+    const { app, page } = await machine.start('--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
+    await expectSelling(page);
     const before = await page.evaluate(() => window.performance.timeOrigin);
     const crashed = page.waitForEvent('crash');
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.forcefullyCrashRenderer());
     await crashed;
     // Playwright does not find a page after a crash, so use its window.
-    const look = () =>
+    const readWindowState = () =>
       app.evaluate(async ({ BrowserWindow, Menu }) => {
         const window = BrowserWindow.getAllWindows()[0]!;
         if (window.webContents.isCrashed() || window.webContents.isLoading()) return null;
@@ -237,8 +236,8 @@ test(
         const { connection, began } = (await window.webContents.executeJavaScript(script)) as { connection?: string; began: number };
         return { connection, began, kiosk: window.isKiosk(), menu: Menu.getApplicationMenu() };
       });
-    await expect.poll(look, { timeout: START_MS }).toMatchObject({ connection: 'selling', kiosk: true, menu: null });
-    const { began } = (await look())!;
+    await expect.poll(readWindowState, { timeout: START_MS }).toMatchObject({ connection: 'selling', kiosk: true, menu: null });
+    const { began } = (await readWindowState())!;
     expect(began).toBeGreaterThan(before);
     await app.evaluate(({ BrowserWindow }) => {
       const window = BrowserWindow.getAllWindows()[0]!;
@@ -247,16 +246,14 @@ test(
       for (const type of ['keyDown', 'keyUp'] as const) window.webContents.sendInputEvent({ type, keyCode: 'R', modifiers: ['control'] });
       window.close();
     });
-    expect(await look()).toMatchObject({ connection: 'selling', began, kiosk: true });
+    expect(await readWindowState()).toMatchObject({ connection: 'selling', began, kiosk: true });
   },
 );
 
-const LOCKED = 'a machine set up by a file asks nothing, and is locked to the counter until a manager closes it';
-test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), async ({ machine }, info) => {
-  const codeFile = path.join(machine.home, 'code');
-  await writeFile(codeFile, `${machine.code}\n`);
-  const { app, page } = await machine.start('--provision', machine.file, '--code-file', codeFile, '--kiosk-mode');
-  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+const KIOSK_MODE_TITLE = 'a machine set up by a file asks nothing, and is locked to the counter until a manager closes it';
+test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refuse'), async ({ machine }) => {
+  const { app, page } = await machine.start('--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
+  await expectSelling(page);
   const state = async () => {
     const { zoom, size, ...rest } = await app.evaluate(({ BrowserWindow, Menu, powerSaveBlocker }) => {
       const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
@@ -292,87 +289,76 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
   await call(page, 'view');
   expect(await state()).toEqual(locked);
   // The site has no clerks yet, so closing needs no PIN.
-  const leave = page.getByRole('button', { name: 'Exit', exact: true }).first();
+  const exitButton = page.getByRole('button', { name: 'Exit', exact: true }).first();
   const dialog = page.getByRole('dialog', { name: 'Exit this kiosk?' });
   const focus = () => page.evaluate(() => document.activeElement?.className);
-  await leave.click();
+  await exitButton.click();
   await expect(dialog.getByText('no PIN is needed')).toBeVisible();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await createManager(page, 'Mia', '1111');
-  await leave.click();
+  await exitButton.click();
   await expect.poll(focus).toBe('pin-input');
   await page.keyboard.type('9999');
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expect.poll(focus).toBe('pin-input');
-  await tidy(page, 'leave');
-  await cleanInThemes(page, 'leave');
-  await page.screenshot({ path: info.outputPath('leave.png') });
+  await inspect(page, 'leave');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
-  expect(Math.round((await leave.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
-  // From a locked screen, by keyboard.
+  expect(Math.round((await exitButton.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
   await call(page, 'lock');
   await expect(page.getByRole('heading', { name: 'Locked' })).toBeVisible();
-  expect(Math.round((await leave.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
-  await tidy(page, 'leave-locked');
-  await cleanInThemes(page, 'leave-locked');
-  await page.screenshot({ path: info.outputPath('locked.png') });
-  await leave.focus();
+  expect(Math.round((await exitButton.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
+  await inspect(page, 'locked');
+  await exitButton.focus();
   await page.keyboard.press('Enter');
   await expect.poll(focus).toBe('pin-input');
   await page.keyboard.type('1111');
-  const ended = once(app.process(), 'exit');
+  const exit = once(app.process(), 'exit');
   await page.keyboard.press('Enter');
-  expect(await ended).toEqual([0, null]);
+  expect(await exit).toEqual([0, null]);
 });
 
 test(
   'a kiosk that can’t start says why, can be stopped, and starts once it can',
   onlyInElectron('it ends the program'),
-  async ({ machine }, info) => {
-    const codeFile = path.join(machine.home, 'code');
-    await writeFile(codeFile, `${machine.code}\n`);
-    const selling = (page: Page) =>
-      expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+  async ({ machine }) => {
     const tool = (...words: readonly string[]) => machine.run({}, '--ozone-platform=headless', '--tool', ...words);
-    await tool('provision', machine.file, '--code-file', codeFile, '--kiosk-mode');
+    await tool('provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
     const site = path.join(machine.quorumHome, 'e2e');
-    const logged = (folder: string) => readFile(path.join(machine.quorumHome, folder, 'logs/kiosk.log'), 'utf8');
+    const readLog = (folder: string) => readFile(path.join(machine.quorumHome, folder, 'logs/kiosk.log'), 'utf8');
 
     const key = path.join(site, 'certificates/kiosk-1/kiosk.key');
     await rename(key, `${key}.away`);
     const { page } = await machine.start();
     await expect(page.getByRole('status')).toContainText('kiosk.key', { timeout: START_MS });
-    await tidy(page, 'failure');
-    await cleanInThemes(page, 'failure');
-    await page.screenshot({ path: info.outputPath('failure.png') });
-    expect(await logged('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
+    await inspect(page, 'failure');
+    expect(await readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
     await rename(`${key}.away`, key);
-    await selling(page);
-    await machine.cut();
+    await expectSelling(page);
+    await machine.kill();
 
-    const installed = path.join(machine.quorumHome, 'installed.json');
-    const damaged = async (file: string, words: string, folder: string) => {
+    const installedFile = path.join(machine.quorumHome, 'installed.json');
+    const startWithDamaged = async (file: string, words: string, folder: string) => {
       await writeFile(file, '{');
-      const started = await machine.start();
-      await expect(started.page.getByRole('status')).toContainText(words, { timeout: START_MS, ignoreCase: true });
-      expect(await logged(folder)).toContain(words);
-      return { ...started, ended: once(started.app.process(), 'exit') };
+      const instance = await machine.start();
+      await expect(instance.page.getByRole('status')).toContainText(words, { timeout: START_MS, ignoreCase: true });
+      expect(await readLog(folder)).toContain(words);
+      return { ...instance, ended: once(instance.app.process(), 'exit') };
     };
-    const locked = await damaged(path.join(site, 'site.json'), 'quorum-kiosk-tool provision FILE --code-file FILE', 'e2e/kiosk-1');
+    const locked = await startWithDamaged(path.join(site, 'site.json'), 'quorum-kiosk-tool provision FILE --code-file FILE', 'e2e/kiosk-1');
     locked.app.process().kill('SIGTERM');
     expect(await locked.ended).toEqual([0, null]);
-    const closed = await damaged(path.join(site, 'site.json'), 'the site file', 'e2e/kiosk-1');
+    const closed = await startWithDamaged(path.join(site, 'site.json'), 'the site file', 'e2e/kiosk-1');
     await closed.page.getByRole('button', { name: 'Close' }).click();
     expect(await closed.ended).toEqual([0, null]);
     // Do what the message says.
-    await tool('provision', machine.file, '--code-file', codeFile);
-    await selling((await machine.start()).page);
-    await machine.cut();
-    const unknown = await damaged(installed, 'is damaged: remove it', 'assistant');
-    unknown.app.process().kill('SIGTERM');
-    expect(await unknown.ended).toEqual([0, null]);
+    await tool('provision', machine.file, '--code-file', machine.codeFile);
+    await expectSelling((await machine.start()).page);
+    await machine.kill();
+    const unconfigured = await startWithDamaged(installedFile, 'is damaged: remove it', 'assistant');
+    unconfigured.app.process().kill('SIGTERM');
+    expect(await unconfigured.ended).toEqual([0, null]);
   },
 );
 
@@ -386,21 +372,19 @@ test(
     try {
       // A kiosk that always fails at the start.
       await systemd.run('wrong.service', unitText(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
-      const codeFile = path.join(machine.home, 'code');
-      await writeFile(codeFile, `${machine.code}\n`);
       const [port] = await freePorts(1);
-      const words = ['--provision', machine.file, '--code-file', codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];
+      const words = ['--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];
       const data = path.join(machine.quorumHome, 'e2e/kiosk-1');
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...words);
       // One-time arguments are not repeated at each restart.
       expect(await systemd.property(UNIT, 'ExecStart')).not.toMatch(/rejoin|provision/);
-      const starts = async () =>
+      const readStartPids = async () =>
         [...(await readFile(path.join(data, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(
           ([, pid]) => Number(pid),
         );
-      await expect.poll(starts, { timeout: START_MS }).toHaveLength(1);
-      process.kill((await starts())[0]!, 'SIGKILL');
-      await expect.poll(starts, { timeout: START_MS }).toHaveLength(2);
+      await expect.poll(readStartPids, { timeout: START_MS }).toHaveLength(1);
+      process.kill((await readStartPids())[0]!, 'SIGKILL');
+      await expect.poll(readStartPids, { timeout: START_MS }).toHaveLength(2);
       await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200);
       await runProgram('client', '1', '--data', data, 'stop');
       await expect.poll(() => systemd.property(UNIT, 'SubState'), { timeout: START_MS }).toBe('dead');
@@ -409,7 +393,7 @@ test(
       expect(await metrics()).toEqual({ host: '127.0.0.1', port });
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, '--metrics', 'off');
       expect(await metrics()).toBeNull();
-      // It waits before the next attempt.
+      // systemd waits before it restarts the failing unit.
       const state = async () =>
         `${await systemd.property('wrong.service', 'SubState')} ${await systemd.property('wrong.service', 'NRestarts')}`;
       await expect.poll(state, { timeout: START_MS }).toMatch(/^start-pre [1-9]/);
@@ -420,23 +404,9 @@ test(
 );
 
 test('an impossible set-up ends with one message', onlyInElectron('it opens no window'), async ({ machine }) => {
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-first-'));
-  try {
-    const codeFile = path.join(folder, 'code');
-    await writeFile(codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
-    const { executablePath, args } = unpackedProgram();
-    const failed = output(
-      executablePath,
-      ...sandboxArguments(executablePath),
-      ...args,
-      '--installed',
-      '--provision',
-      machine.file,
-      '--code-file',
-      codeFile,
-    );
-    await expect(failed).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('the code does not open the file for kiosk 1') });
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await writeFile(machine.codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
+  const { executablePath, args } = unpackedProgram();
+  const setupArgs = ['--installed', '--provision', machine.file, '--code-file', machine.codeFile];
+  const run = output(executablePath, ...sandboxArguments(executablePath), ...args, ...setupArgs);
+  await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('the code does not open the file for kiosk 1') });
 });

@@ -2,40 +2,40 @@ import type { BuyResponse } from '../shared/commands/buy';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
-import { countAndClose, createManager, go, openAlone, openShift, refund, selectSale, signIn, signOut } from './helpers/clerk';
+import { countAndClose, createManager, go, openShift, openSoloKiosk, refund, selectSale, signIn, signOut } from './helpers/clerk';
 
-/** What is on screen follows the log. */
+/** Checks that open screens and dialogs update when other clerks change the log. */
 
 test.use({ site: ['--event', 'match=1000:1200'] });
 
-test('lists, dialogs and reports follow what others do', async ({ one }) => {
-  await writeSeason(one, 1, 200);
-  const { page } = await openAlone(one);
-  const buy = async (n: number) => (await one.ask(1, { op: 'buy', items: [{ n }] })) as BuyResponse;
-  const change = (fields: object) => one.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
+test('lists, dialogs and reports follow what others do', async ({ soloSite }) => {
+  await writeSeason(soloSite, 1, 200);
+  const { page } = await openSoloKiosk(soloSite);
+  const buy = async (n: number) => (await soloSite.ask(1, { op: 'buy', items: [{ n }] })) as BuyResponse;
+  const change = (fields: object) => soloSite.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
   await go(page, 'Sales');
   const rows = page.getByTestId('sales').getByRole('listitem');
   await page.getByRole('button', { name: 'Show more' }).click();
   await expect(rows).toHaveCount(120);
-  const reading = rows.filter({ hasText: 'Sale 100.1' });
-  await reading.scrollIntoViewIfNeeded();
-  const before = (await reading.boundingBox())!.y;
+  const anchorRow = rows.filter({ hasText: 'Sale 100.1' });
+  await anchorRow.scrollIntoViewIfNeeded();
+  const before = (await anchorRow.boundingBox())!.y;
   const { sale, tickets } = await buy(60);
   await buy(1);
   await expect(rows).toHaveCount(122);
-  expect(Math.abs((await reading.boundingBox())!.y - before)).toBeLessThan(2);
+  expect(Math.abs((await anchorRow.boundingBox())!.y - before)).toBeLessThan(2);
 
   await rows.nth(1).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
   await expect(page.getByRole('dialog')).toContainText('$720.00');
-  await one.ask(1, { op: 'void', sale, tickets: [{ number: tickets[0]! }] });
+  await soloSite.ask(1, { op: 'void', sale, tickets: [{ number: tickets[0]! }] });
   await expect(page.getByRole('dialog')).toContainText('$708.00');
   await page.keyboard.press('Escape');
 
   await go(page, 'Reports');
   const tiles = page.locator('.tile strong');
   await expect(tiles).toHaveText(['$720.00', '60', '2', '$12.00']);
-  await one.ask(1, { op: 'void', sale });
+  await soloSite.ask(1, { op: 'void', sale });
   await expect(tiles).toHaveText(['$12.00', '1', '1', '$720.00']);
 
   await go(page, 'Events');
@@ -58,12 +58,12 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await page.keyboard.press('Escape');
 
   const until = new Date(Date.now() + 600_000).toISOString();
-  const { hold } = (await one.ask(1, { op: 'hold', action: { kind: 'make', n: 4, for: 'Smith', until } })) as { hold: string };
+  const { hold } = (await soloSite.ask(1, { op: 'hold', action: { kind: 'make', n: 4, for: 'Smith', until } })) as { hold: string };
   await go(page, 'Holds');
   await page.getByRole('button', { name: 'Sell to Smith' }).click();
   await page.getByText('Card', { exact: true }).click();
   await page.locator('.sell-button').click();
-  await one.ask(1, { op: 'buy', hold, items: [{ n: 4 }] });
+  await soloSite.ask(1, { op: 'buy', hold, items: [{ n: 4 }] });
   await expect(page.getByRole('dialog')).toContainText('This hold has ended');
   await expect(page.locator('.sell-button')).toBeDisabled();
   await page.keyboard.press('Escape');
@@ -73,7 +73,7 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await go(page, 'Sales');
   await rows.filter({ hasText: `Sale ${last.sale}` }).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
-  await one.ask(1, { op: 'void', sale: last.sale });
+  await soloSite.ask(1, { op: 'void', sale: last.sale });
   await expect(page.getByRole('dialog')).toContainText('already refunded');
   await page.keyboard.press('Escape');
 
@@ -88,26 +88,26 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await expect(page.getByRole('radio', { name: 'Check in' })).toBeChecked();
 
   // The event goes on sale and gets a date while a hold is being made.
-  await one.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
+  await soloSite.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
   await go(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();
   await page.getByLabel('Name').fill('Jones');
-  await one.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
+  await soloSite.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
   await expect(page.getByRole('button', { name: 'Hold', exact: true })).toBeEnabled();
   await change({ starts: '2090-06-15T12:00:00Z' });
   await expect(page.getByLabel('Until')).toHaveValue(/2090/);
 });
 
-test('screens and routes follow the permissions of whoever is signed in', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('screens and routes follow the permissions of whoever is signed in', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 0);
-  const sold = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
-  const { sale } = (await execute(page, sold)) as BuyResponse;
+  const buyRequest = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
+  const { sale } = (await execute(page, buyRequest)) as BuyResponse;
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });
   await go(page, 'Clerks');
   await page.getByTestId('clerk-ann').getByRole('button').click();
-  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', name: 'Anne', active: false, permissions: ['sell'] } });
+  await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', name: 'Anne', active: false, permissions: ['sell'] } });
   await expect(page.getByLabel('Name')).toHaveValue('Anne');
   await page.getByLabel('Name').fill('Ann');
   await page.getByLabel('Can sign in').check();
@@ -121,9 +121,9 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await signIn(page, 'Ann', '1111');
   await openShift(page, 0);
   // Repeating a colleague's request does not make it one's own.
-  const [, cancelled] = await Promise.all([execute(page, sold), execute(page, { op: 'cancel', target: sold.id })]);
-  expect(cancelled).toMatchObject({ said: { code: 'not_open' } });
-  await one.ask(1, { op: 'print', sale, tickets: [{ event: 'match', number: 1 }] });
+  const [, cancelResponse] = await Promise.all([execute(page, buyRequest), execute(page, { op: 'cancel', target: buyRequest.id })]);
+  expect(cancelResponse).toMatchObject({ said: { code: 'not_open' } });
+  await soloSite.ask(1, { op: 'print', sale, tickets: [{ event: 'match', number: 1 }] });
   expect((await call(page, 'tickets', sale)).map(({ code }) => code === 'PREVIEW')).toEqual([true, false, false]);
   expect(await call(page, 'shifts', { before: null, limit: 9 })).toMatchObject([{ clerk: 'ann' }]);
   // A sale that arrives during the count is in the Z report.
@@ -132,30 +132,30 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await countAndClose(page, 3_600);
   await expect(page.getByTestId('shift-report')).toContainText('Cash sales$36.00');
   // The clerk's next shift is opened and closed elsewhere.
-  await one.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 700 } });
+  await soloSite.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 700 } });
   await expect(page.getByTestId('shift-report')).toContainText('X report');
   await page.getByRole('button', { name: 'Count and close' }).click();
-  await one.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'close', counted: 700 } });
+  await soloSite.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'close', counted: 700 } });
   await expect(page.getByRole('dialog')).toContainText('This shift has been closed');
   await page.keyboard.press('Escape');
 
   // The chosen approver loses the permission while the dialog is open.
-  await one.ask(1, { op: 'clerk', action: { kind: 'add', target: 'bob', name: 'Bob', pin: '2222', permissions: ['void'] } });
+  await soloSite.ask(1, { op: 'clerk', action: { kind: 'add', target: 'bob', name: 'Bob', pin: '2222', permissions: ['void'] } });
   await openShift(page, 5_000);
   await selectSale(page);
   await refund(page);
   await expect(page.getByLabel('Approved by')).toHaveValue('maria');
-  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'maria', permissions: ['clerks'] } });
+  await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'maria', permissions: ['clerks'] } });
   await expect(page.getByLabel('Approved by')).toHaveValue('bob');
   await page.getByRole('dialog').last().getByLabel('PIN').fill('2222');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
 
-  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
+  await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Gate']);
   await expect(call(page, 'printChoice', { printer: null, paper: 'a4' })).rejects.toThrow('permission');
   for (const active of [false, true]) {
-    await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', active } });
+    await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', active } });
     expect((await call(page, 'view')).session.state).toBe('signed_out');
   }
 });

@@ -4,33 +4,33 @@ import path from 'node:path';
 import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_MS, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
 import { Namespace } from './harness/namespace';
-import { openAlone, sell } from './helpers/clerk';
+import { openSoloKiosk, sell } from './helpers/clerk';
 import { readPages } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
 
 const LIMIT_MS = 10_000;
-const ELECTRON = onlyInElectron("it is about Electron's own processes");
+const ELECTRON_ONLY = onlyInElectron("it is about Electron's own processes");
 type App = KioskWindow['app'];
 
 const test = base.extend<{ pause: (pid: number) => void }>({
   /** Stops a process until the end of the test. */
-  pause: async ({ one: _ }, use) => {
-    const paused: number[] = [];
+  pause: async ({ soloSite: _ }, use) => {
+    const pausedPids: number[] = [];
     await use((pid) => {
-      paused.push(pid);
+      pausedPids.push(pid);
       process.kill(pid, 'SIGSTOP');
     });
-    await Promise.allSettled(paused.map(async (pid) => process.kill(pid, 'SIGCONT')));
+    await Promise.allSettled(pausedPids.map(async (pid) => process.kill(pid, 'SIGCONT')));
   },
 });
 test.skip(process.platform !== 'linux', 'these tests need the signals and the /proc of Linux');
 
 async function pagePid(app: App, visible: boolean): Promise<number> {
   const pid = await app.evaluate(
-    ({ BrowserWindow }, wanted) =>
+    ({ BrowserWindow }, isVisible) =>
       BrowserWindow.getAllWindows()
-        .find((window) => window.isVisible() === wanted)!
+        .find((window) => window.isVisible() === isVisible)!
         .webContents.getOSProcessId(),
     visible,
   );
@@ -45,9 +45,9 @@ async function descendants(pid: number): Promise<number[]> {
   return [...children, ...(await Promise.all(children.map(descendants))).flat()];
 }
 
-test('each ticket prints once although the print page is killed or hangs', ELECTRON, async ({ one, pause }) => {
-  const { app, page } = await openAlone(one);
-  const folder = path.join(one.data(1), 'tickets');
+test('each ticket prints once although the print page is killed or hangs', ELECTRON_ONLY, async ({ soloSite, pause }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
+  const folder = path.join(soloSite.data(1), 'tickets');
   const files = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
   const print = async (total: number) => {
     await sell(page, 1);
@@ -64,8 +64,8 @@ test('each ticket prints once although the print page is killed or hangs', ELECT
   expect(pages.map(({ number, copy }) => `${number} copy ${copy}`).sort()).toEqual(['1 copy 0', '2 copy 0', '3 copy 0']);
 });
 
-test('a page that is stopped or loops is back within 10 s, with its cart', ELECTRON, async ({ one, pause }) => {
-  const { app, page } = await openAlone(one);
+test('a page that is stopped or loops is back within 10 s, with its cart', ELECTRON_ONLY, async ({ soloSite, pause }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   await page.getByRole('button', { name: '3', exact: true }).click();
   const amount = () => runInPage(app, "document.querySelector('.till-amount')?.textContent");
   await expect.poll(amount).toBe('$36.00');
@@ -77,20 +77,20 @@ test('a page that is stopped or loops is back within 10 s, with its cart', ELECT
   }
 });
 
-test('a page whose GPU process is stopped draws again, without a reload', ELECTRON, async ({ one, pause }) => {
-  const { app, page } = await openAlone(one);
+test('a page whose GPU process is stopped draws again, without a reload', ELECTRON_ONLY, async ({ soloSite, pause }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   const gpuPid = () => app.evaluate((electron) => electron.app.getAppMetrics().find(({ type }) => type === 'GPU')?.pid);
-  const stopped = (await gpuPid())!;
+  const stoppedPid = (await gpuPid())!;
   const loadedAt = await page.evaluate('performance.timeOrigin');
-  pause(stopped);
-  await expect.poll(gpuPid, { timeout: LIMIT_MS, intervals: [100] }).not.toBe(stopped);
+  pause(stoppedPid);
+  await expect.poll(gpuPid, { timeout: LIMIT_MS, intervals: [100] }).not.toBe(stoppedPid);
   await page.evaluate('new Promise(requestAnimationFrame)');
   await sell(page, 1);
   expect(await page.evaluate('performance.timeOrigin')).toBe(loadedAt);
 });
 
-test('the kiosk ends within 10 s although a print and all its child processes hang', ELECTRON, async ({ one, pause }) => {
-  const { app, page, child } = await openAlone(one);
+test('the kiosk ends within 10 s although a print and all its child processes hang', ELECTRON_ONLY, async ({ soloSite, pause }) => {
+  const { app, page, child } = await openSoloKiosk(soloSite);
   await sell(page, 1);
   await expect(async () => pause(await pagePid(app, false))).toPass();
   await page.getByRole('dialog').getByRole('button', { name: 'Print', exact: true }).click();
@@ -98,7 +98,7 @@ test('the kiosk ends within 10 s although a print and all its child processes ha
   for (const pid of await descendants(child.pid!)) pause(pid);
   child.kill('SIGTERM');
   const [status, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(LIMIT_MS) });
-  // After either, systemd leaves the kiosk stopped.
+  // systemd treats both as a clean exit, and does not restart the kiosk.
   expect([0, 'SIGALRM']).toContain(status ?? signal);
 });
 
@@ -106,19 +106,19 @@ for (const [reason, options] of [
   ['the disk is full', 'nr_inodes=1'],
   ['the disk has become read-only', 'ro'],
 ] as const) {
-  test(`a kiosk that can't start shows that ${reason}, and sells once that is repaired`, ELECTRON, async ({ one }) => {
+  test(`a kiosk that can't start shows that ${reason}, and sells once that is repaired`, ELECTRON_ONLY, async ({ soloSite }) => {
     const mounts = await Namespace.open();
     if (typeof mounts === 'string') return test.skip(true, mounts);
-    const disk = path.join(one.folder, 'disk');
+    const disk = path.join(soloSite.folder, 'disk');
     let app: App | undefined;
     try {
       await mkdir(disk);
       await mounts.run('mount -t tmpfs -o $2 none $1', disk, options);
       const program = unpackedProgram();
-      const executablePath = path.join(one.folder, 'electron');
+      const executablePath = path.join(soloSite.folder, 'electron');
       const command = [...mounts.enter, program.executablePath].map((word) => `'${word}'`);
       await writeFile(executablePath, `#!/bin/sh\nexec ${command.join(' ')} "$@" > /dev/full\n`, { mode: 0o700 });
-      const args = [...program.args, ...one.kioskArgs(1, path.join(disk, 'data'))];
+      const args = [...program.args, ...soloSite.kioskArgs(1, path.join(disk, 'data'))];
       app = await launch({ executablePath, args, env: { ...process.env, TMPDIR: disk } as Record<string, string> });
       const page = await app.firstWindow();
       await expect(page.getByText(reason)).toBeVisible({ timeout: START_MS });

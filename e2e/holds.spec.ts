@@ -4,8 +4,8 @@ import { inspect } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });
 
-test('held tickets are sold to whoever they are held for', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('held tickets are sold to whoever they are held for', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await go(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();
   const dialog = page.getByRole('dialog');
@@ -21,7 +21,6 @@ test('held tickets are sold to whoever they are held for', async ({ one }) => {
   await expect(row).toContainText('5 tickets');
   await inspect(page, 'holds');
 
-  // Nobody else gets one.
   await go(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('Sold out');
   await go(page, 'Holds');

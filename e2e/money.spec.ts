@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
 import { go, openOffice, resize, result, selectSale, typeAmount } from './helpers/clerk';
-import { inspect, tidy } from './helpers/looks';
+import { expectTidy, inspect } from './helpers/looks';
 
 /** Prices and payments at one window, in a country without small coins. */
 
@@ -11,8 +11,8 @@ test.use({ site: ['--event', 'match=100:1000', '--currency', 'CHF'] });
 const changePrice = (page: Page, price: number) =>
   executeOk(page, { op: 'event', action: { kind: 'change', event: 'match', prices: [{ category: 'adult', price }] } });
 
-test('a new price is confirmed by the clerk, and cash is rounded', async ({ one }) => {
-  const { app, page } = await openOffice(one);
+test('a new price is confirmed by the clerk, and cash is rounded', async ({ soloSite }) => {
+  const { app, page } = await openOffice(soloSite);
   await go(page, 'Sell');
   await page.keyboard.press('2');
   const cart = page.getByTestId('cart');
@@ -25,7 +25,7 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ one 
   await expect(cart).toBeVisible();
   await inspect(page, 'new price');
   await resize(app, page, 1024, 600);
-  await tidy(page, 'new price, small');
+  await expectTidy(page, 'new price, small');
   await resize(app, page, 1280, 800);
   await page.getByRole('button', { name: 'Use the new price: CHF\u00a028.00' }).click();
   await sell.click();
@@ -47,8 +47,8 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ one 
   await expect(report).toContainText('Expected in the drawerCHF\u00a0140.55');
 });
 
-test('a sale is paid in parts, the card only after the terminal has approved it', async ({ one }) => {
-  const { app, page } = await openOffice(one);
+test('a sale is paid in parts, the card only after the terminal has approved it', async ({ soloSite }) => {
+  const { app, page } = await openOffice(soloSite);
   await go(page, 'Sell');
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Card', exact: true }).click();
@@ -56,9 +56,9 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   await typeAmount(page, 'Part in cash', 500);
   await expect(page.getByRole('dialog')).toContainText('CHF\u00a015.00 by card');
   await page.keyboard.press('Enter');
-  await tidy(page, 'parts');
+  await expectTidy(page, 'parts');
   await resize(app, page, 1024, 600);
-  await tidy(page, 'parts, small');
+  await expectTidy(page, 'parts, small');
   await resize(app, page, 1280, 800);
   await page.locator('.sell-button').click();
   const charge = page.getByRole('dialog', { name: 'CHF\u00a015.00 by card' });
@@ -74,13 +74,13 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   await expect(report).toContainText('Expected in the drawerCHF\u00a0105.00');
   await expect(report.getByRole('row', { name: /^Card/ })).toContainText('CHF\u00a015.00');
 
-  // It was all by card.
+  // Correct the payment method to card only.
   await selectSale(page);
   await page.getByRole('button', { name: 'Change payment' }).click();
-  await tidy(page, 'correct');
+  await expectTidy(page, 'correct');
   await page.getByRole('dialog').getByRole('button', { name: 'Card', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await tidy(page, 'details');
+  await expectTidy(page, 'details');
   await go(page, 'Shift');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0100.00');
 });

@@ -14,9 +14,9 @@ import {
   eventTile,
   go,
   lockScreen,
-  openAlone,
   openOffice,
   openShift,
+  openSoloKiosk,
   press,
   printDialog,
   refund,
@@ -32,30 +32,27 @@ import {
 import { inspect } from './helpers/looks';
 import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 
-/** A box office at one window: first start, drawer, payment, lock, void, gate, events. */
-
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
-/** Moves the page's simulated clock on. It also runs by itself, so make sure that it has arrived. */
-async function skip(page: Page, seconds: number): Promise<void> {
+/** Advances the page's fake clock. It also ticks on its own, so this loops until the target time is reached. */
+async function advanceClock(page: Page, seconds: number): Promise<void> {
   const now = () => page.evaluate(() => Date.now());
   const until = (await now()) + seconds * 1_000;
   for (let at = await now(); at < until; at = await now()) await page.clock.fastForward(until - at);
 }
 
-/** Saves the report with that button. Resolves with the file that the page names. */
-async function saved(page: Page, button: string, pattern: RegExp): Promise<string> {
+/** Clicks an export button, and returns the file path from the confirmation. */
+async function exportReport(page: Page, button: string, pattern: RegExp): Promise<string> {
   await page.getByRole('button', { name: button, exact: true }).click();
-  const said = page.getByTestId('toast').filter({ hasText: pattern });
-  await expect(said).toBeVisible();
-  return pattern.exec((await said.textContent()) ?? '')![1]!;
+  const toast = page.getByTestId('toast').filter({ hasText: pattern });
+  await expect(toast).toBeVisible();
+  return pattern.exec((await toast.textContent()) ?? '')![1]!;
 }
 
-test('first start: a manager, a shift, cash with change, a lock that keeps the cart, and a correct Z report', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('first start: a manager, a shift, cash with change, a lock that keeps the cart, and a correct Z report', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await createManager(page, 'Maria', '4711');
   await page.getByRole('button', { name: '2', exact: true }).click();
-  // Without a shift nothing is sold.
   await expect(page.getByText('Count the cash in the drawer first')).toBeVisible();
   await openShift(page, 10_000);
   await go(page, 'Sell');
@@ -63,7 +60,6 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: '$30.00 received' }).click();
   await expect(page.getByText('Change $6.00')).toBeVisible();
 
-  // The cart survives a lock and a reload.
   await lockScreen(page, 'Maria');
   await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
   await enterPin(page, 'Maria', '9999');
@@ -77,12 +73,12 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
 
   // After five minutes on the simulated clock, the screen locks itself. The cart stays.
   await page.keyboard.press('Shift');
-  await skip(page, 270);
+  await advanceClock(page, 270);
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await page.keyboard.press('Shift');
-  await skip(page, 270);
+  await advanceClock(page, 270);
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  await skip(page, 30);
+  await advanceClock(page, 30);
   await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
@@ -113,9 +109,9 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$74.00');
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, 7_300);
-  const z = page.getByTestId('shift-report');
-  await expect(z).toContainText('Z report 1');
-  await expect(z).toContainText('Difference-$1.00');
+  const zReport = page.getByTestId('shift-report');
+  await expect(zReport).toContainText('Z report 1');
+  await expect(zReport).toContainText('Difference-$1.00');
 
   // Her shift is closed, so no cash can be paid from it.
   await selectSale(page, 1);
@@ -130,74 +126,72 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await go(page, 'Reports');
   await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '1', '$12.00']);
-  const table = (await readFile(await saved(page, 'CSV', /saved as (.+\.csv)$/), 'utf8')).split('\r\n').map((line) => line.split(','));
+  const table = (await readFile(await exportReport(page, 'CSV', /saved as (.+\.csv)$/), 'utf8'))
+    .split('\r\n')
+    .map((line) => line.split(','));
   expect(table[0]!.join()).toBe('\uFEFFby,of,name,sales,tickets,amount,sales refunded,tickets refunded,amount refunded');
   const figures = ['2', '3', '36.00', '1', '1', '12.00'];
-  // All tables have the same totals.
   expect(table.find(([by]) => by === 'total')!.slice(3)).toEqual(figures);
   for (const by of ['event', 'category', 'hour', 'kiosk', 'clerk', 'payment']) {
     const rows = table.filter(([kind]) => kind === by).map((row) => row.slice(3).map(Number));
-    expect(
-      rows.reduce((sums, row) => sums.map((sum, at) => sum + row[at]!), [0, 0, 0, 0, 0, 0]),
-      by,
-    ).toEqual(figures.map(Number));
+    const totals = rows.reduce((sums, row) => sums.map((sum, at) => sum + row[at]!), [0, 0, 0, 0, 0, 0]);
+    expect(totals, by).toEqual(figures.map(Number));
   }
 });
 
-const ON_PAPER = 'a printed report has the same totals in every table, the same colours in every theme, and nothing of the window';
-test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one }) => {
-  const why = whyNoPdfTools();
-  test.skip(why !== null, why ?? '');
-  const { page } = await openOffice(one);
+const PRINTED_REPORT_TITLE =
+  'a printed report has the same totals in every table, the same colours in every theme, and nothing of the window';
+test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), async ({ soloSite }) => {
+  const skipReason = whyNoPdfTools();
+  test.skip(skipReason !== null, skipReason ?? '');
+  const { page } = await openOffice(soloSite);
   await execute(page, { op: 'buy', items: [{ n: 2 }] });
   await go(page, 'Reports');
-  const pdf = await saved(page, 'PDF', /Saved as (.+\.pdf)$/);
-  const words = await readText(pdf);
-  // Each table has the same total, in the site's currency.
-  for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(words).toContain(part);
-  expect(words.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
+  const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
+  const text = await readText(pdf);
+  for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
+  expect(text.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // In dark or high-contrast colours the PDF is the same: those colours would not be visible on paper.
-  const byDay = await readColours(pdf);
+  const lightColours = await readColours(pdf);
   for (const theme of ['dark', 'contrast'] as const) {
     await saveSettings(page, { theme });
     await page.reload();
     await go(page, 'Reports');
     await expect(page.getByTestId('report').locator('canvas')).toBeVisible();
-    expect(await readColours(await saved(page, 'PDF', /Saved as (.+\.pdf)$/)), theme).toEqual(byDay);
+    expect(await readColours(await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/)), theme).toEqual(lightColours);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
   }
-  // It has nothing of the window around it.
-  for (const part of ['Console', 'Printing', 'CSV', 'Selling']) expect(words).not.toContain(part);
+  for (const part of ['Console', 'Printing', 'CSV', 'Selling']) expect(text).not.toContain(part);
 });
 
-test('a Z report never changes; later cancellations are listed below it', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('a Z report never changes; later cancellations are listed below it', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await executeOk(page, { op: 'buy', id: 'late', items: [{ n: 2 }] });
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, 10_000);
-  const z = page.getByTestId('shift-report');
-  await expect(z).toContainText('Difference-$24.00');
-  await expect(z).not.toContainText('cancelled');
-  expect(await one.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
-  // One in the open report, one in the list.
-  for (const looked of [false, true]) {
-    if (looked) await page.getByRole('region', { name: 'Reports' }).getByRole('button', { name: 'Z report 1' }).click();
-    await expect(z).toContainText('Expected in the drawer$124.00');
-    await expect(z).toContainText('Difference-$24.00');
-    await expect(z).toContainText('1 sale cancelled since, Cash-$24.00');
-    await expect(z).toContainText('Expected without them$100.00');
-    await expect(z).toContainText('Difference without them$0.00');
+  const zReport = page.getByTestId('shift-report');
+  await expect(zReport).toContainText('Difference-$24.00');
+  await expect(zReport).not.toContainText('cancelled');
+  expect(await soloSite.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
+  // Check the report that is open, then the same one from the list.
+  for (const fromList of [false, true]) {
+    if (fromList) await page.getByRole('region', { name: 'Reports' }).getByRole('button', { name: 'Z report 1' }).click();
+    await expect(zReport).toContainText('Expected in the drawer$124.00');
+    await expect(zReport).toContainText('Difference-$24.00');
+    await expect(zReport).toContainText('1 sale cancelled since, Cash-$24.00');
+    await expect(zReport).toContainText('Expected without them$100.00');
+    await expect(zReport).toContainText('Difference without them$0.00');
   }
   await inspect(page, 'z-given-up');
 });
 
-test('the screen is locked after a long sleep, and the cart is kept', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('the screen is locked after a long sleep, and the cart is kept', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await go(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   const wake = () => page.clock.runFor(1_000);
   const cart = page.getByTestId('cart');
-  const open = async () => {
+  const unlock = async () => {
     await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
     await enterPin(page, 'Maria', '4711');
     await expect(cart).toContainText('2 × Adult');
@@ -206,11 +200,11 @@ test('the screen is locked after a long sleep, and the cart is kept', async ({ o
   await page.clock.install();
   await page.reload();
   await expect(cart).toContainText('2 × Adult');
-  let day = Date.now() + 60_000;
-  await page.clock.pauseAt(day);
+  let fakeNow = Date.now() + 60_000;
+  await page.clock.pauseAt(fakeNow);
   const sleep = (minutes: number) => {
-    day += minutes * 60_000;
-    return page.clock.setSystemTime(day);
+    fakeNow += minutes * 60_000;
+    return page.clock.setSystemTime(fakeNow);
   };
   await page.keyboard.press('Shift');
   await sleep(4.9);
@@ -220,21 +214,20 @@ test('the screen is locked after a long sleep, and the cart is kept', async ({ o
   await sleep(0.2);
   await expect(cart).toContainText('2 × Adult');
   await wake();
-  await open();
+  await unlock();
   // A touch that comes before the page's next check only locks it.
   await sleep(6);
   await page.keyboard.press('Shift');
-  await open();
+  await unlock();
 });
 
-test('a clerk voids with a manager’s PIN; the list shows the reason and both names', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('a clerk voids with a manager’s PIN; the list shows the reason and both names', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await createManager(page, 'Maria', '4711');
   await addClerk(page, 'Tom', '2222', ['Sell']);
   await signOut(page, 'Maria');
   await signIn(page, 'Tom', '2222');
   await openShift(page, 0);
-  // Tom does not see screens that he may not use.
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Sell', 'Holds', 'Sales', 'Printing', 'Shift']);
   await go(page, 'Sell');
   await sellAndDismiss(page, 3);
@@ -248,12 +241,12 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await scan.fill('');
   await page.getByTestId('sales').getByRole('button').first().click();
   await refund(page);
-  const manager = page.getByRole('dialog', { name: 'Ask a manager' });
-  await manager.getByLabel('PIN').fill('0000');
-  await manager.getByRole('button', { name: 'Approve' }).click();
-  await expect(manager.getByRole('alert')).toContainText('Kiosk 1 · code wrong_pin');
-  await manager.getByLabel('PIN').fill('4711');
-  await manager.getByRole('button', { name: 'Approve' }).click();
+  const approvalDialog = page.getByRole('dialog', { name: 'Ask a manager' });
+  await approvalDialog.getByLabel('PIN').fill('0000');
+  await approvalDialog.getByRole('button', { name: 'Approve' }).click();
+  await expect(approvalDialog.getByRole('alert')).toContainText('Kiosk 1 · code wrong_pin');
+  await approvalDialog.getByLabel('PIN').fill('4711');
+  await approvalDialog.getByRole('button', { name: 'Approve' }).click();
   await expect(details).toHaveAttribute('data-status', 'void');
   await expect(details).toContainText('approved by Maria');
   await expect(details).toContainText('Wrong tickets');
@@ -261,22 +254,22 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
 
   // The same rule applies after a failed print: a manager has to approve.
-  await writeFile(path.join(one.data(1), 'tickets'), 'no folder');
+  await writeFile(path.join(soloSite.data(1), 'tickets'), 'no folder');
   await sell(page, 2);
   await press(printDialog(page), 'Print');
   await expect(printDialog(page).getByRole('alert')).toContainText('tickets');
   await press(page, 'Later');
   await go(page, 'Printing');
-  const failed = page.getByTestId('print-row');
-  await failed.getByRole('button', { name: 'Refund', exact: true }).click();
+  const failedJob = page.getByTestId('print-row');
+  await failedJob.getByRole('button', { name: 'Refund', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Other reason' })).toHaveValue('not printed');
   await page.getByRole('button', { name: 'Refund the sale' }).click();
-  await manager.getByRole('button', { name: 'Cancel' }).click();
-  await expect(failed).toHaveAttribute('data-state', 'failed');
+  await approvalDialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(failedJob).toHaveAttribute('data-state', 'failed');
   await page.getByRole('button', { name: 'Refund the sale' }).click();
-  await manager.getByLabel('PIN').fill('4711');
-  await manager.getByRole('button', { name: 'Approve' }).click();
-  await expect(failed).toHaveCount(0);
+  await approvalDialog.getByLabel('PIN').fill('4711');
+  await approvalDialog.getByRole('button', { name: 'Approve' }).click();
+  await expect(failedJob).toHaveCount(0);
   await go(page, 'Sales');
   await expect(page.getByTestId('sales').locator('.row-void')).toHaveCount(2);
 
@@ -291,18 +284,18 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await page.getByRole('button', { name: 'Count and close shift 1' }).click();
   await expect(page.getByRole('dialog')).toContainText('Tom, kiosk 1, opened');
   await countAndClose(page, 500);
-  const z = page.getByTestId('shift-report');
-  await expect(z).toContainText('Z report 1');
-  await expect(z).toContainText('Closed by Maria');
-  await expect(z).toContainText('Difference$5.00');
+  const zReport = page.getByTestId('shift-report');
+  await expect(zReport).toContainText('Z report 1');
+  await expect(zReport).toContainText('Closed by Maria');
+  await expect(zReport).toContainText('Difference$5.00');
 });
 
-test('a barcode scanned into an amount, a text or a PIN types nothing, and its Enter confirms nothing', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('a barcode scanned into an amount, a text or a PIN types nothing, and its Enter confirms nothing', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await createManager(page, 'Maria', '4711');
   const dialog = page.getByRole('dialog');
   const amount = page.getByRole('spinbutton');
-  const ignores = async (field: Locator, value: string) => {
+  const expectScanIgnored = async (field: Locator, value: string) => {
     await field.focus();
     await scanInGerman(page, '4006381333931');
     await (field === amount ? expect(field).toHaveAttribute('aria-valuenow', value) : expect(field).toHaveValue(value));
@@ -310,19 +303,19 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   };
   await go(page, 'Shift');
   await page.getByRole('button', { name: 'Open a shift' }).click();
-  await ignores(amount, '0');
+  await expectScanIgnored(amount, '0');
   // Nobody has typed an amount yet.
   await page.keyboard.press('Enter');
   await expect(dialog).toBeVisible();
   for (const key of ['1', '00', '00']) await dialog.getByRole('button', { name: key, exact: true }).click();
-  await ignores(amount, '10000');
+  await expectScanIgnored(amount, '10000');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
   await page.getByRole('button', { name: 'Pay in' }).click();
   for (const key of ['5', '00']) await dialog.getByRole('button', { name: key, exact: true }).click();
   await dialog.getByRole('textbox').fill('coins');
-  await ignores(dialog.getByRole('textbox'), 'coins');
-  await ignores(amount, '500');
+  await expectScanIgnored(dialog.getByRole('textbox'), 'coins');
+  await expectScanIgnored(amount, '500');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Count and close' }).click();
   await dialog.getByRole('spinbutton', { name: 'Other amount' }).focus();
@@ -333,7 +326,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await go(page, 'Sell');
   await page.getByRole('button', { name: '1', exact: true }).click();
   await page.getByRole('button', { name: 'Other amount' }).click();
-  await ignores(amount, '0');
+  await expectScanIgnored(amount, '0');
   await page.keyboard.press('Escape');
   await lockScreen(page, 'Maria');
   await page.getByLabel('PIN for Maria').focus();
@@ -342,14 +335,14 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
 });
 
-test('the gate admits a ticket once, says when that was, and recognises invalid codes', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('the gate admits a ticket once, says when that was, and recognises invalid codes', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await sell(page, 1);
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
   const sale = /Sale (\d+\.\d+)/.exec((await page.getByRole('dialog').textContent()) ?? '')![1]!;
   const documents = await call(page, 'tickets', sale);
   const code = documents[0]!.code;
-  // Print has the focus. A scan presses it as little as any other button.
+  // The Print button has the focus, but the scanner's Enter must not press it.
   await scanInGerman(page, code);
   await page.getByRole('button', { name: 'Later' }).click();
   await page.getByRole('button', { name: '2', exact: true }).click();
@@ -375,11 +368,11 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
   // Signed with a stolen kiosk's key: everything is valid except the sale's secret.
-  const site = await loadSite(one.siteFile);
-  const key = await loadTicketKey(one.siteFolder, 1, site.ok ? site.value.uid : '');
-  const read = key.ok ? verifyCode(code, key.value) : null;
-  if (!key.ok || !read?.ok) throw new Error('the code of the ticket can not be read');
-  await scan(ticketCode({ ...read.ticket, secret: 1 }, key.value));
+  const site = await loadSite(soloSite.siteFile);
+  const key = await loadTicketKey(soloSite.siteFolder, 1, site.ok ? site.value.uid : '');
+  const decoded = key.ok ? verifyCode(code, key.value) : null;
+  if (!key.ok || !decoded?.ok) throw new Error('the code of the ticket can not be read');
+  await scan(ticketCode({ ...decoded.ticket, secret: 1 }, key.value));
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');
   await expect(verdict).toContainText('Not a ticket for this site');
@@ -407,7 +400,6 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await page.getByLabel('Entry for').selectOption('Today’s events');
   await scan(code);
   await expect(verdict).toContainText('Already used');
-  // A wrong scan is undone; the ticket is good again.
   await expect(page.getByTestId('gate-events')).toContainText('1 inside');
   await page.getByRole('button', { name: 'Undo scan' }).click();
   await expect(verdict).toContainText('Undone');
@@ -425,8 +417,8 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\. Do not admit\./);
 });
 
-test('events are created, changed and closed, but never reduced below the sold tickets', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('events are created, changed and closed, but never reduced below the sold tickets', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await sellAndDismiss(page, 6, 'final');
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit final' }).click();
@@ -455,7 +447,6 @@ test('events are created, changed and closed, but never reduced below the sold t
   await eventTile(page, 'Grand Gala').click();
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.till-amount')).toHaveText('$40.00');
-  // Several events in one command.
   await eventTile(page, 'final').click();
   await page.locator('.choice', { hasText: 'Child' }).click();
   await sell(page, 1);

@@ -11,8 +11,8 @@ import {
   chip,
   createManager,
   go,
-  openAlone,
   openShift,
+  openSoloKiosk,
   result,
   selectSale,
   sell,
@@ -20,13 +20,13 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { inspect, tidy } from './helpers/looks';
+import { expectTidy, inspect } from './helpers/looks';
 
 /** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
 
 const NO_TICKET = 'not a ticket';
 const dialog = (page: Page) => page.getByRole('dialog').last();
-const checking = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
+const checkingDialog = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
 
 /**
  * Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. The ledger stalls too, because a gate
@@ -65,12 +65,12 @@ async function resume(cluster: Cluster): Promise<void> {
 async function requestsInLog(cluster: Cluster): Promise<number> {
   const { log } = (await cluster.ask(1, { op: 'show' })) as ShowResponse;
   const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
-  const withdrawn = commands.flatMap((command) => (command.op === 'cancel' ? [command.target] : []));
-  return new Set(commands.map(({ requestId, offline }) => offline ?? requestId).filter((id) => !withdrawn.includes(id))).size;
+  const withdrawnIds = commands.flatMap((command) => (command.op === 'cancel' ? [command.target] : []));
+  return new Set(commands.map(({ requestId, offline }) => offline ?? requestId).filter((id) => !withdrawnIds.includes(id))).size;
 }
 
 /** Taps twice during a stall, expects `waiting`, ends the stall, and expects `outcome` and one new request in the log. */
-async function stalled(cluster: Cluster, tap: Locator, outcome: Locator, waiting = checking(cluster.page(1))): Promise<void> {
+async function tapDuringStall(cluster: Cluster, tap: Locator, outcome: Locator, waiting = checkingDialog(cluster.page(1))): Promise<void> {
   const page = cluster.page(1);
   const before = await requestsInLog(cluster);
   await stallNextChange(cluster);
@@ -105,31 +105,31 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
 test('the actions of the counter and the gate', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   const text = (words: string) => page.getByText(words).first();
-  const refunded = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back ${amount}` });
+  const refundNotice = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back ${amount}` });
   const report = (words: string) => page.getByTestId('shift-report').filter({ hasText: words });
   await button(page, 'Create a manager').click();
   await page.getByLabel('Name').fill('Maria');
   for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) await page.getByLabel(label).fill('4711');
-  await stalled(cluster, button(page, 'Create'), chip(page, 'Maria'));
+  await tapDuringStall(cluster, button(page, 'Create'), chip(page, 'Maria'));
 
   await go(page, 'Shift');
   await button(page, 'Open a shift').click();
   await typeAmount(page, 'Float', 10_000);
-  await stalled(cluster, button(page, 'Open'), report('X report'));
-  await stalled(cluster, await fillDrawerDialog(page, 'Pay in', 10_000), text('$100.00 paid in.'));
-  await stalled(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));
+  await tapDuringStall(cluster, button(page, 'Open'), report('X report'));
+  await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay in', 10_000), text('$100.00 paid in.'));
+  await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));
 
   await go(page, 'Holds');
   await button(page, 'Hold tickets').click();
   await page.getByLabel('Name').fill('Smith');
-  await stalled(cluster, button(page, 'Hold'), page.locator('.open-row'));
-  await stalled(cluster, button(page, 'Release the hold for Smith'), page.locator('.empty'));
+  await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.open-row'));
+  await tapDuringStall(cluster, button(page, 'Release the hold for Smith'), page.locator('.empty'));
 
   await go(page, 'Sell');
   await button(page, '2').click();
-  await stalled(cluster, page.locator('.sell-button'), button(page, 'Later'), result(page).getByText('Checking', { exact: true }));
+  await tapDuringStall(cluster, page.locator('.sell-button'), button(page, 'Later'), result(page).getByText('Checking', { exact: true }));
   await button(page, 'Later').click();
-  await stalled(cluster, button(page, 'Undo'), refunded('$24.00'));
+  await tapDuringStall(cluster, button(page, 'Undo'), refundNotice('$24.00'));
 
   const { sale } = (await execute(page, { op: 'buy', items: [{ n: 3 }], payment: { kind: 'card' } })) as BuyResponse;
   await execute(page, { op: 'event', action: { kind: 'change', event: 'match', reentry: true } });
@@ -137,7 +137,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   const verdict = (title: string) => page.getByTestId('verdict').getByRole('heading', { name: title });
   const scan = async (code: string, outcome: string) => {
     await page.getByLabel('Scan a ticket').fill(code);
-    await stalled(cluster, page.locator('.gate-form [type=submit]'), verdict(outcome), verdict('Checking'));
+    await tapDuringStall(cluster, page.locator('.gate-form [type=submit]'), verdict(outcome), verdict('Checking'));
   };
   const scanDuringStall = async (...codes: readonly string[]) => {
     await stallNextChange(cluster);
@@ -150,12 +150,12 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   };
   await go(page, 'Gate');
   await scan(tickets[0]!.code, 'Checked in');
-  await stalled(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
+  await tapDuringStall(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
   // The next guest does not wait for a delayed scan, and is not shown its outcome.
   await scanDuringStall(tickets[1]!.code, NO_TICKET);
   await expect(page.getByTestId('delayed-scans')).toContainText('Checked in · No. 2');
   await expect(dialog(page)).toBeHidden();
-  await tidy(page, 'delayed scan');
+  await expectTidy(page, 'delayed scan');
   await button(page, 'OK').click();
   // A guest who scans again after somebody else gets the outcome of the first scan.
   await scanDuringStall(tickets[2]!.code, NO_TICKET, tickets[2]!.code);
@@ -166,13 +166,13 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 
   await selectSale(page);
   await button(page, 'Change payment').click();
-  await stalled(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
-  await stalled(cluster, await fillRefundDialog(page), refunded('$36.00'));
+  await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
+  await tapDuringStall(cluster, await fillRefundDialog(page), refundNotice('$36.00'));
 
   await go(page, 'Shift');
   await button(page, 'Count and close').click();
   await typeAmount(page, 'Other amount', 15_000);
-  await stalled(cluster, button(page, 'Close the shift'), report('Difference$0.00'));
+  await tapDuringStall(cluster, button(page, 'Close the shift'), report('Difference$0.00'));
 });
 
 test('the actions of a manager', async ({ cluster }) => {
@@ -182,29 +182,29 @@ test('the actions of a manager', async ({ cluster }) => {
   await go(page, 'Events');
   await button(page, 'New event').click();
   await dialog(page).getByLabel('Name').first().fill('Derby');
-  await stalled(cluster, button(page, 'Save'), text('Derby was saved.'));
+  await tapDuringStall(cluster, button(page, 'Save'), text('Derby was saved.'));
   await button(page, 'Edit final').click();
   await page.getByLabel('Total tickets').fill('20');
-  await stalled(cluster, button(page, 'Save'), text('final was saved.'));
+  await tapDuringStall(cluster, button(page, 'Save'), text('final was saved.'));
   await button(page, 'Stop sales for final').click();
-  await stalled(cluster, button(page, 'Stop sales'), text('final is closed.'));
-  await stalled(cluster, button(page, 'Open final'), text('final is on sale.'));
+  await tapDuringStall(cluster, button(page, 'Stop sales'), text('final is closed.'));
+  await tapDuringStall(cluster, button(page, 'Open final'), text('final is on sale.'));
   await button(page, 'Edit final').click();
   await button(page, 'Cancel this event').click();
-  await stalled(cluster, button(page, 'Cancel this event'), text('final is cancelled.'));
+  await tapDuringStall(cluster, button(page, 'Cancel this event'), text('final is cancelled.'));
 
   await go(page, 'Clerks');
   await button(page, 'New clerk').click();
   await page.getByLabel('Name').fill('Ann');
   await page.getByLabel('PIN, 4 to 12 digits').fill('1111');
-  await stalled(cluster, button(page, 'Save'), text('Ann was saved'));
+  await tapDuringStall(cluster, button(page, 'Save'), text('Ann was saved'));
   await page.getByTestId('clerk-ann').getByRole('button').click();
   await page.getByLabel('Name').fill('Anna');
-  await stalled(cluster, button(page, 'Save'), text('Anna was saved'));
+  await tapDuringStall(cluster, button(page, 'Save'), text('Anna was saved'));
 
   await go(page, 'Console');
   await page.getByRole('textbox', { name: 'Command' }).fill('shift open 100 --timeout 500');
-  await stalled(
+  await tapDuringStall(
     cluster,
     page.locator('main [type=submit]'),
     page.locator('.console-entry', { hasText: 'shift 1' }),
@@ -216,30 +216,30 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, /X report.*shift 2/i).click();
   await button(page, 'Count and close shift 2').click();
   await typeAmount(page, 'Other amount', 500);
-  await stalled(cluster, button(page, 'Close the shift'), page.getByTestId('shift-report').filter({ hasText: 'Closed by Maria' }));
+  await tapDuringStall(cluster, button(page, 'Close the shift'), page.getByTestId('shift-report').filter({ hasText: 'Closed by Maria' }));
 
   await go(page, 'Kiosks');
   cluster.runHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
-  const working = page.locator('[data-state=working]');
-  await stalled(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), working);
+  const progress = page.locator('[data-state=working]');
+  await tapDuringStall(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), progress);
   await cluster.end(4);
   await cluster.loseData(4);
   cluster.runHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
-  await stalled(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), working);
+  await tapDuringStall(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
   // Only the leader that proposed a hand-over carries it out. If the stall makes that leader step down, the screen reports the failure.
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
-  await stalled(cluster, button(page, 'Make kiosk 4 the leader'), handOver, working);
+  await tapDuringStall(cluster, button(page, 'Make kiosk 4 the leader'), handOver, progress);
   await button(page, 'Remove kiosk 4').click();
-  await stalled(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), working);
+  await tapDuringStall(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), progress);
 
   // A leader that loses its majority would refuse its own waiting change.
   await cluster.makeLeader(2);
   // Kiosk 5 is not running, so this change waits until it is withdrawn.
   await button(page, 'Add kiosk 5').click();
-  await expect(working).toContainText('Waiting for kiosk 5');
-  await stalled(cluster, button(page, 'Withdraw'), text('Withdrawn. Kiosk 5 was not added'), text('Withdrawing'));
+  await expect(progress).toContainText('Waiting for kiosk 5');
+  await tapDuringStall(cluster, button(page, 'Withdraw'), text('Withdrawn. Kiosk 5 was not added'), text('Withdrawing'));
 });
 
 test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }) => {
@@ -252,7 +252,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
 
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
-  await expect(checking(page)).toBeVisible();
+  await expect(checkingDialog(page)).toBeVisible();
   await inspect(page, 'checking');
   await button(page, 'Continue working').click();
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
@@ -280,7 +280,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await dialog(page).getByLabel('PIN').fill('4711');
   await stallNextChange(cluster);
   await page.keyboard.press('Enter');
-  await expect(checking(page)).toBeVisible();
+  await expect(checkingDialog(page)).toBeVisible();
   await cluster.close(1);
   for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
   ({ page } = await cluster.open(1));
@@ -294,7 +294,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await go(page, 'Shift');
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay in', 700)).click();
-  await expect(checking(page)).toBeVisible();
+  await expect(checkingDialog(page)).toBeVisible();
   await resume(cluster);
   await expect(page.getByTestId('toast')).toContainText('$7.00 paid in');
   await call(page, 'lock');
@@ -302,8 +302,8 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await expect(page.getByTestId('delayed-action')).toContainText('Done · $7.00 paid in');
 });
 
-test('an action that waits for the disk says so, and ends when the disk answers', async ({ one }) => {
-  const { app, page } = await openAlone(one);
+test('an action that waits for the disk says so, and ends when the disk answers', async ({ soloSite }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   await runInKioskThread(app, () => {
     const { promises } = process.getBuiltinModule('node:fs');
     const { rename } = promises;

@@ -1,14 +1,12 @@
 import { expect, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
 import { eventTile, go, openOffice, refund, resize, selectSale, sell } from './helpers/clerk';
-import { cleanInThemes, inspect, tidy } from './helpers/looks';
-
-/** Refunds at one window: single tickets, used ones, and those of a cancelled event. */
+import { checkThemes, expectTidy, inspect } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
-test('single tickets are refunded, and a used one only by a manager', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('single tickets are refunded, and a used one only by a manager', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await executeOk(page, { op: 'buy', id: 'three', items: [{ event: 'match', n: 3 }] });
   const details = await selectSale(page);
   const sale = (await details.getAttribute('data-sale'))!;
@@ -41,15 +39,15 @@ test('single tickets are refunded, and a used one only by a manager', async ({ o
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
 });
 
-test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await executeOk(page, { op: 'buy', id: 'two', items: [{ event: 'match', n: 2 }] });
   const details = await selectSale(page);
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
   await expect(dialog).toContainText('Refund $24.00 (Cash)');
-  // As at another kiosk.
+  // Change the payment while the dialog is open, as another kiosk would.
   const sale = (await details.getAttribute('data-sale'))!;
   await executeOk(page, { op: 'payment', sale, payment: { kind: 'card' } });
   await dialog.getByRole('button', { name: 'Refund the sale' }).click();
@@ -60,8 +58,8 @@ test('a sale that was changed while its refund was open refunds nothing until th
   await expect(details).toHaveAttribute('data-status', 'void');
 });
 
-test('a cancelled event lists what is left to refund, one sale after another', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('a cancelled event lists what is left to refund, one sale after another', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await executeOk(page, {
     op: 'buy',
     items: [
@@ -72,7 +70,7 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await executeOk(page, { op: 'buy', id: 'card', items: [{ event: 'match', n: 1 }], payment: { kind: 'card' } });
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
-  await tidy(page, 'event');
+  await expectTidy(page, 'event');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
   await expect(page.getByRole('dialog')).toContainText('3 tickets sold so far.');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
@@ -85,22 +83,19 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await line.getByRole('button', { name: 'Refund' }).click();
   await expect(page.getByRole('dialog')).toContainText('$24.00 of it in cash.');
   await inspect(page, 'refund-list');
-  const due = page.getByTestId('due-refund');
-  for (const [left, text] of [
-    [1, 'Refund 2 tickets'],
-    [0, 'Refund the sale'],
-  ] as const) {
-    await due.first().getByRole('button').click();
+  const dueRefunds = page.getByTestId('due-refund');
+  for (const [index, text] of ['Refund 2 tickets', 'Refund the sale'].entries()) {
+    await dueRefunds.first().getByRole('button').click();
     await page.getByRole('button', { name: text }).click();
-    await expect(due).toHaveCount(left);
+    await expect(dueRefunds).toHaveCount(1 - index);
   }
   await expect(page.getByRole('dialog')).toContainText('Nothing is left to refund.');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await expect(line).toBeHidden();
 });
 
-test('a category with a quota sells no more than that', async ({ one }) => {
-  const { page } = await openOffice(one);
+test('a category with a quota sells no more than that', async ({ soloSite }) => {
+  const { page } = await openOffice(soloSite);
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   const dialog = page.getByRole('dialog');
@@ -108,7 +103,7 @@ test('a category with a quota sells no more than that', async ({ one }) => {
   await dialog.getByLabel('Name of category 2').fill('Child');
   await dialog.getByLabel('Price of category 2').fill('5');
   await dialog.getByLabel('Quota of category 2').fill('2');
-  await tidy(page, 'quota');
+  await expectTidy(page, 'quota');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await go(page, 'Sell');
   const child = page.getByRole('button', { name: /^Child/ });
@@ -121,11 +116,11 @@ test('a category with a quota sells no more than that', async ({ one }) => {
   await expect(child).toContainText('0 left');
 });
 
-test('a drawer is counted before it is closed, and a difference asks once more', async ({ one }) => {
-  const { app, page } = await openOffice(one);
+test('a drawer is counted before it is closed, and a difference asks once more', async ({ soloSite }) => {
+  const { app, page } = await openOffice(soloSite);
   await page.getByRole('button', { name: 'Count and close' }).click();
   const dialog = page.getByRole('dialog');
-  // What is expected is hidden.
+  // The expected amount is hidden during the count.
   await expect(page.getByTestId('shift-report')).toHaveCount(0);
   await expect(dialog.getByRole('button', { name: 'Close the shift' })).toBeDisabled();
   await dialog.getByRole('spinbutton', { name: '$20.00' }).click();
@@ -133,10 +128,10 @@ test('a drawer is counted before it is closed, and a difference asks once more',
   await expect(dialog).toContainText('Counted $80.00');
   await dialog.getByRole('button', { name: 'Close the shift' }).click();
   await expect(dialog.getByRole('status')).toContainText('The count doesn’t match the expected amount.');
-  await tidy(page, 'count');
+  await expectTidy(page, 'count');
   await resize(app, page, 1024, 600);
-  await tidy(page, 'count, small');
-  await cleanInThemes(page, 'count');
+  await expectTidy(page, 'count, small');
+  await checkThemes(page, 'count');
   await dialog.getByRole('button', { name: 'Count again' }).click();
   await dialog.getByRole('spinbutton', { name: '$10.00' }).focus();
   await page.keyboard.type('2');

@@ -1,9 +1,9 @@
 import type { BuyResponse } from '../shared/commands/buy';
 import { Cable } from './harness/cable';
 import { test as base, expect } from './harness/cluster';
-import { ask, wholeLog } from './helpers/books';
-import { closeShift, dollars, fillCart, type Order, type ShownSale, sellAndPrint, signInByTouch, touchSell } from './helpers/boxOffice';
-import { createManager, go, openMessages, openShift, print, printOpen, result } from './helpers/clerk';
+import { ask, readWholeLog } from './helpers/books';
+import { closeShift, dollars, fillCart, type Order, type ShownSale, sellAndPrint, sellCart, signInByTouch } from './helpers/boxOffice';
+import { createManager, go, openMessages, openShift, print, printUnfinished, result } from './helpers/clerk';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
@@ -31,17 +31,17 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   for (const kiosk of [2, 3]) cluster.launch(kiosk, { wrapper: cable.farEnd });
   let { page } = await cluster.open(1);
   const bar = () => page.getByTestId('majority-bar');
-  const here: ShownSale[] = [];
-  const there: BuyResponse[] = [];
+  const localSales: ShownSale[] = [];
+  const remoteSales: BuyResponse[] = [];
   /** Serves a customer here while the other kiosks serve one each. */
-  const rush = async (serve: Promise<ShownSale>) => {
+  const serveEverywhere = async (serve: Promise<ShownSale>) => {
     const others = [2, 3].map((kiosk) => {
       // Like any client, it repeats its request during an election.
-      const line = `buy 2 --id rush-${kiosk}-${here.length}`;
-      return expect(async () => there.push(await ask(cluster, kiosk, line))).toPass();
+      const line = `buy 2 --id rush-${kiosk}-${localSales.length}`;
+      return expect(async () => remoteSales.push(await ask(cluster, kiosk, line))).toPass();
     });
-    const [shown] = await Promise.all([serve, ...others]);
-    here.push(shown);
+    const [shownSale] = await Promise.all([serve, ...others]);
+    localSales.push(shownSale);
   };
 
   await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
@@ -54,23 +54,23 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await go(page, 'Kiosks');
     await expect(page.getByText(/Kiosk \d holds 12 tickets/)).toHaveCount(3);
     await go(page, 'Sell');
-    await rush(sellAndPrint(page, tickets(1)));
+    await serveEverywhere(sellAndPrint(page, tickets(1)));
     await expect(page.locator('.event')).toContainText('995 of 1,000 left');
   });
 
   await test.step('the network fails during a sale, and the queue keeps moving', async () => {
     await fillCart(page, tickets(2));
     cable.cut();
-    await rush(touchSell(page));
+    await serveEverywhere(sellCart(page));
     await print(page);
     await expect(bar()).toContainText('Cut off: 10 tickets left here');
-    await rush(sellAndPrint(page, tickets(4)));
+    await serveEverywhere(sellAndPrint(page, tickets(4)));
     await expect(result(page)).toContainText(/saved here, not yet reported.*Printed/);
     await expect(page.locator('.event')).toContainText('6 left here');
     await go(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toContainText(`${dollars(6 * MATCH.prices.Adult)} more in cash`);
     await go(page, 'Sell');
-    await rush(fillCart(page, tickets(3)).then(() => touchSell(page)));
+    await serveEverywhere(fillCart(page, tickets(3)).then(() => sellCart(page)));
   });
 
   await test.step('after a power cut it offers the unprinted sale, and sells only what is left', async () => {
@@ -78,14 +78,14 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     ({ page } = await cluster.open(1));
     await expect(bar()).toContainText('Cut off: 3 tickets left here');
     await signInByTouch(page, ANN);
-    const open = await openMessages(page);
-    await printOpen(page, open, here.at(-1)!.sale);
-    await open.getByRole('button', { name: 'Close' }).click();
+    const messages = await openMessages(page);
+    await printUnfinished(page, messages, localSales.at(-1)!.sale);
+    await messages.getByRole('button', { name: 'Close' }).click();
     await fillCart(page, tickets(4));
     await expect(page.locator('.sell-button')).toBeDisabled();
     await expect(page.locator('.why')).toContainText('Not that many left here');
     await ask(cluster, 2, 'event change match --price adult=15');
-    await rush(sellAndPrint(page, tickets(2)));
+    await serveEverywhere(sellAndPrint(page, tickets(2)));
   });
 
   await test.step('connected again, it reports, and the drawer and all logs agree', async () => {
@@ -97,15 +97,15 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await go(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toBeVisible();
     await expect(page.getByTestId('reported')).toHaveCount(0);
-    const cash = FLOAT + here.reduce((sum, { total }) => sum + total, 0);
+    const cash = FLOAT + localSales.reduce((sum, { total }) => sum + total, 0);
     expect((await closeShift(page, cash)).sums).toMatchObject({ 'Expected in the drawer': dollars(cash), Difference: dollars(0) });
-    const numbers = [...here, ...there].flatMap((sale) => sale.tickets);
+    const numbers = [...localSales, ...remoteSales].flatMap((sale) => sale.tickets);
     expect(new Set(numbers).size).toBe(numbers.length);
-    for (const { state, log } of await Promise.all([1, 2, 3].map((kiosk) => wholeLog(cluster, kiosk)))) {
+    for (const { state, log } of await Promise.all([1, 2, 3].map((kiosk) => readWholeLog(cluster, kiosk)))) {
       expect(state.events).toMatchObject([{ sold: numbers.length, remaining: 1000 - numbers.length }]);
-      const reported = log.flatMap(({ commands }) => commands.flatMap(({ result }) => ('sales' in result ? result.sales : [])));
-      expect(reported).toMatchObject(
-        here.slice(1).map((shown) => ({ sale: shown.sale, total: shown.total, items: [{ tickets: shown.tickets }] })),
+      const reportedSales = log.flatMap(({ commands }) => commands.flatMap(({ result }) => ('sales' in result ? result.sales : [])));
+      expect(reportedSales).toMatchObject(
+        localSales.slice(1).map((shownSale) => ({ sale: shownSale.sale, total: shownSale.total, items: [{ tickets: shownSale.tickets }] })),
       );
     }
   });

@@ -5,10 +5,8 @@ import type { BuyResponse } from '../shared/commands/buy';
 import { expect, SEASON, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute, saveSettings } from './helpers/api';
-import { createManager, go, openAlone, openShift, press, print, resize, type ScreenName, sell } from './helpers/clerk';
-import { APART, inspect, SIZES, TARGET, tidy } from './helpers/looks';
-
-/** Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text. */
+import { createManager, go, openShift, openSoloKiosk, press, print, resize, type ScreenName, sell } from './helpers/clerk';
+import { expectTidy, inspect, SIZES, TARGET_GAP_PX, TARGET_SIZE_PX } from './helpers/looks';
 
 const SCREENS: readonly ScreenName[] = [
   'Sell',
@@ -24,10 +22,13 @@ const SCREENS: readonly ScreenName[] = [
   'Log',
   'Console',
 ];
+
+// Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text.
+
 test.use({ site: SEASON });
 
 /** A busy evening: long amounts, a hold, a check-in, a partial refund and a pay-out. */
-async function busy(page: Page, printed: boolean): Promise<void> {
+async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
   await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
   await go(page, 'Sell');
@@ -38,7 +39,7 @@ async function busy(page: Page, printed: boolean): Promise<void> {
     ['Long Beach', 10],
   ] as const) {
     await sell(page, n, event);
-    await (printed ? print(page) : press(page, 'Later'));
+    await (shouldPrint ? print(page) : press(page, 'Later'));
   }
   for (let sale = 0; sale < 10; sale += 1) await execute(page, { op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } });
   const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyResponse;
@@ -52,7 +53,6 @@ async function busy(page: Page, printed: boolean): Promise<void> {
   for (const request of requests) expect(await execute(page, request)).toMatchObject({ ok: true });
 }
 
-/** Each screen, with something selected on it. */
 async function* screens(page: Page): AsyncGenerator<string> {
   for (const screen of SCREENS) {
     await page.locator('.tab').nth(SCREENS.indexOf(screen)).click();
@@ -68,23 +68,25 @@ async function* screens(page: Page): AsyncGenerator<string> {
   }
 }
 
-test('axe finds nothing on any screen of an office, in three themes', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await busy(page, true);
+  await fillWithSales(page, true);
   for await (const name of screens(page)) await inspect(page, name);
 });
 
-test(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at all sizes, in German`, async ({ one }) => {
-  const { app, page } = await openAlone(one);
-  await busy(page, false);
+test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothing is cut off, at all sizes, in German`, async ({
+  soloSite,
+}) => {
+  const { app, page } = await openSoloKiosk(soloSite);
+  await fillWithSales(page, false);
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 5, printsAtOnce: false });
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   for await (const name of screens(page)) {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
-      await tidy(page, `${name}, ${width}x${height}`);
+      await expectTidy(page, `${name}, ${width}x${height}`);
     }
   }
 });
@@ -93,17 +95,17 @@ test.describe(() => {
   const ENTRIES = 100_000;
   test.use({ site: ['--event', `match=${ENTRIES}:1200`] });
 
-  test('a log of 100,000 entries draws only the visible rows, and does not load those that fly past', async ({ one }) => {
+  test('a log of 100,000 entries draws only the visible rows, and does not load those that fly past', async ({ soloSite }) => {
     const FRAMES = 100;
     /** Each frame lands on another page of the log. */
     const ROWS_PER_FRAME = 150;
     /** Rows that are drawn above and below the visible ones. */
     const SPARE_ROWS = 10;
-    await writeSeason(one, 1, ENTRIES);
-    const { app, page } = await openAlone(one);
+    await writeSeason(soloSite, 1, ENTRIES);
+    const { app, page } = await openSoloKiosk(soloSite);
     await go(page, 'Log');
     await expect(page.locator('.log-row').first()).toContainText(String(ENTRIES));
-    const loaded = await app.evaluateHandle(({ ipcMain }, channel) => {
+    const loadCounter = await app.evaluateHandle(({ ipcMain }, channel) => {
       type Handler = (event: unknown, route: string, argument: { limit: number }) => unknown;
       const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
       const handle = handlers.get(channel)!;
@@ -118,32 +120,30 @@ test.describe(() => {
       async ({ frames, rowsPerFrame }) => {
         const list = document.querySelector('.log-list')!;
         const rowPx = list.querySelector<HTMLElement>('.log-row')!.offsetHeight;
-        const seen = { mostRows: 0, visibleRows: Math.ceil(list.clientHeight / rowPx), rests: 1 };
+        const stats = { mostRows: 0, visibleRows: Math.ceil(list.clientHeight / rowPx), rests: 1 };
         for (let frame = 0; frame < frames; frame += 1) {
-          const began = performance.now();
+          const startedAt = performance.now();
           list.scrollTop += rowsPerFrame * rowPx;
           await new Promise(requestAnimationFrame);
           // The list is at rest 150 ms after a scroll event. On a busy machine that may happen between two frames.
-          if (performance.now() - began > 100) seen.rests += 1;
-          seen.mostRows = Math.max(seen.mostRows, list.querySelectorAll('.log-row').length);
+          if (performance.now() - startedAt > 100) stats.rests += 1;
+          stats.mostRows = Math.max(stats.mostRows, list.querySelectorAll('.log-row').length);
         }
-        return seen;
+        return stats;
       },
       { frames: FRAMES, rowsPerFrame: ROWS_PER_FRAME },
     );
     expect(mostRows).toBeLessThanOrEqual(visibleRows + SPARE_ROWS);
     await expect(page.locator('.log-row', { hasText: `${ENTRIES - FRAMES * ROWS_PER_FRAME}.1` })).toBeVisible();
-    const entries = await loaded.evaluate((counter) => counter.entries);
+    const entries = await loadCounter.evaluate((counter) => counter.entries);
     expect(entries).toBeGreaterThan(0);
     // The visible rows are on at most two pages of 25 entries, at the start and at each rest.
     expect(entries).toBeLessThanOrEqual((1 + rests) * 50);
-    // At the end, the log is visible.
     await page.getByLabel('Go to slot').fill('50000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();
     await expect(page.locator('.log-row', { hasText: '50000.1' })).toContainText('49999');
     await page.getByRole('button', { name: 'Oldest' }).click();
     await expect(page.locator('.log-row').last()).toContainText('match');
-    // For a slot that does not exist, the nearest one is shown.
     await page.getByLabel('Go to slot').fill(String(ENTRIES + 1));
     await page.getByRole('button', { name: 'Go', exact: true }).click();
     await expect(page.getByTestId('slot-missed')).toHaveText(`There is no slot ${ENTRIES + 1}: this log has 1 to ${ENTRIES}.`);

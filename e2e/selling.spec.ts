@@ -4,7 +4,7 @@ import { freePorts } from '../scripts/ports.mjs';
 import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
 import { runProgram } from './harness/process';
 import { execute, executeOk } from './helpers/api';
-import { eventTile, go, openAlone, press, printDialog, result, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
+import { eventTile, go, openSoloKiosk, press, printDialog, result, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
 import { Keys } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
@@ -51,8 +51,8 @@ test("the leader's window is closed during sales: the others continue, and it ca
   expect(await sellAndDismiss(cluster.page(third), 1)).toBe('Ticket 6');
   await expect(dots('has')).toHaveCount(2);
   await expect(dots('away')).toHaveCount(1);
-  const agreed = result(cluster.page(other)).locator('.agreement');
-  await expect(agreed).toHaveAccessibleName('Kiosks that agree: 2 of 3');
+  const agreementBadge = result(cluster.page(other)).locator('.agreement');
+  await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 2 of 3');
   await cluster.open(leader);
   await cluster.selling(leader);
   await expect(dots('has')).toHaveCount(3);
@@ -61,7 +61,7 @@ test("the leader's window is closed during sales: the others continue, and it ca
   // A kiosk that hangs is still linked. Its dot fades, but it did agree to the sale before.
   cluster.signal(third, 'SIGSTOP');
   await expect(dots('away')).toHaveAttribute('data-kiosk', String(third));
-  await expect(agreed).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+  await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 3 of 3');
 });
 
 test('two more kiosks are added from the window: one from the site file, and an unknown one that calls the others', async ({ cluster }) => {
@@ -78,7 +78,6 @@ test('two more kiosks are added from the window: one from the site file, and an 
   await runProgram('site', 'add', folder, '--kiosk', '6', '--port', String(port));
   await Promise.all([cluster.open(4), cluster.start(6, { args: ['--site', path.join(folder, 'site.json')] })]);
   await expect(card(6)).toContainText(`127.0.0.1:${port}`);
-  // Each kiosk reports its own printer.
   for (const id of [1, 4]) await expect(card(id)).toContainText('PDF to a folder');
   const keys = new Keys(page);
   for (const id of [4, 6]) {
@@ -114,7 +113,6 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await go(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.sell-button')).toBeDisabled();
-  // The console answers with text, at once.
   await go(page, 'Console');
   expect(await runInConsole(page, 'buy 1')).toContain('buy: no_majority: nothing was sold');
   expect(await runInConsole(page, 'show')).toContain('last known, not confirmed');
@@ -164,13 +162,13 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
   await expect(eventTile(loser, 'final')).toBeDisabled();
 });
 
-test('the next event is sold first, and a past one only after a manager has reopened it', async ({ one }) => {
+test('the next event is sold first, and a past one only after a manager has reopened it', async ({ soloSite }) => {
   const inHours = (hours: number) => `${new Date(Date.now() + hours * 3_600_000).toISOString().slice(0, 19)}Z`;
-  await one.editSite((site) => {
+  await soloSite.editSite((site) => {
     const match = (id: string, name: string, hours: number) => ({ ...site.events[0]!, id, name, starts: inHours(hours) });
     return { ...site, events: [match('last', 'Last match', -7 * 24), match('next', 'Next match', 50), match('tonight', 'Tonight', -0.5)] };
   });
-  const { page } = await openAlone(one);
+  const { page } = await openSoloKiosk(soloSite);
   const names = page.locator('.event .event-name');
   await expect(names).toHaveText(['Tonight', 'Next match']);
   await expect(page.locator('.event').first()).toHaveAttribute('aria-pressed', 'true');
@@ -192,11 +190,11 @@ test('the next event is sold first, and a past one only after a manager has reop
   expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ event: 'next' });
 });
 
-test('if too few tickets are left, the rest is offered and sold with one click', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('if too few tickets are left, the rest is offered and sold with one click', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await sellAndDismiss(page, 8, 'final');
   await eventTile(page, 'final').click();
-  // The second click once crashed the page.
+  // Regression test: the second click used to crash the page.
   await page.getByRole('button', { name: '2', exact: true }).click();
   await sell(page, 5);
   await expect(result(page)).toHaveAttribute('data-state', 'refused');
@@ -205,8 +203,9 @@ test('if too few tickets are left, the rest is offered and sold with one click',
   await expect(result(page)).toContainText('Tickets 9-10');
 });
 
-const CHECKING = 'a sale without an answer is "checking", also after a reload and a crash of the page, until the answer arrives (S19)';
-test(CHECKING, onlyInElectron('it crashes the page, which the main process then loads again'), async ({ cluster }) => {
+const CHECKING_TITLE =
+  'a sale without an answer is "checking", also after a reload and a crash of the page, until the answer arrives (S19)';
+test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process then loads again'), async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await cluster.makeLeader(1);
   const others = [2, 3];
@@ -230,35 +229,35 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
         webContents.forcefullyCrashRenderer();
       }),
   );
-  const shows = (selector: string, property = 'textContent') => runInPage(app, `document.querySelector('${selector}')?.${property}`);
-  await expect.poll(() => shows('[data-testid="result"]', 'dataset.state')).toBe('checking');
-  await expect.poll(() => shows('.till-amount')).toBe('$36.00');
+  const readElement = (selector: string, property = 'textContent') => runInPage(app, `document.querySelector('${selector}')?.${property}`);
+  await expect.poll(() => readElement('[data-testid="result"]', 'dataset.state')).toBe('checking');
+  await expect.poll(() => readElement('.till-amount')).toBe('$36.00');
   for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect.poll(() => shows('dialog[open]')).toMatch(/Sale \d+\.\d+ · 4 tickets/);
-  await expect.poll(() => shows('.event')).toContain('96 of 100 left');
-  await expect.poll(() => shows('[data-testid="cart"]')).toContain('3 × Adult');
+  await expect.poll(() => readElement('dialog[open]')).toMatch(/Sale \d+\.\d+ · 4 tickets/);
+  await expect.poll(() => readElement('.event')).toContain('96 of 100 left');
+  await expect.poll(() => readElement('[data-testid="cart"]')).toContain('3 × Adult');
 });
 
-test('printed tickets are readable, and their code is signed by the site', async ({ one }) => {
-  const why = whyNoPdfTools();
-  test.skip(why !== null, why ?? '');
-  const { page } = await openAlone(one);
+test('printed tickets are readable, and their code is signed by the site', async ({ soloSite }) => {
+  const skipReason = whyNoPdfTools();
+  test.skip(skipReason !== null, skipReason ?? '');
+  const { page } = await openSoloKiosk(soloSite);
   await sell(page, 3, 'match');
   const dialog = printDialog(page);
-  const folder = path.join(one.data(1), 'tickets');
+  const folder = path.join(soloSite.data(1), 'tickets');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   const [tickets = ''] = await readdir(folder);
-  const words = await readText(path.join(folder, tickets));
-  for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'operator']) expect(words).toContain(part);
+  const ticketText = await readText(path.join(folder, tickets));
+  for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'operator']) expect(ticketText).toContain(part);
   // The dialog still shows what was printed, not the next copy.
   const picture = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
   await expect(dialog.getByText('Printed', { exact: true })).toHaveCount(3);
   expect(await picture()).not.toContain('COPY');
-  const ofSale = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number) };
-  const expected = [1, 2, 3].map((number) => ({ ...ofSale, number }));
+  const saleFields = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number) };
+  const expected = [1, 2, 3].map((number) => ({ ...saleFields, number }));
   const codes = await scanCodes(path.join(folder, tickets));
-  expect(await Promise.all([...codes].map((code) => verifyCode(code, one.siteFile)))).toEqual(expect.arrayContaining(expected));
+  expect(await Promise.all([...codes].map((code) => verifyCode(code, soloSite.siteFile)))).toEqual(expect.arrayContaining(expected));
   // An A4 sheet has the same codes, and says that these are copies.
   await dialog.getByLabel('Paper').selectOption({ label: 'A4' });
   await dialog.getByRole('button', { name: 'Print copies' }).click();
@@ -266,24 +265,23 @@ test('printed tickets are readable, and their code is signed by the site', async
   const sheet = (await readdir(folder)).find((name) => name.endsWith('.pdf') && name !== tickets)!;
   expect(await readText(path.join(folder, sheet))).toContain('COPY 1');
   expect(await picture()).toContain('COPY 1');
-  // A receipt also has one original.
   await dialog.getByLabel('Paper').selectOption({ label: 'Tickets' });
   const receipts: string[] = [];
   for (const button of ['Receipt', 'Receipt, copy 1', 'Receipt, copy 2']) {
     await dialog.getByRole('button', { name: button, exact: true }).click();
-    const seen = new Set(receipts);
-    const fresh = async () => (await readdir(folder)).filter((name) => /^receipt-.*\.pdf$/.test(name) && !seen.has(name));
-    await expect.poll(fresh).toHaveLength(1);
-    receipts.push(...(await fresh()));
+    const knownFiles = new Set(receipts);
+    const listNewFiles = async () => (await readdir(folder)).filter((name) => /^receipt-.*\.pdf$/.test(name) && !knownFiles.has(name));
+    await expect.poll(listNewFiles).toHaveLength(1);
+    receipts.push(...(await listNewFiles()));
   }
-  const said = await Promise.all(receipts.map((name) => readText(path.join(folder, name))));
-  expect(said.map((text) => /COPY \d+/.exec(text)?.[0] ?? 'original')).toEqual(['original', 'COPY 1', 'COPY 2']);
-  for (const text of said) expect(text).toContain('$36.00');
+  const receiptTexts = await Promise.all(receipts.map((name) => readText(path.join(folder, name))));
+  expect(receiptTexts.map((text) => /COPY \d+/.exec(text)?.[0] ?? 'original')).toEqual(['original', 'COPY 1', 'COPY 2']);
+  for (const text of receiptTexts) expect(text).toContain('$36.00');
   expect([...(await scanCodes(path.join(folder, sheet)))].sort()).toEqual([...codes].sort());
 });
 
-test('keys work as soon as the screen is visible', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('keys work as soon as the screen is visible', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   await page.addInitScript(() => {
     const observer = new MutationObserver(() => {
       if (document.querySelector('.event') === null) return;

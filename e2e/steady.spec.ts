@@ -6,22 +6,22 @@ import {
   createManager,
   eventTile,
   go,
-  openAlone,
   openShift,
+  openSoloKiosk,
   resize,
   result,
   sellAndDismiss,
   signIn,
   signOut,
 } from './helpers/clerk';
-import { SIZES, tidy } from './helpers/looks';
+import { expectTidy, SIZES } from './helpers/looks';
 
-/** Nothing on the Sell screen moves, so that a touch never lands on another key; and all that a sale needs is on screen. */
+/** Checks that the layout of the Sell screen never shifts, and that everything a sale needs is visible. */
 
 test.use({ site: SEASON });
 
-/** The places of all keys, of Sell, and of what lies around them. */
-function places(page: Page): Promise<readonly string[]> {
+/** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
+function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const parts = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .till-amount, .sell-button';
     return [...document.querySelectorAll(parts)].map((part) => {
@@ -33,14 +33,19 @@ function places(page: Page): Promise<readonly string[]> {
   });
 }
 
-/** What can't be seen without scrolling. */
-function hidden(page: Page): Promise<readonly string[]> {
+/** Returns the controls that are not visible without scrolling. */
+function findHidden(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const isSeen = (part: Element) => {
+    const isVisible = (part: Element) => {
       const { x, y, right, bottom } = part.getBoundingClientRect();
-      const seen = document.elementFromPoint((x + right) / 2, bottom - 3);
+      const topElement = document.elementFromPoint((x + right) / 2, bottom - 3);
       return (
-        x >= 0 && y >= 0 && right <= innerWidth && bottom <= innerHeight && seen !== null && (part.contains(seen) || seen.contains(part))
+        x >= 0 &&
+        y >= 0 &&
+        right <= innerWidth &&
+        bottom <= innerHeight &&
+        topElement !== null &&
+        (part.contains(topElement) || topElement.contains(part))
       );
     };
     const parts = [
@@ -54,15 +59,15 @@ function hidden(page: Page): Promise<readonly string[]> {
       '.result .button',
     ];
     const lines = [...document.querySelectorAll('.cart-text')];
-    const unread = lines.filter(isSeen).length < Math.min(4, lines.length) ? ['cart lines'] : [];
-    return [...parts.filter((name) => ![...document.querySelectorAll(name)].every(isSeen)), ...unread];
+    const hiddenLines = lines.filter(isVisible).length < Math.min(4, lines.length) ? ['cart lines'] : [];
+    return [...parts.filter((name) => ![...document.querySelectorAll(name)].every(isVisible)), ...hiddenLines];
   });
 }
 
 test('keys, cart, payment and Sell keep their places, whatever happens, and are on screen at every size', async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
-  const first = new Map<string, readonly string[]>();
-  const steady = async (when: string) => {
+  const initialLayouts = new Map<string, readonly string[]>();
+  const expectSteady = async (when: string) => {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
       // As if the window had opened at this size.
@@ -71,18 +76,18 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
         document.querySelector('.cart')?.scrollTo(0, 0);
       });
       const size = `${width}x${height}`;
-      const now = await places(page);
-      if (!first.has(size)) first.set(size, now);
-      expect.soft(now, `${when}, ${size}`).toEqual(first.get(size));
-      expect.soft(when === 'all events are over' ? [] : await hidden(page), `hidden: ${when}, ${size}`).toEqual([]);
+      const layout = await readLayout(page);
+      if (!initialLayouts.has(size)) initialLayouts.set(size, layout);
+      expect.soft(layout, `${when}, ${size}`).toEqual(initialLayouts.get(size));
+      expect.soft(when === 'all events are over' ? [] : await findHidden(page), `hidden: ${when}, ${size}`).toEqual([]);
     }
     await resize(app, page, 1366, 768);
   };
-  const alter = (event: string, what: object) => execute(page, { op: 'event', action: { kind: 'change', event, ...what } });
+  const changeEvent = (event: string, fields: object) => execute(page, { op: 'event', action: { kind: 'change', event, ...fields } });
 
-  await steady('a new site');
+  await expectSteady('a new site');
   await createManager(page, 'Maria Lopez', '4711');
-  await steady('no shift');
+  await expectSteady('no shift');
   await openShift(page, 10_000);
   await go(page, 'Sell');
   for (let line = 0; line < 10; line += 1) {
@@ -91,9 +96,9 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     await page.locator('.categories .choice').nth(category).click();
     await page.getByRole('button', { name: '2', exact: true }).click();
     await expect(page.locator('.cart-line')).toHaveCount(line + 1);
-    if ([1, 4, 10].includes(line + 1)) await steady(`${line + 1} lines`);
+    if ([1, 4, 10].includes(line + 1)) await expectSteady(`${line + 1} lines`);
   }
-  // The next line slides under the finger, and stays.
+  // A double tap removes only one line, although the next line moves under the finger.
   await page.locator('.cart-line .icon-button').first().dblclick();
   await expect(page.locator('.cart-line')).toHaveCount(9);
   await page.keyboard.press('Escape');
@@ -102,38 +107,38 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     await sellAndDismiss(page, 1, 'UCLA');
     await expect(page.getByTestId('open-sales')).toContainText(`${sales} not printed`);
   }
-  await steady('not printed');
+  await expectSteady('not printed');
 
   await cluster.end(3);
   await expect(page.getByTestId('majority-bar')).toContainText('2 of 3 kiosks');
   await cluster.selling(1);
-  await steady('a kiosk has died');
+  await expectSteady('a kiosk has died');
   await page.getByRole('button', { name: '4', exact: true }).click();
   await cluster.stallAtNextAction(1, [2]);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
-  await steady('checking');
+  await expectSteady('checking');
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
-  await steady('no majority');
+  await expectSteady('no majority');
   cluster.signal(2, 'SIGCONT');
   await cluster.selling(1);
   await page.getByRole('button', { name: 'Later' }).click();
-  await steady('the majority is back');
+  await expectSteady('the majority is back');
 
   const { events } = await call(page, 'view');
-  const sold = events.find((event) => event.sold > 0)!;
-  await alter(sold.id, { capacity: sold.sold });
+  const soldEvent = events.find((event) => event.sold > 0)!;
+  await changeEvent(soldEvent.id, { capacity: soldEvent.sold });
   await expect(eventTile(page, 'UCLA')).toContainText('Sold out');
-  await steady('sold out');
-  for (const { id } of events) await alter(id, { starts: '2020-11-28T19:00:00-08:00' });
+  await expectSteady('sold out');
+  for (const { id } of events) await changeEvent(id, { starts: '2020-11-28T19:00:00-08:00' });
   await expect(page.getByText('All events are over')).toBeVisible();
   // The last customer may still wait for the change.
   await expect(result(page)).toContainText('Sold');
-  await steady('all events are over');
+  await expectSteady('all events are over');
 });
 
-/** The largest letters that can be seen, and how much of the change is covered by a dialog. */
-function change(page: Page) {
+/** Reports whether the change due has the largest font on screen, is fully visible, and is covered by a dialog. */
+function measureChangeDue(page: Page) {
   return page.evaluate(() => {
     const size = (part: Element) => Number.parseFloat(getComputedStyle(part).fontSize);
     const amount = document.querySelector('.result-change strong')!;
@@ -148,13 +153,13 @@ function change(page: Page) {
   });
 }
 
-test('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ one }) => {
-  const { app, page } = await openAlone(one);
+test('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ soloSite }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   await createManager(page, 'Maria Lopez', '4711');
   await addClerk(page, 'Tom Fischer', '0815', ['Sell']);
   await signOut(page, 'Maria Lopez');
   await signIn(page, 'Tom Fischer', '0815');
-  // The float is asked for within the first sale.
+  // The Sell screen asks for the float before the first sale.
   await page.getByRole('button', { name: 'Open a shift' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -166,13 +171,12 @@ test('three touches sell and print a ticket, the change is the largest on screen
     await page.getByRole('button', { name: '$20.00 received' }).click();
     await page.locator('.sell-button').click();
   };
-  // The tickets are shown first, beside the change.
   await touch();
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
   for (const [width, height] of SIZES) {
     await resize(app, page, width, height);
-    expect.soft(await change(page), `${width}x${height}`).toEqual({ largest: true, whole: true, covered: false });
-    await tidy(page, `print, ${width}x${height}`);
+    expect.soft(await measureChangeDue(page), `${width}x${height}`).toEqual({ largest: true, whole: true, covered: false });
+    await expectTidy(page, `print, ${width}x${height}`);
   }
   await page.getByRole('button', { name: 'Later' }).click();
   await expect(result(page)).toContainText('Not printed');
@@ -201,7 +205,7 @@ test('a touch on Sell during a change of leader waits, and sells once', async ({
   cluster.signal(leader, 'SIGSTOP');
   await page.locator('.sell-button').click();
   await expect(result(page)).toContainText('Tickets 1-3');
-  // The old leader may have the first try. It does not count again.
+  // The old leader may still hold the first attempt, which must not sell a second time.
   cluster.signal(leader, 'SIGCONT');
   await expect(page.getByTestId('majority-bar')).toContainText('3 of 3 kiosks');
   await expect(eventTile(page, 'UCLA')).toContainText('1,197 of 1,200 left');

@@ -1,10 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { BY_HAND, go, openAlone, resize, result, sell, sellAndDismiss } from './helpers/clerk';
-import { cleanInThemes, SIZES } from './helpers/looks';
-
-/** What a kiosk brings along for a bare touchscreen: a keyboard, sounds and a font. */
+import { go, HUMAN_PACE, openSoloKiosk, resize, result, sell, sellAndDismiss } from './helpers/clerk';
+import { checkThemes, SIZES } from './helpers/looks';
 
 async function tap(target: Locator): Promise<void> {
   const { x, y, width, height } = (await target.boundingBox())!;
@@ -22,8 +20,8 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const name of keys) await tap(keyboard(page).getByRole('button', { name, exact: true }));
 }
 
-test('a finger is enough to type, and the on-screen keyboard gives way to a real one', async ({ one }, info) => {
-  const { app, page } = await openAlone(one);
+test('a finger is enough to type, and the on-screen keyboard gives way to a real one', async ({ soloSite }, info) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   await go(page, 'Holds');
   await tap(page.getByRole('button', { name: 'Hold tickets' }));
   const name = page.getByLabel('Name');
@@ -31,7 +29,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await press(page, ...'Zox', 'Delete', 'àé', 'ë', 'Space', ...'Mc', 'Shift key', ...'Coy');
   await expect(name).toHaveValue('Zoë McCoy');
   await page.screenshot({ path: info.outputPath('keyboard.png') });
-  await cleanInThemes(page, 'keyboard');
+  await checkThemes(page, 'keyboard');
   for (const [width, height] of SIZES) {
     await resize(app, page, width, height);
     const { y: top } = (await keyboard(page).boundingBox())!;
@@ -45,12 +43,12 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await press(page, 'Enter', '4', 'Enter', 'Delete', 'Day: later', 'Hour: earlier', 'Minutes: later');
   await expect(page.getByLabel('Quantity')).toHaveValue('4');
   await expect(page.getByLabel('Until')).toHaveValue(/T18:05$/);
-  await cleanInThemes(page, 'date keys');
+  await checkThemes(page, 'date keys');
   await tap(hold);
   await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy' })).toBeVisible();
   await expect(keyboard(page)).toBeHidden();
 
-  // Some touchscreens pose as a mouse.
+  // Some touchscreens report themselves as a mouse.
   await go(page, 'Console');
   const command = page.getByRole('textbox', { name: 'Command' });
   await command.click();
@@ -58,47 +56,49 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(page.getByRole('log')).toContainText('sold tickets');
   await command.click();
   await expect(keyboard(page)).toBeVisible();
-  await page.keyboard.type('show', { delay: 2 * BY_HAND.delay });
+  await page.keyboard.type('show', { delay: 2 * HUMAN_PACE.delay });
   await command.click();
   await expect(keyboard(page)).toBeHidden();
   await tap(command);
   await expect(keyboard(page)).toBeVisible();
 });
 
-test('a sale, a refusal and a wrong ticket each have a sound of their own, until sounds are turned off', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('a sale, a refusal and a wrong ticket each have a sound of their own, until sounds are turned off', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   const notes = await page.evaluateHandle(() => {
-    const played: number[] = [];
+    const frequencies: number[] = [];
     const { start } = OscillatorNode.prototype;
     OscillatorNode.prototype.start = function (when) {
-      played.push(this.frequency.value);
+      frequencies.push(this.frequency.value);
       start.call(this, when);
     };
-    return played;
+    return frequencies;
   });
-  const heard = () => notes.evaluate((played) => played.splice(0));
+  const takeNotes = () => notes.evaluate((frequencies) => frequencies.splice(0));
   await sellAndDismiss(page, 1);
-  await expect.poll(heard).toEqual([660, 880]);
+  await expect.poll(takeNotes).toEqual([660, 880]);
   await execute(page, { op: 'buy', items: [{ event: 'final', n: 1 }] });
   await sell(page, 10, 'final');
-  await expect.poll(heard).toEqual([330, 220]);
+  await expect.poll(takeNotes).toEqual([330, 220]);
   await go(page, 'Gate');
   await page.getByRole('textbox').fill('4006381333931');
   await page.keyboard.press('Enter');
-  await expect.poll(heard).toEqual([620, 440, 620, 440]);
+  await expect.poll(takeNotes).toEqual([620, 440, 620, 440]);
   await page.getByRole('button', { name: 'Language and appearance' }).click();
   await page.getByText('Off', { exact: true }).click();
   await page.getByRole('button', { name: 'Done' }).click();
   await go(page, 'Sell');
   await sellAndDismiss(page, 1);
   await expect(result(page)).toContainText('Sold');
-  expect(await heard()).toEqual([]);
+  expect(await takeNotes()).toEqual([]);
 });
 
-test('amounts are set in the bundled font, with digits of equal width', async ({ one }) => {
-  const { page } = await openAlone(one);
-  const loaded = await page.evaluate(() => [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family));
-  expect(loaded.join()).toContain('Inter Variable');
+test('amounts are set in the bundled font, with digits of equal width', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
+  const fontFamilies = await page.evaluate(() =>
+    [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family),
+  );
+  expect(fontFamilies.join()).toContain('Inter Variable');
   const amount = page.locator('.till-amount');
   await expect(amount).toHaveCSS('font-family', /^"Inter Variable"/);
   const widthOf = async (n: string, total: string) => {

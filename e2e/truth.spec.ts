@@ -21,16 +21,16 @@ import {
   sellAndDismiss,
 } from './helpers/clerk';
 import { Keys } from './helpers/keys';
-import { expectAccessible, tidy } from './helpers/looks';
+import { expectAccessible, expectTidy } from './helpers/looks';
 import { pdfsIn } from './helpers/paper';
 
-/** What the window shows while an outcome is unknown, and afterwards; and what it offers after data or members were lost. */
+/** Checks what the window shows while an outcome is unknown and afterwards, and what it offers after data or members are lost. */
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
 const OTHERS = [2, 3];
 
-function strip(page: Page) {
+function statusStrip(page: Page) {
   return page.getByTestId('open-sales');
 }
 
@@ -38,10 +38,9 @@ function printedFiles(cluster: Cluster): Promise<readonly string[]> {
   return pdfsIn(path.join(cluster.data(1), 'tickets'));
 }
 
-/** Earlier sales, some voided and some printed. The log knows their state. */
-async function tradeBefore(page: Page): Promise<void> {
-  const voided = (await execute(page, { op: 'buy', items: [{ n: 2 }] })) as BuyResponse;
-  expect(await execute(page, { op: 'void', sale: voided.sale })).toMatchObject({ ok: true });
+async function makeEarlierSales(page: Page): Promise<void> {
+  const voidedSale = (await execute(page, { op: 'buy', items: [{ n: 2 }] })) as BuyResponse;
+  expect(await execute(page, { op: 'void', sale: voidedSale.sale })).toMatchObject({ ok: true });
   const { sale, event, tickets: numbers } = (await execute(page, { op: 'buy', items: [{ n: 1 }] })) as BuyResponse;
   const tickets = numbers.map((number) => ({ event, number }));
   for (const op of ['print', 'confirm'] as const) expect(await execute(page, { op, sale, tickets })).toMatchObject({ ok: true });
@@ -83,16 +82,16 @@ async function printOriginals(page: Page): Promise<void> {
   await expect(printDialog(page)).not.toContainText('COPY');
   await print(page);
   await closeFinished(messages);
-  await expect(strip(page)).toBeHidden();
+  await expect(statusStrip(page)).toBeHidden();
 }
 
 for (const seller of ['follower', 'leader'] as const) {
   test(`S19: a sale in progress survives a crash of its kiosk, a ${seller}: checking after the restart, then sold, and printed once`, async ({
     cluster,
   }) => {
-    await sellDuringStall(cluster, seller, tradeBefore);
+    await sellDuringStall(cluster, seller, makeEarlierSales);
     const { page } = await cluster.restart(1);
-    await expect(strip(page)).toContainText('1 action is being checked');
+    await expect(statusStrip(page)).toContainText('1 action is being checked');
     const dialog = await openMessages(page);
     // Only that one. The kiosk's own log has the outcome of the earlier ones.
     const row = dialog.getByTestId('delayed-action');
@@ -100,7 +99,7 @@ for (const seller of ['follower', 'leader'] as const) {
     await expect(row).toContainText('4 × match, Adult');
     await expect(dialog.getByTestId('unprinted-sale')).toHaveCount(0);
     await expect(row).toContainText('not known yet');
-    // Only the log can end it.
+    // The row stays in this state until the log decides.
     await expect(row).toHaveAttribute('data-state', 'checking');
     resume(cluster);
     await cluster.selling(1);
@@ -111,7 +110,7 @@ for (const seller of ['follower', 'leader'] as const) {
     await print(page);
     await row.getByRole('button', { name: 'OK' }).click();
     await closeFinished(dialog);
-    await expect(strip(page)).toBeHidden();
+    await expect(statusStrip(page)).toBeHidden();
     await expect(eventTile(page, 'match')).toContainText('95 of 100 left');
     expect(await printedFiles(cluster)).toHaveLength(1);
   });
@@ -124,11 +123,10 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   await result(page).getByRole('button', { name: 'Cancel this sale' }).click();
   await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
   await expect(result(page)).toContainText('may still count');
-  // The cancel survives a reload and a power cut.
   await page.reload();
   await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
-  const { page: again } = await cluster.restart(1);
-  const dialog = await openMessages(again);
+  const { page: reopenedPage } = await cluster.restart(1);
+  const dialog = await openMessages(reopenedPage);
   const row = dialog.getByTestId('delayed-action');
   await expect(row).toHaveAttribute('data-state', 'cancelling');
   resume(cluster);
@@ -136,7 +134,7 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   await expect(row).toContainText(/nothing was sold/i);
   await row.getByRole('button', { name: 'OK' }).click();
   await closeFinished(dialog);
-  await expect(eventTile(again, 'match')).toContainText('100 of 100 left');
+  await expect(eventTile(reopenedPage, 'match')).toContainText('100 of 100 left');
   expect(await cluster.askUntilOk(2, { op: 'buy', id: 'elsewhere', items: [{ n: 4 }] })).toMatchObject({ tickets: [1, 2, 3, 4] });
   expect(await printedFiles(cluster)).toEqual([]);
 });
@@ -160,7 +158,7 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   await sellAndDismiss(cluster.page(1), 2);
   await sellAndDismiss(other, 1);
   const { page } = await cluster.restart(1);
-  await expect(strip(page)).toContainText('1 sale is not printed');
+  await expect(statusStrip(page)).toContainText('1 sale is not printed');
   await cluster.selling(1);
   await go(other, 'Log');
   const rows = other.locator('.log-row');
@@ -183,7 +181,7 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
   const first = (await cluster.openSite(1)).page;
   await sellAndFailToPrint(cluster);
   await press(first, 'Later');
-  await expect(strip(first)).toContainText('1 sale is not printed');
+  await expect(statusStrip(first)).toContainText('1 sale is not printed');
   await cluster.close(1);
   await rm(path.join(cluster.data(1), 'tickets'));
   const { page } = await cluster.open(1);
@@ -196,13 +194,13 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await cluster.openSite(1, 2);
   await sellAndFailToPrint(cluster);
   await cluster.close(1);
-  await expect(strip(cluster.page(2))).toContainText('1 sale from an offline kiosk is not printed');
+  await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an offline kiosk is not printed');
   await cluster.selling(2);
   await printOriginals(cluster.page(2));
   // The print is confirmed in the log, so no kiosk asks about it any more.
   const { page } = await cluster.open(1);
   await cluster.selling(1);
-  await expect(strip(page)).toBeHidden();
+  await expect(statusStrip(page)).toBeHidden();
 });
 
 test('S14: a kiosk that lost its data says so, does not vote, and is readmitted from the messages', async ({ cluster }) => {
@@ -248,11 +246,11 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
   await expect(history.first()).toContainText(`Remove kiosk ${leader}Members 1 ${next}`);
   await expect(history.last()).toContainText('The site was opened');
-  const removed = cluster.page(leader);
-  await expect(removed.getByRole('alert')).toContainText('This kiosk was removed from the site');
-  await expect(removed.getByRole('alert')).toContainText(/at slot \d+/);
-  await expect(removed.getByTestId('majority-bar')).toContainText('no longer part of the site');
-  await expect(removed.locator('.sell-button')).toBeDisabled();
+  const removedPage = cluster.page(leader);
+  await expect(removedPage.getByRole('alert')).toContainText('This kiosk was removed from the site');
+  await expect(removedPage.getByRole('alert')).toContainText(/at slot \d+/);
+  await expect(removedPage.getByTestId('majority-bar')).toContainText('no longer part of the site');
+  await expect(removedPage.locator('.sell-button')).toBeDisabled();
   await go(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
 });
@@ -283,7 +281,6 @@ test('S12: a failing disk stops the kiosk with a message, and the others continu
   await rename(journal, `${journal}.away`);
   await sellAndDismiss(cluster.page(1), 1);
   await expect(page.getByRole('alert')).toContainText('This kiosk has stopped');
-  // With a code to tell on the phone.
   await expect(page.getByRole('alert')).toContainText(/Kiosk 2 · code \w+$/);
   await expect(page.getByTestId('majority-bar')).toContainText('restart this kiosk');
   await expect(page.locator('.sell-button')).toBeDisabled();
@@ -340,11 +337,11 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
 }, info) => {
   await sellDuringStall(cluster, 'follower');
   const { app, page } = await cluster.restart(1);
-  await expect(strip(page)).toBeVisible();
+  await expect(statusStrip(page)).toBeVisible();
   const checkLayout = async (name: string, check?: (height: number) => Promise<void>) => {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
-      await tidy(page, `${name}, ${width}x${height}`);
+      await expectTidy(page, `${name}, ${width}x${height}`);
       await check?.(height);
     }
     // The theme follows the system here.
@@ -364,7 +361,7 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
   resume(cluster);
   await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused');
   await page.keyboard.press('Escape');
-  await expect(strip(page)).toContainText('1 delayed action has finished');
+  await expect(statusStrip(page)).toContainText('1 delayed action has finished');
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
   await cluster.selling(1);
   await sellAndDismiss(page, 2);

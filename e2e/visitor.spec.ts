@@ -9,9 +9,9 @@ import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { execute } from './helpers/api';
 import { result, sell } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import { checkThemes, expectTidy } from './helpers/looks';
 
-/** The real `npm start`, as somebody sees it who has only read the assignment. */
+/** Runs the real `npm start`, as a first-time visitor would. */
 
 const REAL_WINDOWS = onlyInElectron('it is about the windows of npm start');
 
@@ -65,17 +65,16 @@ async function expectSideBySide(pages: readonly Page[], width: number, zoom: num
       .poll(() => page.evaluate(() => [screenX, outerWidth, devicePixelRatio]))
       .toEqual([index * width, width, expect.closeTo(zoom)]);
     for (const button of await page.locator('.tab, .demo-bar button').all()) await expect(button).toBeInViewport({ ratio: 0.99 });
-    await tidy(page, `window ${index + 1}`);
+    await expectTidy(page, `window ${index + 1}`);
   }
 }
 
-/** Saves one picture of windows that are side by side. */
 async function savePicture(pages: readonly Page[], file: string): Promise<void> {
   const shots: string[] = [];
   // Playwright's own screenshots ignore the zoom.
   for (const page of pages) shots.push((await (await page.context().newCDPSession(page)).send('Page.captureScreenshot')).data);
-  const picture = await pages[0]!.evaluate(async (all) => {
-    const images = all.map((shot) => Object.assign(new Image(), { src: `data:image/png;base64,${shot}` }));
+  const picture = await pages[0]!.evaluate(async (encodedImages) => {
+    const images = encodedImages.map((shot) => Object.assign(new Image(), { src: `data:image/png;base64,${shot}` }));
     await Promise.all(images.map((image) => image.decode()));
     const gap = 8;
     const { width, height } = images[0]!;
@@ -99,10 +98,10 @@ test(
     await expect(show.locator('.log-state')).toContainText('1,198 of 1,200 left');
     const dialog = buy.getByRole('dialog');
     const print = dialog.getByRole('button', { name: 'Print', exact: true });
-    const place = await print.boundingBox();
+    const printBox = await print.boundingBox();
     await print.click();
     await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
-    expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(place);
+    expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(printBox);
     // A touch beside the finished dialog is not lost.
     const next = buy.locator('.event').nth(1);
     await next.click({ force: true });
@@ -111,40 +110,40 @@ test(
     await buy.locator('.event').first().click();
     await expect(result(buy).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
     await savePicture(pages, info.outputPath('start.png'));
-    await cleanInThemes(kiosks, 'the demo');
+    await checkThemes(kiosks, 'the demo');
 
-    const news = kiosks.getByRole('region', { name: 'Latest activity' });
+    const activity = kiosks.getByRole('region', { name: 'Latest activity' });
     await execute(show, { op: 'change', change: 'leader', kiosk: 2 });
-    await expect(news).toContainText('Kiosk 2 leads');
+    await expect(activity).toContainText('Kiosk 2 leads');
     await step(show, 'Crash').click();
-    await cleanInThemes(show, 'crash');
+    await checkThemes(show, 'crash');
     // The page dies before it can answer.
     await show
       .getByRole('button', { name: 'Crash', exact: true })
       .click()
       .catch(() => undefined);
-    await expect(news).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
+    await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
     await sell(buy, 1);
     await expect(result(buy)).toContainText('Ticket 3');
     await step(kiosks, 'Restart').click();
-    const back = await windowOf(2);
-    await expect(back.locator('.log-state')).toContainText('1,197 of 1,200 left');
+    const restartedPage = await windowOf(2);
+    await expect(restartedPage.locator('.log-state')).toContainText('1,197 of 1,200 left');
 
-    await execute(back, { op: 'change', change: 'leader', kiosk: 1 });
+    await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
     await step(buy, 'Unplug').click();
-    await expect(back.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
+    await expect(restartedPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
     await expect(buy.locator('.event').first()).toContainText('None left here');
     await next.click();
     await sell(buy, 1);
     await expect(result(buy)).toContainText('not yet reported');
-    await savePicture([buy, back, kiosks], info.outputPath('unplugged.png'));
+    await savePicture([buy, restartedPage, kiosks], info.outputPath('unplugged.png'));
     await step(buy, 'Plug in').click();
-    await expect(back.locator('.log-row').filter({ hasText: /1 sale reported/i })).toBeVisible();
+    await expect(restartedPage.locator('.log-row').filter({ hasText: /1 sale reported/i })).toBeVisible();
 
     const add = kiosks.getByRole('button', { name: 'Add kiosk 4' });
     await expect(add).toBeInViewport({ ratio: 0.99 });
     await add.click();
-    await expect(news).toContainText('Kiosk 4 joined', { timeout: START_MS });
+    await expect(activity).toContainText('Kiosk 4 joined', { timeout: START_MS });
     const fourth = await windowOf(4);
     await sell(fourth, 1);
     await expect(result(fourth)).toContainText('Ticket 4');

@@ -3,12 +3,12 @@ import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { runProgram } from './harness/process';
 import { call } from './helpers/api';
-import { BY_HAND, eventTile, go, openAlone, print, result, runInConsole, sellAndDismiss } from './helpers/clerk';
+import { eventTile, go, HUMAN_PACE, openSoloKiosk, print, result, runInConsole, sellAndDismiss } from './helpers/clerk';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
-test('the keyboard is enough to sell and print, but a scanner sells nothing; the console answers like the client', async ({ one }) => {
-  const { page } = await openAlone(one);
+test('the keyboard is enough to sell and print, but a scanner sells nothing; the console answers like the client', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
   for (const code of ['QK21A4', '0012345678905', '4A5']) {
     await page.keyboard.type(code);
     await page.keyboard.press('Enter');
@@ -17,8 +17,8 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   }
   // Keys that follow a scan this closely would count as part of it.
   await page.reload();
-  await one.selling(1);
-  await page.keyboard.type('12', BY_HAND);
+  await soloSite.selling(1);
+  await page.keyboard.type('12', HUMAN_PACE);
   await expect(page.getByTestId('quantity')).toHaveText('12');
   await page.keyboard.press('Enter');
   await expect(result(page)).toContainText('Tickets 1-12');
@@ -45,8 +45,8 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     'show',
     'nonsense',
   ]) {
-    const shown = await runInConsole(page, line);
-    expect(shown.trimEnd(), line).toBe((await one.client(1, line.split(' '), { json: false })).stdout.trimEnd());
+    const output = await runInConsole(page, line);
+    expect(output.trimEnd(), line).toBe((await soloSite.client(1, line.split(' '), { json: false })).stdout.trimEnd());
   }
   // Up brings back earlier lines without losing the current one. Tab completes a word.
   const field = page.getByRole('textbox', { name: 'Command' });
@@ -64,13 +64,12 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   await expect(field).toHaveValue('buy 1 match/adult ');
   await field.fill('st');
   await page.keyboard.press('Tab');
-  // Suggestions do not cover the last answer.
   await expect(page.getByRole('status').filter({ hasText: 'stop' })).toBeVisible();
   await expect(page.locator('.console-entry').last()).toBeInViewport();
 });
 
-const SLEPT = 'a leader that slept checks whether it still leads; a data folder has one window; an uncaught error ends the process';
-test(SLEPT, onlyInElectron('it is about the main process and its window'), async ({ cluster }) => {
+const RESUME_TITLE = 'a leader that slept checks whether it still leads; a data folder has one window; an uncaught error ends the process';
+test(RESUME_TITLE, onlyInElectron('it is about the main process and its window'), async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await cluster.makeLeader(1);
   const ballot = async () => (await call(page, 'view')).ballot;
@@ -79,8 +78,7 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
   await expect.poll(ballot).not.toBe(before);
   await cluster.selling(1);
 
-  // Starting the kiosk again shows the existing window.
-  const shown = app.evaluate(
+  const windowFocused = app.evaluate(
     ({ BrowserWindow }) =>
       new Promise<void>((resolve) => {
         const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
@@ -89,18 +87,18 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
   );
   const second = await cluster.startAgain(1);
   expect(second).toEqual({ status: 1, stderr: expect.stringContaining('is already open with the data folder') });
-  await shown;
+  await windowFocused;
   await sellAndDismiss(page, 1);
 
-  // By default Electron would continue.
+  // By default, Electron would keep running after an uncaught error.
   const ended = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await app.evaluate(() => void Promise.reject(new Error('nobody caught this'))).catch(() => undefined);
   expect(await ended).toBe(70);
 });
 
-const THREADS = 'a kiosk sells while the main thread is blocked, and an uncaught error in its own thread ends the process';
-test(THREADS, onlyInElectron('it is about the threads of the main process'), async ({ one }, info) => {
-  const { app } = await openAlone(one);
+const THREADS_TITLE = 'a kiosk sells while the main thread is blocked, and an uncaught error in its own thread ends the process';
+test(THREADS_TITLE, onlyInElectron('it is about the threads of the main process'), async ({ soloSite }, info) => {
+  const { app } = await openSoloKiosk(soloSite);
   const flag = info.outputPath('blocked');
   const blocked = app.evaluate((_electron, file) => {
     const fs = process.getBuiltinModule('node:fs');
@@ -108,7 +106,7 @@ test(THREADS, onlyInElectron('it is about the threads of the main process'), asy
     while (fs.existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
   }, flag);
   await expect.poll(() => existsSync(flag)).toBe(true);
-  expect(await one.ask(1, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
+  expect(await soloSite.ask(1, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
   rmSync(flag);
   await blocked;
 
@@ -117,8 +115,8 @@ test(THREADS, onlyInElectron('it is about the threads of the main process'), asy
   expect(await ended).toBe(70);
 });
 
-test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ one }) => {
-  const { app, page } = await openAlone(one);
+test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ soloSite }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
   await sellAndDismiss(page, 1);
   await page.reload();
   await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
@@ -131,7 +129,7 @@ test('exit in the console kills the process; a reloaded page connects to its kio
 });
 
 test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {
-  const renew = (...more: readonly string[]) => runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...more);
+  const renew = (...extraArgs: readonly string[]) => runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...extraArgs);
   await renew('--days', '30');
   await cluster.openSite(1, 2);
   const notice = (kiosk: number) => cluster.page(kiosk).getByTestId('certificate');

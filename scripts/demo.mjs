@@ -16,14 +16,13 @@ sells on alone, all return, and a fourth kiosk is added. Each step is explained,
   --fast           no pauses for reading
 `;
 
-/** The time limit of the whole demo. */
 const DEMO_MAX_MS = 240_000;
 
 async function main() {
   const { values } = parseOptions('npm run demo', HELP, { options: { pictures: { type: 'string' }, fast: { type: 'boolean' } } });
   const pictures = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : fromCaller(values.pictures);
-  const virtual = !hasDisplay();
-  await setup({ window: true, virtualDisplay: virtual });
+  const isHeadless = !hasDisplay();
+  await setup({ window: true, virtualDisplay: isHeadless });
   if (values.pictures === undefined) rmSync(pictures, { recursive: true, force: true });
   else if (existsSync(pictures) && readdirSync(pictures).length > 0)
     throw new SetupError(`${pictures} is not empty: choose another folder for the pictures`);
@@ -32,34 +31,34 @@ async function main() {
   const { runnerImport } = await import('vite');
   /** @type {{ module: typeof import('../e2e/demo') }} */
   const { module } = await runnerImport(path.join(ROOT, 'e2e', 'demo.ts'), { configFile: false });
-  const display = virtual ? await startDisplay() : null;
+  const display = isHeadless ? await startDisplay() : null;
   process.env = windowEnvironment(display);
   const demo = new module.Demo(pictures, values.fast === true);
-  if (virtual) log('There is no display, so the windows are on a virtual one. See the pictures.');
+  if (isHeadless) log('There is no display, so the windows are on a virtual one. See the pictures.');
   /** @type {Promise<void> | null} */
-  let ending = null;
-  const end = () => {
-    ending ??= demo.remove().then(() => display?.stop());
-    return ending;
+  let shutdown = null;
+  const stopAll = () => {
+    shutdown ??= demo.remove().then(() => display?.stop());
+    return shutdown;
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void end().then(() => process.exit(1)));
-  const limit = setTimeout(() => {
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll().then(() => process.exit(1)));
+  const timer = setTimeout(() => {
     log(`The demo took longer than ${DEMO_MAX_MS / 60_000} minutes, so it was stopped.`);
-    void end().then(() => process.exit(1));
+    void stopAll().then(() => process.exit(1));
   }, DEMO_MAX_MS);
-  const began = performance.now();
+  const startedAt = performance.now();
   try {
     await demo.play();
   } catch (error) {
     // The windows were closed because the demo is being ended.
-    if (ending !== null) return ending;
+    if (shutdown !== null) return shutdown;
     throw error;
   } finally {
-    clearTimeout(limit);
-    await end();
+    clearTimeout(timer);
+    await stopAll();
   }
   log(`
-The demo is over after ${Math.round((performance.now() - began) / 1_000)} s. All kiosks have stopped, and their site is deleted.
+The demo is over after ${Math.round((performance.now() - startedAt) / 1_000)} s. All kiosks have stopped, and their site is deleted.
 ${demo.picturesTaken} pictures of the windows are in ${pictures}`);
 }
 

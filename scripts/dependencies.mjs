@@ -6,16 +6,20 @@ import { resolveCommand } from './setup/processes.mjs';
 import { log } from './setup/report.mjs';
 
 /** Licences that are allowed in a program under MIT. Others need a decision. */
-const SHIPPED = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0', 'OFL-1.1'];
-/** Development tools. They don't ship. */
-const TOOLS = [...SHIPPED, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
+const SHIPPED_LICENCES = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0', 'OFL-1.1'];
+/** Licences that are allowed for development tools, which don't ship. */
+const TOOL_LICENCES = [...SHIPPED_LICENCES, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
 /** Packages whose manifest has no valid licence field. Their LICENSE files were read. @type {Record<string, string>} */
-const READ_BY_HAND = { '@seald-io/binary-search-tree': 'MIT', 'xmlhttprequest-ssl': 'MIT' };
+const LICENCE_OVERRIDES = { '@seald-io/binary-search-tree': 'MIT', 'xmlhttprequest-ssl': 'MIT' };
 const AUDIT_MS = 30_000;
 const AUDIT_BYTES_MAX = 64 * 1024 * 1024;
 const execute = promisify(execFile);
 
-/** Whether an SPDX expression allows one of these licences. @param {unknown} licence @param {readonly string[]} allowed */
+/**
+ * Whether an SPDX expression allows one of these licences.
+ * @param {unknown} licence
+ * @param {readonly string[]} allowed
+ */
 export function allows(licence, allowed) {
   const text = String(licence ?? '').replace(/[()]/g, '');
   return text.split(' OR ').some((choice) => choice.split(' AND ').every((part) => allowed.includes(part.trim())));
@@ -29,11 +33,12 @@ export function allows(licence, allowed) {
  */
 export function findProblems(manifest, lock, findLicence) {
   const problems = [];
-  const wanted = { ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies };
-  for (const [name, version] of Object.entries(wanted)) {
+  const declaredVersions = { ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies };
+  for (const [name, version] of Object.entries(declaredVersions)) {
     if (!/^\d+\.\d+\.\d+$/.test(version)) problems.push(`package.json: ${name} is "${version}", and has to name one version`);
-    const locked = lock.packages[`node_modules/${name}`]?.version;
-    if (locked !== version) problems.push(`${name} is ${version} in package.json and ${locked} in the lock file: run npm install`);
+    const lockedVersion = lock.packages[`node_modules/${name}`]?.version;
+    if (lockedVersion !== version)
+      problems.push(`${name} is ${version} in package.json and ${lockedVersion} in the lock file: run npm install`);
   }
   for (const [folder, entry] of Object.entries(lock.packages)) {
     if (folder === '') continue;
@@ -43,8 +48,8 @@ export function findProblems(manifest, lock, findLicence) {
     if (entry.resolved !== undefined && !/^https:/.test(entry.resolved)) problems.push(`${folder} comes from ${entry.resolved}`);
     if (entry.hasInstallScript && manifest.allowScripts?.[name] !== false)
       problems.push(`${folder} runs a script when it is installed: look at it, and say in allowScripts that it must not`);
-    const licence = entry.license ?? findLicence(folder) ?? READ_BY_HAND[name];
-    const allowed = entry.dev || entry.devOptional ? TOOLS : SHIPPED;
+    const licence = entry.license ?? findLicence(folder) ?? LICENCE_OVERRIDES[name];
+    const allowed = entry.dev || entry.devOptional ? TOOL_LICENCES : SHIPPED_LICENCES;
     if (!allows(licence, allowed))
       problems.push(`${folder} has the licence ${licence ?? 'that it does not name'}: it is not on the list of scripts/dependencies.mjs`);
   }
@@ -60,9 +65,9 @@ export function installedLicence(folder) {
   }
 }
 
-/** Ships although package.json lists it as a development tool. */
+/** Electron ships with the app, although package.json lists it as a development dependency. */
 const RUNTIME = 'electron';
-const SERIOUS = ['high', 'critical'];
+const FAILING_SEVERITIES = ['high', 'critical'];
 
 /**
  * An entry of `npm audit --json`.
@@ -82,14 +87,14 @@ export async function findVulnerabilities(lock, registry) {
     (error) => error,
   );
   /** @type {Record<string, Vulnerability> | undefined} */
-  const found = parseJson(stdout)?.vulnerabilities;
-  if (found === undefined) return null;
+  const vulnerabilities = parseJson(stdout)?.vulnerabilities;
+  if (vulnerabilities === undefined) return null;
   const problems = [];
-  for (const { name, severity, range, nodes, via } of Object.values(found)) {
+  for (const { name, severity, range, nodes, via } of Object.values(vulnerabilities)) {
     const ships = name === RUNTIME || nodes.some((folder) => !lock.packages[folder]?.dev && !lock.packages[folder]?.devOptional);
-    const why = via.map((cause) => (typeof cause === 'string' ? `by ${cause}` : `${cause.title}, ${cause.url}`)).join('; ');
-    const text = `${[name, range].filter(Boolean).join(' ')} has a vulnerability (${severity}: ${why})`;
-    if (ships && SERIOUS.includes(severity)) problems.push(`${text}: take a version that has none`);
+    const causes = via.map((cause) => (typeof cause === 'string' ? `by ${cause}` : `${cause.title}, ${cause.url}`)).join('; ');
+    const text = `${[name, range].filter(Boolean).join(' ')} has a vulnerability (${severity}: ${causes})`;
+    if (ships && FAILING_SEVERITIES.includes(severity)) problems.push(`${text}: take a version that has none`);
     else log(`${text}; ${ships ? 'it ships, but is not serious' : 'it does not ship'}`);
   }
   return problems;
@@ -107,9 +112,9 @@ function parseJson(text) {
 async function main() {
   const lock = readJson(path.join(ROOT, 'package-lock.json'));
   const problems = findProblems(readJson(path.join(ROOT, 'package.json')), lock, installedLicence);
-  const known = await findVulnerabilities(lock);
-  if (known === null) log('npm audit does not answer, so known vulnerabilities were not checked');
-  else problems.push(...known);
+  const vulnerabilityProblems = await findVulnerabilities(lock);
+  if (vulnerabilityProblems === null) log('npm audit does not answer, so known vulnerabilities were not checked');
+  else problems.push(...vulnerabilityProblems);
   for (const problem of problems) log(problem);
   if (problems.length === 0) log('every dependency is pinned, has a checksum and an allowed licence, and runs no script');
   return problems.length === 0 ? 0 : 1;

@@ -11,14 +11,14 @@ import { allows, findProblems, findVulnerabilities, installedLicence } from './d
 const root = path.resolve(import.meta.dirname, '..');
 const read = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
 /** These packages require a later Node but work on 20.19.0: Electron's download, and what the packager loads. */
-const TRIED = {
+const ENGINE_EXCEPTIONS = {
   'node_modules/electron': '>= 22.12.0',
   'node_modules/@electron/get': '>=22.12.0',
   'node_modules/@electron-internal/extract-zip': '>=22.12.0',
   'node_modules/@electron/rebuild': '>=22.12.0',
   'node_modules/node-abi': '>=22.12.0',
 };
-const SUM = `sha512-${'A'.repeat(86)}==`;
+const INTEGRITY = `sha512-${'A'.repeat(86)}==`;
 
 describe('what the project installs', () => {
   it('is pinned, has a checksum and an allowed licence, and runs no scripts', () => {
@@ -28,7 +28,7 @@ describe('what the project installs', () => {
   it('each exception is reported', () => {
     const lock = (entry: object) => ({
       lockfileVersion: 3,
-      packages: { '': {}, 'node_modules/a': { version: '1.0.0', integrity: SUM, license: 'MIT', ...entry } },
+      packages: { '': {}, 'node_modules/a': { version: '1.0.0', integrity: INTEGRITY, license: 'MIT', ...entry } },
     });
     const problems = (entry: object) => findProblems({ dependencies: { a: '1.0.0' } }, lock(entry), () => undefined);
     expect(problems({})).toEqual([]);
@@ -49,15 +49,15 @@ describe('what the project installs', () => {
   it('runs on the oldest Node that package.json allows', () => {
     const lowest = minVersion(read('package.json').engines.node)!;
     const packages = Object.entries<{ engines?: { node?: string } }>(read('package-lock.json').packages);
-    const later = packages.filter(([, { engines }]) => !satisfies(lowest, engines?.node ?? '*'));
-    expect(Object.fromEntries(later.map(([place, { engines }]) => [place, engines?.node]))).toEqual(TRIED);
+    const needNewerNode = packages.filter(([, { engines }]) => !satisfies(lowest, engines?.node ?? '*'));
+    expect(Object.fromEntries(needNewerNode.map(([folder, { engines }]) => [folder, engines?.node]))).toEqual(ENGINE_EXCEPTIONS);
   });
 
   it('docs/security.md gives a reason for each package that ships', () => {
     const docs = readFileSync(path.join(root, 'docs/security.md'), 'utf8');
-    const argued = [...docs.slice(docs.indexOf('## Dependencies')).matchAll(/`([^`]+)`/g)].map(([, name]) => name);
+    const documentedNames = [...docs.slice(docs.indexOf('## Dependencies')).matchAll(/`([^`]+)`/g)].map(([, name]) => name);
     const { dependencies, optionalDependencies } = read('package.json');
-    for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) expect(argued).toContain(name);
+    for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) expect(documentedNames).toContain(name);
   });
 
   it('reads SPDX expressions', () => {
@@ -70,11 +70,11 @@ describe('what the project installs', () => {
 describe('known vulnerabilities', () => {
   const lock = read('package-lock.json');
   let server: Server;
-  let answer: { readonly status: number; readonly body: unknown };
+  let auditResponse: { readonly status: number; readonly body: unknown };
   beforeAll(async () => {
     // Like npm: first all names with their versions, then the details of those with vulnerabilities.
     server = createServer((request, response) => {
-      const { status, body } = request.url?.endsWith('/advisories/bulk') ? answer : { status: 404, body: {} };
+      const { status, body } = request.url?.endsWith('/advisories/bulk') ? auditResponse : { status: 404, body: {} };
       request.resume();
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     });
@@ -82,27 +82,32 @@ describe('known vulnerabilities', () => {
   });
   afterAll(() => server.close());
 
-  const holes = (): Promise<readonly string[] | null> =>
+  const audit = (): Promise<readonly string[] | null> =>
     findVulnerabilities(lock, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  const known = (severity: string) => [
+  const advisories = (severity: string) => [
     { id: 1, url: 'https://holes.example/1', title: 'lets strangers in', severity, vulnerable_versions: '*', cwe: [], cvss: {} },
   ];
 
   it('fail the check if they are serious and in something that ships, including the runtime', { timeout: 60_000 }, async () => {
-    answer = {
+    auditResponse = {
       status: 200,
-      body: { 'socket.io': known('high'), electron: known('critical'), vite: known('critical'), zod: known('moderate') },
+      body: {
+        'socket.io': advisories('high'),
+        electron: advisories('critical'),
+        vite: advisories('critical'),
+        zod: advisories('moderate'),
+      },
     };
-    expect([...((await holes()) ?? [])].sort()).toEqual([
+    expect([...((await audit()) ?? [])].sort()).toEqual([
       expect.stringMatching(/^electron .*critical: lets strangers in, https:\/\/holes\.example\/1/),
       expect.stringMatching(/^socket\.io .*high: lets strangers in/),
     ]);
   });
 
   it('are none, or unknown if the registry does not answer', { timeout: 60_000 }, async () => {
-    answer = { status: 200, body: {} };
-    expect(await holes()).toEqual([]);
-    answer = { status: 405, body: { error: 'not here' } };
-    expect(await holes()).toBeNull();
+    auditResponse = { status: 200, body: {} };
+    expect(await audit()).toEqual([]);
+    auditResponse = { status: 405, body: { error: 'not here' } };
+    expect(await audit()).toBeNull();
   });
 });

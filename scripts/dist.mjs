@@ -1,7 +1,7 @@
 import { chmodSync, existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { makePapers } from './dist/papers.mjs';
+import { makePackageFiles } from './dist/papers.mjs';
 import { prepareSite } from './dist/site.mjs';
 import { chooseTargets, findObstacle } from './dist/targets.mjs';
 import { parseOptions } from './setup/options.mjs';
@@ -22,45 +22,46 @@ By default it makes all that are possible here.
 `;
 
 const RELEASE = path.join(ROOT, 'release');
-const MADE = path.join(RELEASE, '.made');
+const GENERATED_FOLDER = path.join(RELEASE, '.made');
 
 /**
  * The packages that can be made. An impossible one is an error if it was requested by name; else it is left out with a reason.
- * @param {import('./dist/targets.mjs').Target[]} targets @param {boolean} named
+ * @param {import('./dist/targets.mjs').Target[]} targets
+ * @param {boolean} wereRequested
  */
-async function filterTargets(targets, named) {
-  const makeable = [];
+async function filterTargets(targets, wereRequested) {
+  const targetNames = [];
   for (const target of targets) {
     const reason = await findObstacle(target);
-    if (reason === null) makeable.push(target.name);
-    else if (named) throw new SetupError(reason);
+    if (reason === null) targetNames.push(target.name);
+    else if (wereRequested) throw new SetupError(reason);
     else log(`Left out: ${reason}.`);
   }
-  return makeable;
+  return targetNames;
 }
 
 async function main() {
-  const { values, positionals: wanted } = parseOptions('npm run dist', HELP, {
+  const { values, positionals: requestedNames } = parseOptions('npm run dist', HELP, {
     options: { site: { type: 'string' } },
     allowPositionals: true,
   });
   const site = values.site === undefined ? null : fromCaller(values.site);
-  const targets = await filterTargets(chooseTargets(wanted, process.platform), wanted.length > 0);
+  const targets = await filterTargets(chooseTargets(requestedNames, process.platform), requestedNames.length > 0);
   await setup({ window: true });
   process.chdir(ROOT);
   const require = createRequire(import.meta.url);
   const { build, Platform } = require('electron-builder');
   const { path7za } = require('7zip-bin');
-  // The archive has it without execute permission.
+  // 7zip-bin ships the binary without execute permission.
   chmodSync(path7za, 0o755);
   process.env.ELECTRON_BUILDER_7ZIP_PATH ??= path7za;
   process.env.ELECTRON_BUILDER_COMPRESSION_LEVEL ??= '1';
   if (existsSync('/usr/bin/dpkg-deb')) process.env.CUSTOM_FPM_PATH ??= path.join(ROOT, 'scripts', 'dist', 'fpm-deb.mjs');
   const electronVersion = runtimeVersion();
-  const { version: plain } = require(path.join(ROOT, 'package.json'));
-  const version = isFallback() ? `${plain}-fallback` : plain;
+  const { version: baseVersion } = require(path.join(ROOT, 'package.json'));
+  const version = isFallback() ? `${baseVersion}-fallback` : baseVersion;
   if (isFallback()) log(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
-  await step('icons and papers', () => makePapers(MADE, version));
+  await step('icons and papers', () => makePackageFiles(GENERATED_FOLDER, version));
   const siteFiles = site === null ? null : await step("the site's own files", () => prepareSite(site, RELEASE));
   await build({
     projectDir: ROOT,

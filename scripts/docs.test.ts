@@ -3,7 +3,6 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT } from './setup/paths.mjs';
 
-/** Source code without tests. */
 function sources(folder: string): string {
   return readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
@@ -13,12 +12,12 @@ function sources(folder: string): string {
 
 it("quotes messages in the operator's manual as the program says them", () => {
   const manual = readFileSync(path.join(ROOT, 'docs', 'operator.md'), 'utf8');
-  const said = ['shared', 'main'].map(sources).join('\n');
-  // What stands for a name or a number is left out.
-  const quoted = [...manual.matchAll(/"([^"]+)"/g)]
+  const sourceText = ['shared', 'main'].map(sources).join('\n');
+  // Placeholders for names and numbers are not compared.
+  const quotations = [...manual.matchAll(/"([^"]+)"/g)]
     .filter(([, text]) => /^[a-z.]/.test(text!))
     .flatMap(([, text]) => text!.split(/\.\.\.|\d+/));
-  const parts = quoted.map((part) => part.trim()).filter((part) => part.length > 5);
+  const parts = quotations.map((part) => part.trim()).filter((part) => part.length > 5);
   expect(parts.length).toBeGreaterThan(10);
-  expect(parts.filter((part) => !said.includes(part))).toEqual([]);
+  expect(parts.filter((part) => !sourceText.includes(part))).toEqual([]);
 });

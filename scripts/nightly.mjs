@@ -18,7 +18,10 @@ Long versions of the tests and the benches, one after another. They take about 1
   benches     next to etcd, a log with 1,000,000 sales, and the window; with their bounds
 `;
 
-/** @param {string} minutes @returns {[name: string, ...command: string[]][]} */
+/**
+ * @param {string} minutes
+ * @returns {[name: string, ...command: string[]][]}
+ */
 function listParts(minutes) {
   return [
     ['simulation', builtProgram('simulate'), '--minutes', minutes],
@@ -45,9 +48,9 @@ async function main() {
   const failed = [];
   for (const [name, ...command] of parts) {
     log(`\n== ${name}`);
-    const began = performance.now();
+    const startedAt = performance.now();
     const status = await runNode(command, windowEnvironment(display));
-    log(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - began) / 60_000).toFixed(1)} min`);
+    log(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - startedAt) / 60_000).toFixed(1)} min`);
     if (status !== 0) failed.push(name);
   }
   await display?.stop();

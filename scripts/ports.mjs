@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { errorCode } from './setup/report.mjs';
 
 /** Below the ephemeral ports of every system: an outgoing connection could take one of those before the kiosk listens. */
-const [FIRST, END] = [10_000, 32_768];
+const [PORT_MIN, PORT_END] = [10_000, 32_768];
 
 /**
  * Finds different free ports on this machine.
@@ -13,19 +13,19 @@ const [FIRST, END] = [10_000, 32_768];
  * @returns {Promise<number[]>}
  */
 export async function freePorts(count) {
-  const held = new Map();
-  while (held.size < count) {
-    const port = randomInt(FIRST, END);
+  const servers = new Map();
+  while (servers.size < count) {
+    const port = randomInt(PORT_MIN, PORT_END);
     const server = createServer().listen(port, '127.0.0.1');
     try {
       await once(server, 'listening');
-      held.set(port, server);
+      servers.set(port, server);
     } catch (error) {
       if (errorCode(error) !== 'EADDRINUSE') throw error;
     }
   }
-  await Promise.all([...held.values()].map((server) => new Promise((resolve) => server.close(resolve))));
-  return [...held.keys()];
+  await Promise.all([...servers.values()].map((server) => new Promise((resolve) => server.close(resolve))));
+  return [...servers.keys()];
 }
 
 /**

@@ -5,10 +5,10 @@ import { TestProcess } from '../e2e/harness/process';
 
 const root = path.resolve(import.meta.dirname, '..');
 
-/** Runs a built program. @returns the exit status and everything it printed */
+/** Runs a built program, and returns its exit status and all its output. */
 async function run(program: string, args: readonly string[]): Promise<{ status: number | string; text: string }> {
-  const [file = '', ...first] = program.split(' ');
-  const child = new TestProcess([process.execPath, path.join(root, file), ...first, ...args]);
+  const [file = '', ...subcommand] = program.split(' ');
+  const child = new TestProcess([process.execPath, path.join(root, file), ...subcommand, ...args]);
   return { status: await child.ended, text: child.stdout + child.stderr };
 }
 
@@ -31,9 +31,9 @@ describe('every program has a help text', () => {
     ['scripts/test.mjs', 'npm test'],
     ['scripts/dist.mjs', 'release/'],
     ['scripts/demo.mjs', '--pictures DIR'],
-  ])('%s --help', async (file, words) => {
+  ])('%s --help', async (file, expectedText) => {
     const { status, text } = await run(file, ['--help']);
-    expect(text).toContain(words);
+    expect(text).toContain(expectedText);
     expect(status).toBe(0);
   });
 
@@ -84,10 +84,10 @@ describe('a window does not load at its start', () => {
     const renderer = path.join(out, 'renderer');
     const html = await readFile(path.join(renderer, 'index.html'), 'utf8');
     const names = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]*\.js)"/g)].map(([, name]) => name!);
-    const holds = async (name: string) => (await readFile(path.join(renderer, name), 'utf8')).includes('ZodError');
+    const containsZod = async (name: string) => (await readFile(path.join(renderer, name), 'utf8')).includes('ZodError');
     expect(names.length).toBeGreaterThan(0);
-    for (const name of names) expect(await holds(name), name).toBe(false);
-    const all = (await readdir(path.join(renderer, 'assets'))).filter((name) => name.endsWith('.js'));
-    expect((await Promise.all(all.map((name) => holds(`assets/${name}`)))).filter(Boolean)).toHaveLength(1);
+    for (const name of names) expect(await containsZod(name), name).toBe(false);
+    const bundles = (await readdir(path.join(renderer, 'assets'))).filter((name) => name.endsWith('.js'));
+    expect((await Promise.all(bundles.map((name) => containsZod(`assets/${name}`)))).filter(Boolean)).toHaveLength(1);
   });
 });

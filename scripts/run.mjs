@@ -18,22 +18,25 @@ const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz'];
 
 /** Runs the program in this process, so that it gets all signals and standard streams. */
 async function runInProcess() {
-  const [name, words] = DEVELOPER_PROGRAMS.includes(program) ? [program, args] : ['cli', [program, ...args]];
+  const [name, programArgs] = DEVELOPER_PROGRAMS.includes(program) ? [program, args] : ['cli', [program, ...args]];
   const file = builtProgram(name);
-  process.argv = [process.execPath, file, ...words];
+  process.argv = [process.execPath, file, ...programArgs];
   await import(pathToFileURL(file).href);
 }
 
-/** @param {string} kiosk @param {string} siteFile */
+/**
+ * @param {string} kiosk
+ * @param {string} siteFile
+ */
 async function runWithWindow(kiosk, siteFile) {
   await setup({ window: true });
   const display = hasDisplay() ? null : await startDisplay({ endsWithLastWindow: true });
   const picture = pictureFile(siteFile, kiosk);
   if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
-  const { command, args: first } = electronCommand();
+  const { command, args: electronArgs } = electronCommand();
   // A kiosk of the demo returns to its place beside the others.
   const column = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
-  const child = spawn(command, [...column, ...(display === null ? [] : [`--picture=${picture}`]), ...first, ...args], {
+  const child = spawn(command, [...column, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],
     env: windowEnvironment(display),
   });
@@ -47,11 +50,11 @@ async function runWithWindow(kiosk, siteFile) {
 
 /** Returns the kiosk to open a window for. It returns null for `--headless`, `--help` and wrong arguments, which cli.js handles. */
 function findWindowKiosk() {
-  const text = /** @type {const} */ ({ type: 'string' });
+  const stringOption = /** @type {const} */ ({ type: 'string' });
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { site: text, data: text, metrics: text, rejoin: { type: 'boolean' } },
+      options: { site: stringOption, data: stringOption, metrics: stringOption, rejoin: { type: 'boolean' } },
       allowPositionals: true,
     });
     const siteFile = fromCaller(values.site ?? path.join(demoFolder(), 'site.json'));

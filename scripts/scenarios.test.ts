@@ -5,13 +5,12 @@ import { ROOT } from './setup/paths.mjs';
 
 /** Numbers of all scenarios, and of those that are also tested with real kiosks. */
 const SCENARIOS = Array.from({ length: 34 }, (_, index) => index + 1);
-const REAL = [1, 3, 11, 12, 13, 14, 15, 18, 19, 21, 22, 23, 25, 29, 31, 32, 33];
+const LIVE_SCENARIOS = [1, 3, 11, 12, 13, 14, 15, 18, 19, 21, 22, 23, 25, 29, 31, 32, 33];
 /** Only tested with real processes: they need a program's own system calls, or real sockets and certificates. */
-const REAL_ONLY = [11, 15];
+const LIVE_ONLY_SCENARIOS = [11, 15];
 /** Every minority is cut off from real kiosks: the nemesis does this in `npm test -- all`, for three and for five. */
-const CUTS = 25;
+const CUTS_SCENARIO = 25;
 
-/** Titles of all tests and groups in a folder. */
 function titles(folder: string): string {
   return readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(test|spec)\.ts$/.test(name))
@@ -21,21 +20,21 @@ function titles(folder: string): string {
     .join('\n');
 }
 
-function named(text: string, numbers: readonly number[]): readonly number[] {
+function filterMentioned(text: string, numbers: readonly number[]): readonly number[] {
   return numbers.filter((number) => new RegExp(`\\bS${number}\\b`).test(text));
 }
 
 describe('each scenario has a test with its number', () => {
   it('in the simulator, or with scripted messages', () => {
-    const simulated = SCENARIOS.filter((number) => !REAL_ONLY.includes(number));
-    expect(named(['main/simulator', 'main/paxos'].map(titles).join('\n'), simulated)).toEqual(simulated);
+    const simulated = SCENARIOS.filter((number) => !LIVE_ONLY_SCENARIOS.includes(number));
+    expect(filterMentioned(['main/simulator', 'main/paxos'].map(titles).join('\n'), simulated)).toEqual(simulated);
   });
 
   it('and many with real kiosks', () => {
-    const real = ['main/kiosk', 'main/storage', 'main/mesh', 'main/window', 'e2e'].map(titles).join('\n');
-    const expected = REAL.filter((number) => number !== CUTS);
-    expect(named(real, expected)).toEqual(expected);
-    const runs = readFileSync(path.join(ROOT, 'scripts', 'test.mjs'), 'utf8');
-    for (const kiosks of [3, 5]) expect(runs).toContain(`'--cuts', '${kiosks}'`);
+    const liveTitles = ['main/kiosk', 'main/storage', 'main/mesh', 'main/window', 'e2e'].map(titles).join('\n');
+    const expected = LIVE_SCENARIOS.filter((number) => number !== CUTS_SCENARIO);
+    expect(filterMentioned(liveTitles, expected)).toEqual(expected);
+    const testScript = readFileSync(path.join(ROOT, 'scripts', 'test.mjs'), 'utf8');
+    for (const kiosks of [3, 5]) expect(testScript).toContain(`'--cuts', '${kiosks}'`);
   });
 });

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -15,7 +15,7 @@ import { runtimeName } from './setup/runtime.mjs';
 import { lockDemo } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
-import { countNemesis, countPlaywright, countVitest, mayRunAgain, mergeRetry, type Named, sum } from './test/counts.mjs';
+import { countNemesis, countPlaywright, countVitest, mayRunAgain, mergeRetry, sum, type TestOutcome } from './test/counts.mjs';
 
 const scripts = import.meta.dirname;
 
@@ -60,30 +60,29 @@ describe('the set-up', () => {
   });
 
   it('runs once at a time, and takes over from a killed one', async () => {
-    let inside = 0;
-    let most = 0;
-    let waited = 0;
+    let holders = 0;
+    let maxHolders = 0;
+    let waitCount = 0;
     const work = () =>
       withLock(
         folder,
         async () => {
-          inside += 1;
-          most = Math.max(most, inside);
+          holders += 1;
+          maxHolders = Math.max(maxHolders, holders);
           await new Promise(setImmediate);
-          inside -= 1;
+          holders -= 1;
         },
         () => {
-          waited += 1;
+          waitCount += 1;
         },
       );
     await Promise.all([work(), work(), work()]);
-    expect(most).toBe(1);
-    expect(waited).toBe(2);
+    expect(maxHolders).toBe(1);
+    expect(waitCount).toBe(2);
     const child = spawn(process.execPath, ['-e', '']);
     await once(child, 'exit');
     expect(isAlive(child.pid!)).toBe(false);
     expect(isAlive(process.pid)).toBe(true);
-    const { mkdir } = await import('node:fs/promises');
     // The owner is dead, or its process id is used by another process now.
     for (const owner of [`${child.pid} 1`, `${process.pid} 1`]) {
       await mkdir(path.join(folder, '.setup-lock'));
@@ -118,7 +117,7 @@ describe('npm start', () => {
     lockDemo()();
     const release = lockDemo();
     expect(await readFile(pid, 'utf8')).toBe(String(process.pid));
-    // Another process had this id before.
+    // A lock with our own process id is stale: the id was reused.
     lockDemo();
     release();
     const other = path.join(folder, 'start.mjs');
@@ -164,16 +163,16 @@ describe('npm start', () => {
   it.each([
     ['tells them where a kiosk dies without a word of its own', '', 1],
     ['keeps them away where it said why', 'no site file', 0],
-  ])('%s', async (_, own, count) => {
-    const said: string[] = [];
-    vi.spyOn(process.stderr, 'write').mockImplementation((text) => said.push(String(text)) > 0);
-    const remark = '[1:1219/225452.087020:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY';
-    const script = `console.error(${JSON.stringify(`${remark}\n${own}`)}); process.kill(process.pid, 'SIGKILL')`;
+  ])('%s', async (_, ownMessage, count) => {
+    const stderrLines: string[] = [];
+    vi.spyOn(process.stderr, 'write').mockImplementation((text) => stderrLines.push(String(text)) > 0);
+    const chromiumLine = '[1:1219/225452.087020:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY';
+    const script = `console.error(${JSON.stringify(`${chromiumLine}\n${ownMessage}`)}); process.kill(process.pid, 'SIGKILL')`;
     const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'inherit', 'pipe'] });
     forwardErrors(child, '[kiosk 1] ');
     await once(child, 'close');
     vi.restoreAllMocks();
-    expect(said.filter((line) => line.includes(remark))).toHaveLength(count);
+    expect(stderrLines.filter((line) => line.includes(chromiumLine))).toHaveLength(count);
   });
 });
 
@@ -251,26 +250,26 @@ describe('the count of tests', () => {
     expect(all).toMatchObject({ passed: 3, failed: { length: 5 }, skipped: { length: 4 } });
   });
 
-  const counts = (...failed: Named[]) => ({ passed: 9, failed, skipped: [] });
-  const late = { name: 'links again', reason: 'not within 20 s', file: 'a.test.ts' };
+  const counts = (...failed: TestOutcome[]) => ({ passed: 9, failed, skipped: [] });
+  const timedOut = { name: 'links again', reason: 'not within 20 s', file: 'a.test.ts' };
 
   it.each([
-    ['a few that failed', counts(late, { ...late, name: 'b' }), true],
+    ['a few that failed', counts(timedOut, { ...timedOut, name: 'b' }), true],
     ['nothing that failed', counts(), false],
-    ['many that failed', counts(late, { ...late, name: 'b' }, { ...late, name: 'c' }), false],
-    ['a random seed in the reason', counts({ ...late, reason: 'seed 7: {}' }), false],
-    ['a random seed in the name', counts({ ...late, name: '240 seeds: one of them, seed 9' }), false],
-    ['a runner that fell over', counts(late, { name: 'unit.json', reason: 'exit status 1' }), false],
-  ])('decides what may run again: %s', (_, first, may) => {
-    expect(mayRunAgain(first)).toBe(may);
+    ['many that failed', counts(timedOut, { ...timedOut, name: 'b' }, { ...timedOut, name: 'c' }), false],
+    ['a random seed in the reason', counts({ ...timedOut, reason: 'seed 7: {}' }), false],
+    ['a random seed in the name', counts({ ...timedOut, name: '240 seeds: one of them, seed 9' }), false],
+    ['a runner that fell over', counts(timedOut, { name: 'unit.json', reason: 'exit status 1' }), false],
+  ])('decides what may run again: %s', (_, first, expected) => {
+    expect(mayRunAgain(first)).toBe(expected);
   });
 
   it('reports a test as flaky if it passes the second time, else as failed', () => {
-    const other = { ...late, name: 'b' };
-    expect(mergeRetry(counts(late), counts())).toEqual({ passed: 9, failed: [], flaky: [late], skipped: [] });
-    expect(mergeRetry(counts(late, other), counts(late))).toMatchObject({ failed: [late], flaky: [other] });
-    expect(mergeRetry(counts(late), counts(other))).toMatchObject({ failed: [other], flaky: [late] });
-    expect(sum([mergeRetry(counts(late), counts()), counts()])).toEqual({ passed: 18, failed: [], flaky: [late], skipped: [] });
+    const other = { ...timedOut, name: 'b' };
+    expect(mergeRetry(counts(timedOut), counts())).toEqual({ passed: 9, failed: [], flaky: [timedOut], skipped: [] });
+    expect(mergeRetry(counts(timedOut, other), counts(timedOut))).toMatchObject({ failed: [timedOut], flaky: [other] });
+    expect(mergeRetry(counts(timedOut), counts(other))).toMatchObject({ failed: [other], flaky: [timedOut] });
+    expect(sum([mergeRetry(counts(timedOut), counts()), counts()])).toEqual({ passed: 18, failed: [], flaky: [timedOut], skipped: [] });
   });
 });
 

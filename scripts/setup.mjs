@@ -50,7 +50,10 @@ export async function setup({
   }
 }
 
-/** @param {boolean} window @param {boolean} virtualDisplay */
+/**
+ * @param {boolean} window
+ * @param {boolean} virtualDisplay
+ */
 function isReady(window, virtualDisplay) {
   return areDependenciesFresh() && isBuildFresh() && (!window || (isRuntimeFresh() && missingPackages(virtualDisplay).length === 0));
 }

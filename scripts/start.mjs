@@ -9,17 +9,7 @@ import { isRunning, wasKilled } from './setup/processes.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { isFallback, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
-import {
-  ALL_KIOSKS,
-  busyKiosks,
-  DEMO_KIOSKS,
-  demoFolder,
-  fetchMembers,
-  lockDemo,
-  makeDemoSite,
-  renewSeason,
-  resetDemo,
-} from './start/demo.mjs';
+import { ALL_KIOSKS, busyKiosks, DEMO_KIOSKS, demoFolder, fetchMembers, lockDemo, makeDemoSite, renewSeason } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -44,12 +34,10 @@ npm run bench                 measure the product
 npm run dist                  make installers
 `;
 
-/** Time limits for starting a kiosk and for shutting it down. */
 const READY_MS = 60_000;
 const STOP_MS = 6_000;
-/** Time limit for the pictures of windows on a virtual display. */
 const PICTURE_MS = 20_000;
-/** The columns on top of the left, the middle and the right window: see main/window/layout.ts. */
+/** The columns that overlay the left, middle and right window. See main/window/layout.ts. */
 const UPPER_COLUMNS = [4, 5, 6];
 
 /**
@@ -72,7 +60,12 @@ async function confirmReset() {
   return /^y(es)?$/i.test(answer.trim());
 }
 
-/** @param {number} id @param {number} column @param {string} site @param {import('./start/display.mjs').Display | null} display */
+/**
+ * @param {number} id
+ * @param {number} column
+ * @param {string} site
+ * @param {import('./start/display.mjs').Display | null} display
+ */
 function launch(id, column, site, display) {
   const { command, args } = electronCommand();
   const picture = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
@@ -104,16 +97,17 @@ function launch(id, column, site, display) {
 }
 
 /**
- * @param {number} id @param {import('node:events').EventEmitter & { stdout: import('node:stream').Readable }} child
+ * @param {number} id
+ * @param {import('node:events').EventEmitter & { stdout: import('node:stream').Readable }} child
  * @returns {Promise<Ready>}
  */
 function waitForReady(id, child) {
   return new Promise((resolve, reject) => {
-    let out = '';
+    let stdout = '';
     const timer = setTimeout(() => reject(new SetupError(`kiosk ${id} was not ready within ${READY_MS / 1000} s`)), READY_MS);
     child.stdout.on('data', (data) => {
-      out += data;
-      const line = /^ready (\{.*\})$/m.exec(out)?.[1];
+      stdout += data;
+      const line = /^ready (\{.*\})$/m.exec(stdout)?.[1];
       if (line === undefined) return;
       clearTimeout(timer);
       resolve(JSON.parse(line));
@@ -126,21 +120,27 @@ function waitForReady(id, child) {
 }
 
 /** @param {Kiosk[]} kiosks */
-function running(kiosks) {
+function filterRunning(kiosks) {
   return kiosks.filter(({ child }) => isRunning(child));
 }
 
 /**
- * Kiosks 1 to 3 have a column each. A further one lies on top of one of them, but not on the window that asked for it.
- * @param {number} id @param {Kiosk} asker @param {Kiosk[]} kiosks
+ * Kiosks 1 to 3 have a column each. Any other kiosk overlays one of them, but not the window that started it.
+ * @param {number} id
+ * @param {Kiosk} requester
+ * @param {Kiosk[]} kiosks
  */
-function chooseColumn(id, asker, kiosks) {
+function chooseColumn(id, requester, kiosks) {
   if (DEMO_KIOSKS.includes(id)) return id;
-  const taken = [asker.column + DEMO_KIOSKS.length, ...running(kiosks).map(({ column }) => column)];
-  return UPPER_COLUMNS.find((column) => !taken.includes(column)) ?? asker.column;
+  const usedColumns = [requester.column + DEMO_KIOSKS.length, ...filterRunning(kiosks).map(({ column }) => column)];
+  return UPPER_COLUMNS.find((column) => !usedColumns.includes(column)) ?? requester.column;
 }
 
-/** Says how a kiosk has ended, and how to restart it. @param {number} id @param {Exit} exit */
+/**
+ * Says how a kiosk has ended, and how to restart it.
+ * @param {number} id
+ * @param {Exit} exit
+ */
 function describeExit(id, { code, signal }) {
   const what = wasKilled(code, signal)
     ? 'was closed. That killed its process like a power cut, but no sale is lost'
@@ -150,12 +150,12 @@ function describeExit(id, { code, signal }) {
 
 /** @param {Kiosk[]} kiosks */
 async function stopKiosks(kiosks) {
-  for (const { child } of running(kiosks)) child.kill('SIGTERM');
-  const killer = setTimeout(() => {
-    for (const { child } of running(kiosks)) child.kill('SIGKILL');
+  for (const { child } of filterRunning(kiosks)) child.kill('SIGTERM');
+  const killTimer = setTimeout(() => {
+    for (const { child } of filterRunning(kiosks)) child.kill('SIGKILL');
   }, STOP_MS);
   await Promise.all(kiosks.map(({ exited }) => exited));
-  clearTimeout(killer);
+  clearTimeout(killTimer);
 }
 
 /** @param {readonly number[]} members */
@@ -164,7 +164,7 @@ function majority(members) {
 }
 
 /**
- * What the three kiosks can do alone. A kiosk that was added earlier also votes, but is not opened here.
+ * Describes how many kiosks must run. A kiosk that was added earlier also votes, but is not opened here.
  * @param {readonly number[]} members
  */
 function describeQuorum(members) {
@@ -174,7 +174,11 @@ function describeQuorum(members) {
 You have added more, and can open them too:   ${others.map((id) => `npm run kiosk -- ${id}`).join('   ')}`;
 }
 
-/** @param {Ready[]} ready @param {string[]} pictures @param {readonly number[]} members */
+/**
+ * @param {Ready[]} ready
+ * @param {string[]} pictures
+ * @param {readonly number[]} members
+ */
 function printWelcome(ready, pictures, members) {
   const afterCrash =
     majority(members) < DEMO_KIOSKS.length ? 'the other two continue to sell' : `${majority(members)} must be running to sell`;
@@ -211,16 +215,16 @@ async function waitForPictures(pictures) {
 async function assertPortsFree(site, kiosks = DEMO_KIOSKS) {
   const busy = await busyKiosks(site, kiosks);
   if (busy.length === 0) return;
-  const which = busy.map(({ id, host, port }) => `port ${port} on ${host}, of kiosk ${id}`).join('; ');
+  const portList = busy.map(({ id, host, port }) => `port ${port} on ${host}, of kiosk ${id}`).join('; ');
   throw new SetupError(
-    `In use by another process: ${which}. If it is a kiosk of this site, stop it: npm run -s client -- ${busy[0]?.id} stop. If it is another program, change the port in ${site}.`,
+    `In use by another process: ${portList}. If it is a kiosk of this site, stop it: npm run -s client -- ${busy[0]?.id} stop. If it is another program, change the port in ${site}.`,
   );
 }
 
 async function main() {
   const { values: options } = parseOptions('npm start', HELP, { options: { reset: { type: 'boolean' }, yes: { type: 'boolean' } } });
-  const virtual = !hasDisplay();
-  await setup({ window: true, virtualDisplay: virtual });
+  const isHeadless = !hasDisplay();
+  await setup({ window: true, virtualDisplay: isHeadless });
   let release = lockDemo();
   process.on('exit', () => release());
   if (options.reset) {
@@ -229,45 +233,48 @@ async function main() {
       return;
     }
     if (existsSync(path.join(demoFolder(), 'site.json'))) await assertPortsFree(path.join(demoFolder(), 'site.json'), ALL_KIOSKS);
-    resetDemo();
+    rmSync(demoFolder(), { recursive: true, force: true });
     log('The demo site was deleted.');
     release = lockDemo();
   }
-  const { site, made } = makeDemoSite();
-  if (made) log(`Made the demo site in ${demoFolder()}.`);
+  const { site, isNew } = makeDemoSite();
+  if (isNew) log(`Made the demo site in ${demoFolder()}.`);
   await assertPortsFree(site);
-  const display = virtual ? await startDisplay({ endsWithLastWindow: true }) : null;
-  const pictures = virtual ? DEMO_KIOSKS.map((id) => pictureFile(site, id)) : [];
+  const display = isHeadless ? await startDisplay({ endsWithLastWindow: true }) : null;
+  const pictures = isHeadless ? DEMO_KIOSKS.map((id) => pictureFile(site, id)) : [];
   for (const file of pictures) rmSync(file, { force: true });
   /** @type {Kiosk[]} */
   const kiosks = [];
   /** @type {Promise<void> | null} */
-  let ending = null;
-  /** @param {number} id @param {number} column */
+  let shutdown = null;
+  /**
+   * @param {number} id
+   * @param {number} column
+   */
   const open = (id, column) => {
     const kiosk = launch(id, column, site, display);
     kiosks.push(kiosk);
     // A window asks for another kiosk with the line "start 4".
     readLines({ input: kiosk.child.stdout }).on('line', (line) => {
-      const wanted = ALL_KIOSKS.find((other) => line === `start ${other}`);
-      if (wanted === undefined || ending !== null || running(kiosks).some((other) => other.id === wanted)) return;
-      open(wanted, chooseColumn(wanted, kiosk, kiosks));
+      const requestedId = ALL_KIOSKS.find((other) => line === `start ${other}`);
+      if (requestedId === undefined || shutdown !== null || filterRunning(kiosks).some((other) => other.id === requestedId)) return;
+      open(requestedId, chooseColumn(requestedId, kiosk, kiosks));
     });
     kiosk.ready.then(
       async () => {
-        const how = await kiosk.exited;
-        if (ending === null) log(describeExit(id, how));
+        const exit = await kiosk.exited;
+        if (shutdown === null) log(describeExit(id, exit));
       },
       (error) => {
         kiosk.child.kill('SIGKILL');
         // If one of the first three fails, the script ends with its error.
-        if (ending === null && kiosks.length > DEMO_KIOSKS.length) log(error.message);
+        if (shutdown === null && kiosks.length > DEMO_KIOSKS.length) log(error.message);
       },
     );
   };
   for (const id of DEMO_KIOSKS) open(id, id);
-  const end = () => {
-    ending ??= (async () => {
+  const stopAll = () => {
+    shutdown ??= (async () => {
       log('\nStopping the kiosks ...');
       await stopKiosks(kiosks);
       await display?.stop();
@@ -277,16 +284,16 @@ async function main() {
         log(`Still running in other terminals: ${busy.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
       process.exit(0);
     })();
-    return ending;
+    return shutdown;
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void end());
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll());
   try {
     const ready = await Promise.all(kiosks.map((kiosk) => kiosk.ready));
     if (await renewSeason(site)) log('The last season is over. Its sales are kept, and a new season is on sale.');
     await waitForPictures(pictures);
     printWelcome(ready, pictures, await fetchMembers(site));
   } catch (error) {
-    if (ending === null) {
+    if (shutdown === null) {
       await stopKiosks(kiosks);
       await display?.stop();
       throw error;
@@ -294,7 +301,7 @@ async function main() {
   }
   // The list may grow meanwhile.
   for (const { exited } of kiosks) await exited;
-  if (ending !== null) return ending;
+  if (shutdown !== null) return shutdown;
   await display?.stop();
   log('\nAll windows are closed. The sales are saved; npm start opens the kiosks again.');
   process.exit(0);

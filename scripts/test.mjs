@@ -34,7 +34,11 @@ function bin(...parts) {
   return path.join(ROOT, 'node_modules', ...parts);
 }
 
-/** Runs a tool that has no report. It counts as one test. @param {string} name @param {string[]} args */
+/**
+ * Runs a tool that has no report. It counts as one test.
+ * @param {string} name
+ * @param {string[]} args
+ */
 async function runCheck(name, args) {
   const status = await runNode(args);
   return status === 0
@@ -44,7 +48,10 @@ async function runCheck(name, args) {
 
 /**
  * A runner with a report file. If it crashes or runs nothing, it has failed.
- * @param {string[]} args @param {string} file @param {(report: any) => Counts} read @param {NodeJS.ProcessEnv} [env]
+ * @param {string[]} args
+ * @param {string} file
+ * @param {(report: any) => Counts} read
+ * @param {NodeJS.ProcessEnv} [env]
  * @returns {Promise<Counts>}
  */
 async function runWithReport(args, file, read, env) {
@@ -75,11 +82,8 @@ async function runWithRetry(runOn) {
   return mergeRetry(first, await runOn([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
 }
 
-/**
- * Real kiosks with faults, for a short time: all kinds mixed, cuts of each minority of three and some of five, and reserves. The last
- * two run side by side, because they leave the processor mostly idle.
- */
-const NEMESIS = [
+/** Short nemesis runs. The runs of one group are concurrent, because they leave the processor mostly idle. */
+const NEMESIS_RUNS = [
   [['--runs', '2', '--seconds', '15', '--seed', '1']],
   [['--cuts', '5', '--most', '10', '--seed', '1']],
   [
@@ -88,29 +92,22 @@ const NEMESIS = [
   ],
 ];
 
-const QUICK = ['lint', 'types', 'unit', 'selling'];
-const ALL = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
+const QUICK_RUNNERS = ['lint', 'types', 'unit', 'selling'];
+const ALL_RUNNERS = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
 /** Runs the projects of vitest.config.ts whose names begin with `project`. @param {string} project */
 async function vitest(project) {
   const file = path.join(RESULTS, `${project}.json`);
-  const args = [
-    bin('vitest', 'vitest.mjs'),
-    'run',
-    '--project',
-    `${project}*`,
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${file}`,
-  ];
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
+  const args = [bin('vitest', 'vitest.mjs'), 'run', '--project', `${project}*`, ...reporters];
   return runWithRetry((files) => runWithReport([...args, ...files], file, countVitest));
 }
 
 /**
  * Runs tests with windows. On Linux two run at a time, each on a virtual display, so that they don't disturb the user's desktop.
- * @param {string[]} which
+ * @param {string[]} filters
  */
-async function playwright(...which) {
+async function playwright(...filters) {
   const file = path.join(RESULTS, 'e2e.json');
   const displays = process.platform === 'linux' ? [await startDisplay(), await startDisplay()] : [];
   try {
@@ -118,7 +115,7 @@ async function playwright(...which) {
     if (displays.length > 0) env.QK_DISPLAYS = displays.map(({ name }) => name).join();
     const args = [PLAYWRIGHT, 'test'];
     const counts = await runWithRetry((files) =>
-      runWithReport([...args, ...(files.length === 0 ? which : ['--last-failed'])], file, countPlaywright, env),
+      runWithReport([...args, ...(files.length === 0 ? filters : ['--last-failed'])], file, countPlaywright, env),
     );
     if (isFallback() && findChromium() === null)
       counts.skipped.push({ name: 'the page in a current Chromium', reason: 'there is no Chromium here, and the runtime is an old one' });
@@ -143,21 +140,21 @@ const RUNNERS = {
   selling: () => playwright('selling.spec', '--project', isFallback() && findChromium() !== null ? 'chromium' : 'electron'),
   e2e: () => playwright(),
   nemesis: async () => {
-    const all = [];
-    for (const group of NEMESIS) all.push(...(await Promise.all(group.map(nemesis))));
-    return sum(all);
+    const results = [];
+    for (const group of NEMESIS_RUNS) results.push(...(await Promise.all(group.map(nemesis))));
+    return sum(results);
   },
 };
 
 async function main() {
   const args = parseOptions('npm test', HELP, { allowPositionals: true }).positionals;
   let names = args;
-  if (args.length === 0) names = QUICK;
-  else if (args.length === 1 && args[0] === 'all') names = ALL;
-  const unknown = names.find((word) => !Object.hasOwn(RUNNERS, word));
-  if (unknown !== undefined) exitWithUsage('npm test', `there is no runner "${unknown}"`);
-  /** @param {string[]} some */
-  const has = (...some) => some.some((name) => names.includes(name));
+  if (args.length === 0) names = QUICK_RUNNERS;
+  else if (args.length === 1 && args[0] === 'all') names = ALL_RUNNERS;
+  const unknownName = names.find((word) => !Object.hasOwn(RUNNERS, word));
+  if (unknownName !== undefined) exitWithUsage('npm test', `there is no runner "${unknownName}"`);
+  /** @param {string[]} runners */
+  const has = (...runners) => runners.some((name) => names.includes(name));
   await setup({
     window: has('unit', 'selling', 'e2e'),
     virtualDisplay: process.platform === 'linux' || !hasDisplay(),
@@ -167,26 +164,26 @@ async function main() {
     browser: has('selling', 'e2e'),
   });
   mkdirSync(RESULTS, { recursive: true });
-  const all = [];
+  const results = [];
   for (const name of names) {
     log(`\n== ${name}`);
-    const began = performance.now();
+    const startedAt = performance.now();
     const counts = await RUNNERS[/** @type {keyof typeof RUNNERS} */ (name)]();
     log(
-      `== ${name}: ${counts.passed} passed, ${counts.failed.length} failed, ${counts.skipped.length} skipped, ${((performance.now() - began) / 1000).toFixed(0)} s`,
+      `== ${name}: ${counts.passed} passed, ${counts.failed.length} failed, ${counts.skipped.length} skipped, ${((performance.now() - startedAt) / 1000).toFixed(0)} s`,
     );
-    all.push(counts);
+    results.push(counts);
   }
-  const total = sum(all);
+  const total = sum(results);
   for (const { name, reason } of total.failed) log(`failed: ${name}: ${reason}`);
   for (const { name, reason } of total.flaky) log(`flaky: ${name}: ${reason}`);
   for (const { name, reason } of total.skipped) log(`skipped: ${name}: ${reason}`);
-  const strict = process.env.CI === 'true' && isDebianRoot() && total.skipped.length > 0;
-  if (strict) log('With CI=true, skipped tests count as a failure.');
+  const failOnSkips = process.env.CI === 'true' && isDebianRoot() && total.skipped.length > 0;
+  if (failOnSkips) log('With CI=true, skipped tests count as a failure.');
   process.stdout.write(
     `${total.passed} passed, ${total.failed.length} failed${total.flaky.length > 0 ? `, ${total.flaky.length} flaky` : ''}${total.skipped.length > 0 ? `, ${total.skipped.length} skipped` : ''}\n`,
   );
-  return total.failed.length > 0 || strict ? 1 : 0;
+  return total.failed.length > 0 || failOnSkips ? 1 : 0;
 }
 
 main().then((status) => process.exit(status), exitWithError);

@@ -5,11 +5,11 @@ import type { Random } from '../../main/simulator/random';
 import { frame, OPCODES } from './frames';
 import { KioskLink, type LinkOptions } from './link';
 
-/** Attacks with their own connection: without a certificate, or with that of a kiosk. */
+/** How long an attack keeps its connection open, unless the kiosk closes it first. */
 
-const PATIENCE_MS = 8_000;
+const LINGER_MS = 200;
+const TLS_LINGER_MS = 1_000;
 
-/** Sends one malformed frame or message. */
 type Attack = (random: Random, target: LinkOptions) => Promise<void>;
 
 function noise(random: Random, length: number): Buffer {
@@ -25,23 +25,23 @@ async function send(socket: net.Socket, data: Buffer | string, lingerMs: number)
   clearTimeout(timer);
 }
 
-function raw({ port }: LinkOptions, data: Buffer | string, lingerMs = 200): Promise<void> {
+function sendRaw({ port }: LinkOptions, data: Buffer | string, lingerMs = LINGER_MS): Promise<void> {
   return send(net.connect(port, '127.0.0.1'), data, lingerMs);
 }
 
 /** Sends the data over TLS, with or without a kiosk's certificate. */
-async function overTls(target: LinkOptions, certified: boolean, data: Buffer | string): Promise<void> {
+async function sendOverTls(target: LinkOptions, withCertificate: boolean, data: Buffer | string): Promise<void> {
   const { key, cert, ca } = target.bundle;
   const socket = tls.connect({
     host: '127.0.0.1',
     port: target.port,
     checkServerIdentity: () => undefined,
-    ...(certified ? { key, cert, ca } : { rejectUnauthorized: false }),
+    ...(withCertificate ? { key, cert, ca } : { rejectUnauthorized: false }),
   });
-  await send(socket, data, PATIENCE_MS / 8);
+  await send(socket, data, TLS_LINGER_MS);
 }
 
-/** The first record of a real handshake, to be damaged. */
+/** Returns the first record of a real TLS handshake. */
 async function clientHello(): Promise<Buffer> {
   const server = net.createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -59,7 +59,7 @@ function damage(random: Random, bytes: Buffer): Buffer {
   return random.chance(0.3) ? copy.subarray(0, random.int(1, copy.length)) : copy;
 }
 
-const BAD_HEADS = [
+const BAD_HTTP_REQUESTS = [
   'GET / HTTP/1.1\r\n\r\n',
   'GET /socket.io/?EIO=4&transport=polling HTTP/1.1\r\nHost: x\r\n\r\n',
   'GET /socket.io/?EIO=3&transport=websocket HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n',
@@ -119,24 +119,25 @@ function badFrame(random: Random): Buffer {
 }
 
 export const ATTACKS: Readonly<Record<string, Attack>> = {
-  'noise instead of TLS': (random, target) => raw(target, noise(random, random.int(1, 2_000))),
-  'a spoilt ClientHello': async (random, target) => raw(target, damage(random, await clientHello())),
-  'a record that never ends': (_random, target) => raw(target, Buffer.from([22, 3, 1, 0x40, 0, 1]), 1_000),
-  'HTTP instead of TLS': (random, target) => raw(target, random.pick(BAD_HEADS)),
-  'TLS without a certificate': (random, target) => overTls(target, false, random.pick(BAD_HEADS)),
-  'a bad request under TLS': (random, target) => overTls(target, true, random.pick(BAD_HEADS)),
-  'noise under TLS': (random, target) => overTls(target, true, noise(random, random.int(1, 9_000))),
-  'a bad frame': (random, target) => onLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
-  'a bad packet': (random, target) => onLink(target, random.chance(0.5), (link) => link.text(random.pick(BAD_PACKETS))),
-  'a bad greeting': (random, target) => onLink(target, false, (link) => link.text(random.pick(BAD_GREETINGS))),
-  'a message of more than a megabyte': (_random, target) => onLink(target, true, (link) => link.text(`42["m","${'x'.repeat(1_100_000)}"]`)),
+  'noise instead of TLS': (random, target) => sendRaw(target, noise(random, random.int(1, 2_000))),
+  'a spoilt ClientHello': async (random, target) => sendRaw(target, damage(random, await clientHello())),
+  'a record that never ends': (_random, target) => sendRaw(target, Buffer.from([22, 3, 1, 0x40, 0, 1]), 1_000),
+  'HTTP instead of TLS': (random, target) => sendRaw(target, random.pick(BAD_HTTP_REQUESTS)),
+  'TLS without a certificate': (random, target) => sendOverTls(target, false, random.pick(BAD_HTTP_REQUESTS)),
+  'a bad request under TLS': (random, target) => sendOverTls(target, true, random.pick(BAD_HTTP_REQUESTS)),
+  'noise under TLS': (random, target) => sendOverTls(target, true, noise(random, random.int(1, 9_000))),
+  'a bad frame': (random, target) => attackLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
+  'a bad packet': (random, target) => attackLink(target, random.chance(0.5), (link) => link.text(random.pick(BAD_PACKETS))),
+  'a bad greeting': (random, target) => attackLink(target, false, (link) => link.text(random.pick(BAD_GREETINGS))),
+  'a message of more than a megabyte': (_random, target) =>
+    attackLink(target, true, (link) => link.text(`42["m","${'x'.repeat(1_100_000)}"]`)),
 };
 
-/** One attack over its own link, with or without a greeting. Either side may then close it. */
-async function onLink(target: LinkOptions, greeted: boolean, attack: (link: KioskLink) => void): Promise<void> {
-  const link = await KioskLink.open(target, greeted).catch(() => null);
+/** Opens a link, with or without the greeting, runs one attack on it, and closes it. */
+async function attackLink(target: LinkOptions, sendHello: boolean, attack: (link: KioskLink) => void): Promise<void> {
+  const link = await KioskLink.open(target, sendHello).catch(() => null);
   if (link === null) return;
   attack(link);
-  await Promise.race([link.closed, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS / 40))]);
+  await Promise.race([link.closed, new Promise((resolve) => setTimeout(resolve, LINGER_MS))]);
   link.close();
 }

@@ -1,10 +1,8 @@
 import { randomBytes } from 'node:crypto';
 
-/** WebSocket frames (RFC 6455) of a client, valid and invalid. */
-
 export const OPCODES = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;
-const SHORT_MAX = 125;
-const WORD_MAX = 0xffff;
+const LENGTH_7BIT_MAX = 125;
+const LENGTH_16BIT_MAX = 0xffff;
 const MASK_BYTES = 4;
 
 export interface FrameShape {
@@ -17,10 +15,9 @@ export interface FrameShape {
   readonly length: number;
 }
 
-/** Encodes a frame, valid or not. */
 export function frame(payload: Buffer, shape: Partial<FrameShape> = {}): Buffer {
   const { fin = true, reserved = 0, opcode = OPCODES.text, masked = true, length = payload.length } = shape;
-  const size = length <= SHORT_MAX ? 0 : length <= WORD_MAX ? 2 : 8;
+  const size = length <= LENGTH_7BIT_MAX ? 0 : length <= LENGTH_16BIT_MAX ? 2 : 8;
   const head = Buffer.alloc(2 + size);
   head[0] = (fin ? 0x80 : 0) | ((reserved & 7) << 4) | (opcode & 15);
   head[1] = (masked ? 0x80 : 0) | (size === 0 ? length : size === 2 ? 126 : 127);
@@ -31,10 +28,6 @@ export function frame(payload: Buffer, shape: Partial<FrameShape> = {}): Buffer 
   const body = Buffer.from(payload);
   for (let index = 0; index < body.length; index += 1) body[index]! ^= mask[index % MASK_BYTES]!;
   return Buffer.concat([head, mask, body]);
-}
-
-export function textFrame(text: string): Buffer {
-  return frame(Buffer.from(text));
 }
 
 /** Decodes a server's frames, which are not masked, and returns the text ones. */
@@ -48,10 +41,10 @@ export class FrameReader {
     for (;;) {
       const { rest } = this;
       if (rest.length < 2) return;
-      const short = rest[1]! & 0x7f;
-      const size = short === 126 ? 2 : short === 127 ? 8 : 0;
+      const lengthByte = rest[1]! & 0x7f;
+      const size = lengthByte === 126 ? 2 : lengthByte === 127 ? 8 : 0;
       if (rest.length < 2 + size) return;
-      const length = size === 0 ? short : size === 2 ? rest.readUInt16BE(2) : Number(rest.readBigUInt64BE(2));
+      const length = size === 0 ? lengthByte : size === 2 ? rest.readUInt16BE(2) : Number(rest.readBigUInt64BE(2));
       if (rest.length < 2 + size + length) return;
       if ((rest[0]! & 15) === OPCODES.text) this.onText(rest.toString('utf8', 2 + size, 2 + size + length));
       this.rest = rest.subarray(2 + size + length);

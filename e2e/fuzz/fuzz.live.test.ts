@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { messageSchema } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
-import { malformed, SAMPLES } from './messages';
+import { randomMalformed, SAMPLES } from './messages';
 import { fuzz, openSite } from './run';
 
 const COUNT = 20_000;
-const SEEDS = 2 ** 31;
+const SEED_RANGE = 2 ** 31;
 
 describe('the attacks', () => {
   it('start from a valid message of every type, and are never valid', () => {
     expect(SAMPLES.map(({ t }) => t)).toEqual(messageSchema.options.map((option) => option.shape.t.value));
     for (const sample of SAMPLES) expect(messageSchema.safeParse(sample).success, sample.t).toBe(true);
     const random = new Random(1);
-    for (let count = 0; count < 2_000; count += 1) expect(messageSchema.safeParse(malformed(random)).success).toBe(false);
+    for (let count = 0; count < 2_000; count += 1) expect(messageSchema.safeParse(randomMalformed(random)).success).toBe(false);
   });
 });
 
 describe('a running kiosk', () => {
   it(`survives ${COUNT} malformed frames and messages while the site sells`, { timeout: 300_000 }, async () => {
-    const seed = Math.floor(Math.random() * SEEDS);
+    const seed = Math.floor(Math.random() * SEED_RANGE);
     process.stdout.write(`fuzz: seed ${seed}\n`);
     const site = await openSite();
     try {

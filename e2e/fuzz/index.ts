@@ -3,34 +3,34 @@ import { wholeNumber } from '../../main/cli/options';
 import { type FuzzResult, fuzz, type Latencies, openSite } from './run';
 
 const COUNT = 1_000_000;
-const SEEDS = 2 ** 31;
+const SEED_RANGE = 2 ** 31;
 const REPORT_EVERY = 50_000;
 const MIB = 1024 * 1024;
 
 async function main(options: { count: number; seed?: number; json?: true }): Promise<void> {
-  const { count, seed = Math.floor(Math.random() * SEEDS), json } = options;
+  const { count, seed = Math.floor(Math.random() * SEED_RANGE), json } = options;
   process.stderr.write(`seed ${seed}: ${count} malformed frames and messages\n`);
   const site = await openSite(import.meta.dirname);
   try {
-    let reported = 0;
+    let lastReported = 0;
     const result = await fuzz(site, count, seed, (sent) => {
-      if (sent - reported < REPORT_EVERY) return;
-      reported = sent;
+      if (sent - lastReported < REPORT_EVERY) return;
+      lastReported = sent;
       process.stderr.write(`${sent} sent\n`);
     });
-    process.stdout.write(json ? `${JSON.stringify(result)}\n` : text(result));
+    process.stdout.write(json ? `${JSON.stringify(result)}\n` : formatResult(result));
     if (result.failures.length > 0) process.exitCode = FAILURE_STATUS;
   } finally {
     await site.remove();
   }
 }
 
-function text(result: FuzzResult): string {
+function formatResult(result: FuzzResult): string {
   const lines = [
     `seed ${result.seed}: ${result.sent} sent in ${result.seconds.toFixed(1)} s, ${result.handshakes} handshakes`,
     ...Object.entries(result.attacks).map(([name, sent]) => `  ${String(sent).padStart(8)}  ${name}`),
-    `sales before:    ${latencyText(result.calm)}`,
-    `sales meanwhile: ${latencyText(result.attacked)}`,
+    `sales before:    ${formatLatencies(result.baseline)}`,
+    `sales meanwhile: ${formatLatencies(result.underAttack)}`,
     `longest wait for status ${result.worstResponseMs.toFixed(0)} ms; memory ${(result.memoryBefore / MIB).toFixed(0)} MiB before, ${(result.memoryAfter / MIB).toFixed(0)} after`,
     ...result.failures.map((failure) => `FAILED: ${failure}`),
     result.failures.length === 0
@@ -40,7 +40,7 @@ function text(result: FuzzResult): string {
   return `${lines.join('\n')}\n`;
 }
 
-function latencyText({ sales, medianMs, p99Ms, worstMs }: Latencies): string {
+function formatLatencies({ sales, medianMs, p99Ms, worstMs }: Latencies): string {
   return `${sales}, median ${medianMs.toFixed(1)} ms, 99 % within ${p99Ms.toFixed(1)}, longest ${worstMs.toFixed(1)}`;
 }
 

@@ -2,20 +2,20 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import tls from 'node:tls';
 import type { Bundle } from '../../main/site/load';
-import { FrameReader, textFrame } from './frames';
+import { FrameReader, frame } from './frames';
 
 export interface LinkOptions {
   readonly port: number;
-  /** The id of the simulated kiosk. */
+  /** The certificate and key of the impersonated kiosk. */
   readonly bundle: Bundle;
-  /** The contents of its greeting. */
+  /** The payload of its greeting. */
   readonly hello: object;
 }
 
-const OPEN_MS = 10_000;
+const OPEN_TIMEOUT_MS = 10_000;
 const HEAD_END = '\r\n\r\n';
 
-/** A link like a kiosk's, byte by byte: TLS, upgrade, and optionally the greeting. It answers heartbeats. */
+/** A hand-written client for a kiosk's peer port: TLS, the WebSocket upgrade, and optionally the greeting. It answers heartbeats. */
 export class KioskLink {
   readonly closed: Promise<unknown>;
 
@@ -23,12 +23,11 @@ export class KioskLink {
     this.closed = once(socket, 'close').catch(() => undefined);
   }
 
-  /** @throws Error if the kiosk refuses the link */
-  static async open({ port, bundle, hello }: LinkOptions, greeted = true): Promise<KioskLink> {
+  static async open({ port, bundle, hello }: LinkOptions, sendHello = true): Promise<KioskLink> {
     const socket = tls.connect({ host: '127.0.0.1', port, ...bundle, checkServerIdentity: () => undefined });
     socket.on('error', () => undefined);
     const link = new KioskLink(socket);
-    const limit = setTimeout(() => socket.destroy(), OPEN_MS);
+    const timer = setTimeout(() => socket.destroy(), OPEN_TIMEOUT_MS);
     try {
       await new Promise<void>((resolve, reject) => {
         let head = '';
@@ -43,12 +42,12 @@ export class KioskLink {
         const onText = (text: string) => {
           // engine.io: 0 open, 2 ping. socket.io inside of 4: 40 connected, 44 refused.
           if (text.startsWith('0')) {
-            if (greeted) link.text(`40${JSON.stringify(hello)}`);
+            if (sendHello) link.text(`40${JSON.stringify(hello)}`);
             else resolve();
           }
           if (text === '2') link.text('3');
           if (text.startsWith('40')) {
-            // The lower id decides which connection is used.
+            // Of two kiosks, the one with the lower id picks the connection to keep.
             link.text('42["chosen"]');
             resolve();
           }
@@ -71,7 +70,7 @@ export class KioskLink {
       socket.destroy();
       throw error;
     } finally {
-      clearTimeout(limit);
+      clearTimeout(timer);
     }
   }
 
@@ -79,13 +78,13 @@ export class KioskLink {
     return this.socket.writable;
   }
 
-  /** Whether more can be written now; otherwise wait for `drained`. */
+  /** Returns false if the caller should wait for `drained` before it writes more. */
   write(bytes: Buffer): boolean {
     return this.socket.writable && this.socket.write(bytes);
   }
 
   text(text: string): boolean {
-    return this.write(textFrame(text));
+    return this.write(frame(Buffer.from(text)));
   }
 
   /** Resolves when everything was sent or the link is closed. */

@@ -2,8 +2,6 @@ import { type Message, messageSchema } from '../../main/log/messages';
 import type { Random } from '../../main/simulator/random';
 import { LOCALITY } from '../../shared/testing/locality';
 
-/** Generates invalid protocol messages. */
-
 const BALLOT = { round: 3, priority: 0, kiosk: 2, incarnation: '0123456789abcdef' };
 const STATUS = {
   promised: BALLOT,
@@ -64,7 +62,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'printer', label: 'Office', state: 'ready' },
 ];
 
-const ODD_TEXTS = [
+const EDGE_CASE_STRINGS = [
   '',
   '__proto__',
   'constructor',
@@ -76,12 +74,11 @@ const ODD_TEXTS = [
   '9'.repeat(400),
   'x'.repeat(5_000),
 ];
-const LONG = 100_000;
-const DEEP = 2_000;
-const PLACES_DEPTH = 6;
+const TEXT_LENGTH_MAX = 100_000;
+const NESTING_MAX = 2_000;
+const PATH_DEPTH_MAX = 6;
 
-/** Any JSON value. */
-function anything(random: Random, depth = 3): unknown {
+function randomJson(random: Random, depth = 3): unknown {
   switch (random.int(0, depth > 0 ? 9 : 6)) {
     case 0:
       return null;
@@ -92,57 +89,59 @@ function anything(random: Random, depth = 3): unknown {
     case 3:
       return random.int(-10, 1_000_000);
     case 4:
-      return random.pick(ODD_TEXTS);
+      return random.pick(EDGE_CASE_STRINGS);
     case 5:
       return String.fromCodePoint(...Array.from({ length: random.int(1, 20) }, () => random.int(1, 0xd7ff)));
     case 6:
-      return random.chance(0.02) ? 'x'.repeat(random.int(1, LONG)) : random.pick(SAMPLES).t;
+      return random.chance(0.02) ? 'x'.repeat(random.int(1, TEXT_LENGTH_MAX)) : random.pick(SAMPLES).t;
     case 7:
-      return Array.from({ length: random.int(0, 5) }, () => anything(random, depth - 1));
+      return Array.from({ length: random.int(0, 5) }, () => randomJson(random, depth - 1));
     case 8:
       return Object.fromEntries(
-        Array.from({ length: random.int(0, 4) }, () => [random.pick([...ODD_TEXTS, 't', 'ballot', 'slot']), anything(random, depth - 1)]),
+        Array.from({ length: random.int(0, 4) }, () => [
+          random.pick([...EDGE_CASE_STRINGS, 't', 'ballot', 'slot']),
+          randomJson(random, depth - 1),
+        ]),
       );
     default:
-      return nested(random.chance(0.05) ? DEEP : random.int(1, 40));
+      return nestValue(random.chance(0.05) ? NESTING_MAX : random.int(1, 40));
   }
 }
 
-function nested(levels: number): unknown {
+function nestValue(levels: number): unknown {
   let value: unknown = 1;
   for (let level = 0; level < levels; level += 1) value = level % 2 === 0 ? [value] : { a: value };
   return value;
 }
 
-/** The paths of all parts of a value, up to the depth of a message. */
-function places(value: unknown, path: readonly (string | number)[] = []): (readonly (string | number)[])[] {
-  if (typeof value !== 'object' || value === null || path.length >= PLACES_DEPTH) return [path];
+/** Returns the paths of a value and of everything nested in it, down to `PATH_DEPTH_MAX` levels. */
+function listPaths(value: unknown, path: readonly (string | number)[] = []): (readonly (string | number)[])[] {
+  if (typeof value !== 'object' || value === null || path.length >= PATH_DEPTH_MAX) return [path];
   const keys = Array.isArray(value) ? value.map((_, index) => index) : Object.keys(value);
-  return [path, ...keys.flatMap((key) => places((value as Record<string | number, unknown>)[key], [...path, key]))];
+  return [path, ...keys.flatMap((key) => listPaths((value as Record<string | number, unknown>)[key], [...path, key]))];
 }
 
-/** A copy with another value in this place; `undefined` removes it. */
-function replaced(value: unknown, [step, ...rest]: readonly (string | number)[], by: unknown): unknown {
-  if (step === undefined) return by;
-  if (Array.isArray(value)) return value.map((item, index) => (index === step ? replaced(item, rest, by) : item));
+/** Returns a copy of `value` with the element at the given path replaced. `undefined` removes it. */
+function replaceAt(value: unknown, [step, ...rest]: readonly (string | number)[], replacement: unknown): unknown {
+  if (step === undefined) return replacement;
+  if (Array.isArray(value)) return value.map((item, index) => (index === step ? replaceAt(item, rest, replacement) : item));
   const object = value as Record<string, unknown>;
-  return { ...object, [step]: replaced(object[step], rest, by) };
+  return { ...object, [step]: replaceAt(object[step], rest, replacement) };
 }
 
-/** A value that is not a valid message. */
-export function malformed(random: Random): unknown {
+export function randomMalformed(random: Random): unknown {
   for (;;) {
-    const value = random.chance(0.15) ? anything(random) : mutated(random);
+    const value = random.chance(0.15) ? randomJson(random) : mutateSample(random);
     if (!messageSchema.safeParse(value).success) return value;
   }
 }
 
-function mutated(random: Random): unknown {
+function mutateSample(random: Random): unknown {
   let value: unknown = random.pick(SAMPLES);
   for (let count = random.int(1, 3); count > 0; count -= 1) {
-    const place = random.pick(places(value).slice(1));
-    if (place === undefined) break;
-    value = replaced(value, place, random.chance(0.3) ? undefined : anything(random));
+    const path = random.pick(listPaths(value).slice(1));
+    if (path === undefined) break;
+    value = replaceAt(value, path, random.chance(0.3) ? undefined : randomJson(random));
   }
   return value;
 }

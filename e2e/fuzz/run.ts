@@ -9,20 +9,18 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import { Site } from '../harness/site';
 import { ATTACKS } from './attacks';
 import { KioskLink, type LinkOptions } from './link';
-import { malformed } from './messages';
+import { randomMalformed } from './messages';
 
 /** The attacker has the certificate of kiosk 1, which is not running. The others are the site. */
-const ROGUE = 1;
+const ROGUE_KIOSK = 1;
 export const MEMBERS = [2, 3, 4] as const;
 /** At most one in this many attacks makes a handshake, because those are slow for the sender too. */
-const PER_HANDSHAKE = 100;
-/** Messages between two checks whether the kiosk still answers. */
-const BATCH = 500;
-const CALM_MS = 3_000;
-/** Limit for a sale or an answer. It is ignored if normal sales took a third of it before: then the machine is busy. */
+const ATTACKS_PER_HANDSHAKE = 100;
+const BATCH_SIZE = 500;
+const BASELINE_MS = 3_000;
+/** The time limit for a sale or a response. On a busy machine it is raised to `STALL_FACTOR` the slowest sale before the attacks. */
 const STALL_MS = 5_000;
-const CALM_TIMES = 3;
-/** How much the kiosk's memory may grow. */
+const STALL_FACTOR = 3;
 const GROWTH_BYTES_MAX = 200 * 1024 * 1024;
 const KIB = 1024;
 
@@ -39,17 +37,15 @@ export interface FuzzResult {
   readonly handshakes: number;
   readonly seconds: number;
   readonly attacks: Readonly<Record<string, number>>;
-  readonly calm: Latencies;
-  readonly attacked: Latencies;
-  /** The slowest answer to `status`. */
+  readonly baseline: Latencies;
+  readonly underAttack: Latencies;
   readonly worstResponseMs: number;
   readonly memoryBefore: number;
   readonly memoryAfter: number;
-  /** What went wrong, one message each. */
   readonly failures: readonly string[];
 }
 
-/** Starts a site of three kiosks that sell. The caller removes it. @param programs the folder of the build */
+/** Starts a site of three kiosks that sell. The caller must remove it. `programs` is the folder of the build. */
 export async function openSite(programs?: string): Promise<Site> {
   const site = await new Site(undefined, programs).createFiles({ events: ['match=1000000:0'], kiosks: MEMBERS.length + 1 });
   try {
@@ -68,59 +64,49 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   const random = new Random(seed);
   const status = await site.status(MEMBERS[0]);
   const victim = status.leader ?? MEMBERS[0];
-  const target = await targetAt(site, victim);
+  const target = await makeTarget(site, victim);
   const { pid } = await site.status(victim);
-  const memoryBefore = await memoryOf(pid);
+  const memoryBefore = await readMemory(pid);
   const failures: string[] = [];
 
-  const calm = await measureSales(site, failures, () => sleep(CALM_MS));
-  const began = performance.now();
+  const baseline = await measureSales(site, failures, () => sleep(BASELINE_MS));
+  const startedAt = performance.now();
   const sender = new Sender(target, random, site, victim);
-  const attacked = await measureSales(site, failures, async () => {
+  const underAttack = await measureSales(site, failures, async () => {
     while (sender.sent < count) {
-      await sender.batch(Math.min(BATCH, count - sender.sent));
+      await sender.batch(Math.min(BATCH_SIZE, count - sender.sent));
       onProgress(sender.sent);
     }
     sender.close();
   });
-  const seconds = (performance.now() - began) / 1_000;
+  const seconds = (performance.now() - startedAt) / 1_000;
 
   const after = await site.status(victim);
   if (after.pid !== pid || after.problem !== null)
     failures.push(`kiosk ${victim} is not well: process ${pid}, then ${after.pid}, ${after.problem}`);
   // The attacker's previous link may still exist.
-  const lost = MEMBERS.filter((kiosk) => kiosk !== victim && !after.connected.includes(kiosk));
-  if (lost.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lost.join(' ')}`);
-  const memoryAfter = await memoryOf(pid);
+  const lostPeers = MEMBERS.filter((kiosk) => kiosk !== victim && !after.connected.includes(kiosk));
+  if (lostPeers.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lostPeers.join(' ')}`);
+  const memoryAfter = await readMemory(pid);
   if (memoryAfter - memoryBefore > GROWTH_BYTES_MAX) failures.push(`its memory grew from ${memoryBefore} to ${memoryAfter} bytes`);
-  if (attacked.sales === 0) failures.push('nothing was sold meanwhile');
-  const stall = Math.max(STALL_MS, CALM_TIMES * calm.worstMs);
-  if (attacked.worstMs > stall) failures.push(`a sale took ${attacked.worstMs.toFixed(0)} ms`);
-  if (sender.worstResponseMs > stall) failures.push(`kiosk ${victim} took ${sender.worstResponseMs.toFixed(0)} ms to answer`);
-  return {
-    seed,
-    sent: sender.sent,
-    handshakes: sender.handshakes,
-    seconds,
-    attacks: Object.fromEntries(sender.attacks),
-    calm,
-    attacked,
-    worstResponseMs: sender.worstResponseMs,
-    memoryBefore,
-    memoryAfter,
-    failures,
-  };
+  if (underAttack.sales === 0) failures.push('nothing was sold meanwhile');
+  const stallLimitMs = Math.max(STALL_MS, STALL_FACTOR * baseline.worstMs);
+  if (underAttack.worstMs > stallLimitMs) failures.push(`a sale took ${underAttack.worstMs.toFixed(0)} ms`);
+  if (sender.worstResponseMs > stallLimitMs) failures.push(`kiosk ${victim} took ${sender.worstResponseMs.toFixed(0)} ms to answer`);
+  const { sent, handshakes, worstResponseMs } = sender;
+  const attacks = Object.fromEntries(sender.attacks);
+  return { seed, sent, handshakes, seconds, attacks, baseline, underAttack, worstResponseMs, memoryBefore, memoryAfter, failures };
 }
 
-async function targetAt(site: Site, kiosk: number): Promise<LinkOptions> {
+async function makeTarget(site: Site, kiosk: number): Promise<LinkOptions> {
   const file = await site.readSite();
-  const bundle = await loadBundle(site.siteFolder, ROGUE, file.uid);
+  const bundle = await loadBundle(site.siteFolder, ROGUE_KIOSK, file.uid);
   if (!bundle.ok) throw new Error(bundle.message);
   const hello: Hello = {
     site: file.site,
     uid: file.uid,
     protocol: PROTOCOL_VERSION,
-    kiosk: ROGUE,
+    kiosk: ROGUE_KIOSK,
     incarnation: 'feedfeedfeedfeed',
     host: '127.0.0.1',
     port: 1,
@@ -156,26 +142,26 @@ class Sender {
   async batch(count: number): Promise<void> {
     const until = this.sent + count;
     while (this.sent < until) {
-      if ((this.handshakes + 2) * PER_HANDSHAKE <= this.sent && this.random.chance(0.02)) {
+      if ((this.handshakes + 2) * ATTACKS_PER_HANDSHAKE <= this.sent && this.random.chance(0.02)) {
         const [name, attack] = this.random.pick(Object.entries(ATTACKS));
-        // Don't wait: attackers do not take turns.
+        // Not awaited, so that attacks overlap.
         void attack(this.random, this.target).catch(() => undefined);
         this.handshakes += 1;
         this.count(name);
         continue;
       }
-      const link = await this.linked();
+      const link = await this.ensureLink();
       // An array or text in place of a message is also invalid.
       link.text(
-        `42${JSON.stringify(this.random.chance(0.9) ? ['m', malformed(this.random)] : [malformed(this.random), malformed(this.random)])}`,
+        `42${JSON.stringify(this.random.chance(0.9) ? ['m', randomMalformed(this.random)] : [randomMalformed(this.random), randomMalformed(this.random)])}`,
       );
       this.count('a malformed message');
       await link.drained();
     }
-    // Its answer to a later request shows that it has read all of them, or nearly all.
-    const asked = performance.now();
+    // The response to a later request shows that the kiosk has read all of the batch, or nearly all.
+    const requestedAt = performance.now();
     await this.site.status(this.victim);
-    this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - asked);
+    this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - requestedAt);
   }
 
   close(): void {
@@ -187,7 +173,7 @@ class Sender {
     this.attacks.set(name, (this.attacks.get(name) ?? 0) + 1);
   }
 
-  private async linked(): Promise<KioskLink> {
+  private async ensureLink(): Promise<KioskLink> {
     while (this.link === null || !this.link.isOpen) {
       this.handshakes += 1;
       this.link = await KioskLink.open(this.target).catch(() => null);
@@ -205,13 +191,13 @@ async function measureSales(site: Site, failures: string[], work: () => Promise<
   const sellers = MEMBERS.map(async (kiosk) => {
     const connection = await site.connect(kiosk);
     while (!isOver) {
-      const began = performance.now();
+      const startedAt = performance.now();
       const id = randomUUID();
       let response: Response;
       // Repeat the request like a clerk. The total time counts.
       do response = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
       while (isTransient(response) && !isOver);
-      times.push(performance.now() - began);
+      times.push(performance.now() - startedAt);
       if (response.ok || isOver) continue;
       failures.push(`a sale at kiosk ${kiosk} was refused: ${response.reason}: ${response.message}`);
       break;
@@ -235,8 +221,7 @@ function latencies(times: readonly number[]): Latencies {
   return { sales: sorted.length, medianMs: at(0.5), p99Ms: at(0.99), worstMs: sorted.at(-1) ?? 0 };
 }
 
-/** Resident memory of a process in bytes. */
-async function memoryOf(pid: number): Promise<number> {
+async function readMemory(pid: number): Promise<number> {
   if (process.platform !== 'linux') return 0;
   return Number(/VmRSS:\s+(\d+) kB/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))![1]) * KIB;
 }

@@ -16,13 +16,13 @@ export class Cable {
     private readonly server: Server,
     port: number,
   ) {
-    server.on('connection', (far) => {
-      this.track(far);
-      if (!this.isCut) far.pipe(this.track(connect(port, '127.0.0.1')).on('error', () => far.end())).pipe(far);
+    server.on('connection', (remoteSocket) => {
+      this.track(remoteSocket);
+      if (!this.isCut) remoteSocket.pipe(this.track(connect(port, '127.0.0.1')).on('error', () => remoteSocket.end())).pipe(remoteSocket);
     });
   }
 
-  /** The cable to the kiosk at this port, or why it is impossible here. */
+  /** Connects the host to the kiosk at this port. Returns the reason as a string if this machine can't create the host. */
   static async to(port: number): Promise<Cable | string> {
     const hosts = await Hosts.open([HOST]);
     if (typeof hosts === 'string') return hosts;
@@ -30,18 +30,18 @@ export class Cable {
     return new Cable(hosts, await hosts.openSocket<Server>(HOST, listen), port);
   }
 
-  /** The beginning of a command line that runs at the other end. */
+  /** The command prefix that runs a program at the other end. */
   get farEnd(): readonly string[] {
     return this.hosts.on(HOST);
   }
 
-  /** Nothing arrives any more, and neither side is told. */
+  /** Stops forwarding in both directions, without closing the sockets. */
   cut(): void {
     this.isCut = true;
     for (const socket of this.sockets) socket.unpipe();
   }
 
-  /** The old connections are lost. */
+  /** Resumes forwarding for new connections, and destroys the old ones. */
   repair(): void {
     this.isCut = false;
     for (const socket of this.sockets) socket.destroy();

@@ -13,7 +13,7 @@ type Listener = Parameters<Bridge['onUpdate']>[0];
 interface Globals {
   kiosk: Bridge;
   /** In Chromium's page: calls the bridge in Electron's page. */
-  call(...given: Parameters<Bridge['call']>): Promise<string>;
+  call(...args: Parameters<Bridge['call']>): Promise<string>;
   /** In Electron's page: passes an update on. In Chromium's page: receives it. */
   update(route: string, result: string): void;
 }
@@ -49,20 +49,19 @@ async function showInChromium(electron: Page, options: LaunchOptions): Promise<P
   electron.once('close', () => void context.close());
   const page = await context.newPage();
   await page.route(`${ORIGIN}/**`, async (route) => {
-    const found = pageFile(route.request().url().replace(ORIGIN, 'app://kiosk'), FOLDER);
-    if (found === null) return route.abort();
+    const asset = pageFile(route.request().url().replace(ORIGIN, 'app://kiosk'), FOLDER);
+    if (asset === null) return route.abort();
     const headers = { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' };
-    await route.fulfill({ body: await readFile(found.file), contentType: found.type, headers });
+    await route.fulfill({ body: await readFile(asset.file), contentType: asset.type, headers });
   });
   await connect(electron, page);
   await page.goto(address.replace('app://kiosk', ORIGIN));
   return page;
 }
 
-/** Gives the page the same bridge as in Electron. */
 async function connect(electron: Page, page: Page): Promise<void> {
-  await page.exposeFunction('call', (...given: Parameters<Bridge['call']>) =>
-    electron.evaluate(([route, argument]) => window.kiosk.call(route, argument).then(JSON.stringify), given),
+  await page.exposeFunction('call', (...args: Parameters<Bridge['call']>) =>
+    electron.evaluate(([route, argument]) => window.kiosk.call(route, argument).then(JSON.stringify), args),
   );
   await page.addInitScript(() => {
     const globals = globalThis as unknown as Globals;
@@ -71,11 +70,11 @@ async function connect(electron: Page, page: Page): Promise<void> {
       // As in Electron, an exception in a listener belongs to the page.
       for (const listener of listeners) queueMicrotask(() => listener(route, JSON.parse(result)));
     };
-    globals.kiosk = { call: (...given) => globals.call(...given).then(JSON.parse), onUpdate: (listener) => void listeners.push(listener) };
+    globals.kiosk = { call: (...args) => globals.call(...args).then(JSON.parse), onUpdate: (listener) => void listeners.push(listener) };
   });
   // As in Electron, it gets no updates while it is loading.
-  await electron.exposeFunction('update', (...given: Parameters<Globals['update']>) =>
-    page.evaluate(([route, result]) => (globalThis as unknown as Globals).update(route, result), given).catch(() => undefined),
+  await electron.exposeFunction('update', (...args: Parameters<Globals['update']>) =>
+    page.evaluate(([route, result]) => (globalThis as unknown as Globals).update(route, result), args).catch(() => undefined),
   );
   await electron.evaluate(() =>
     window.kiosk.onUpdate((route, result) => void (globalThis as unknown as Globals).update(route, JSON.stringify(result))),

@@ -1,12 +1,10 @@
 import { existsSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 
-/** Path of Debian's libfaketime, by architecture. */
 const LIBRARIES = ['x86_64-linux-gnu', 'aarch64-linux-gnu'].map((machine) => `/usr/lib/${machine}/faketime/libfaketimeMT.so.1`);
-/** How often libfaketime reads its file: a jump is at most this late. */
+/** How often libfaketime rereads its file, in seconds. A jump takes effect at most this late. */
 const CACHE_S = 1;
 
-/** The path of libfaketime; null if it is not installed. */
 export function findClockLibrary(): string | null {
   return LIBRARIES.find((file) => existsSync(file)) ?? null;
 }
@@ -34,7 +32,7 @@ export class Clock {
     };
   }
 
-  /** @param seconds difference from the real time */
+  /** Sets the clock's offset from the real time. */
   async jump(seconds: number): Promise<void> {
     // Write and rename, so that it is never read half-written.
     await writeFile(`${this.file}.new`, `${seconds < 0 ? '' : '+'}${seconds}s\n`);

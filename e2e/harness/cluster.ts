@@ -18,21 +18,17 @@ export const START_MS = 60_000;
 /** Waits as long as playwright.config.ts says, also in the demo, which runs without that file. */
 export const expect = baseExpect.configure({ timeout: 60_000 });
 
-/** The program for a kiosk's window, and its first arguments. */
 export interface Program {
   readonly executablePath: string;
   readonly args: readonly string[];
-  /** Whether to use Chromium's sandbox. */
   readonly sandbox: boolean;
 }
 
-/** The app in this checkout. */
 export function unpackedProgram(): Program {
   const executablePath = createRequire(import.meta.url)('electron') as unknown as string;
   return { executablePath, args: [ROOT], sandbox: hasSandbox(executablePath) };
 }
 
-/** A kiosk with its window. */
 export interface KioskWindow {
   readonly id: number;
   readonly app: ElectronApplication;
@@ -48,7 +44,7 @@ export class Cluster extends Site {
     super();
   }
 
-  /** @param args arguments for `site create` that define the events */
+  /** `args` are the arguments for `site create` that define the events. */
   static make(args: readonly string[], kiosks = 5, members = 3, program?: Program): Promise<Cluster> {
     return new Cluster(program).createFiles({ name: 'e2e', args, kiosks, members });
   }
@@ -61,7 +57,7 @@ export class Cluster extends Site {
     return this.kiosk(id).page;
   }
 
-  /** Opens a kiosk's window. Resolves when its page exists. @param layout the switches that set its size or its place */
+  /** Opens a kiosk's window, and resolves when its page is visible. `layout` has the switches for its size or position. */
   async open(id: number, layout = ['--window-width=1280', '--window-height=800']): Promise<KioskWindow> {
     const { executablePath, args, sandbox } = this.electron;
     const app = await launch({
@@ -72,10 +68,10 @@ export class Cluster extends Site {
       env: { ...process.env, ELECTRON_RENDERER_URL: '', TMPDIR: this.folder } as Record<string, string>,
     });
     const child = app.process();
-    const own = await app.firstWindow();
+    const electronPage = await app.firstWindow();
     // Register it before waiting for the page, so that it is ended in any case.
-    this.windows.set(id, { id, app, page: own, child });
-    const page = await pageOf(app, own);
+    this.windows.set(id, { id, app, page: electronPage, child });
+    const page = await pageOf(app, electronPage);
     const kiosk = { id, app, page, child };
     this.windows.set(id, kiosk);
     await expect(page.getByTestId('majority-bar')).toBeVisible({ timeout: START_MS });
@@ -90,7 +86,7 @@ export class Cluster extends Site {
   /** Starts kiosks 1 to 3, but only the given ones with a window, and waits until those sell. Returns the first window. */
   async openSite(...windows: number[]): Promise<KioskWindow> {
     this.runHeadless(...[1, 2, 3].filter((id) => !windows.includes(id)));
-    await this.openAll(windows);
+    await Promise.all(windows.map((id) => this.open(id)));
     await this.selling(...windows);
     return this.kiosk(windows[0]!);
   }
@@ -101,10 +97,6 @@ export class Cluster extends Site {
     const command = [executablePath, ...args, ...this.kioskArgs(id), ...(sandbox ? [] : ['--no-sandbox'])];
     const second = new TestProcess(command, { env: { ...process.env, TMPDIR: this.folder } });
     return { status: await second.ended, stderr: second.stderr };
-  }
-
-  async openAll(ids: readonly number[]): Promise<void> {
-    await Promise.all(ids.map((id) => this.open(id)));
   }
 
   /** Closes a kiosk's window, which kills its process. Resolves with the signal that ended it. */
@@ -125,13 +117,12 @@ export class Cluster extends Site {
     return wasKilled(status, signal) ? 'SIGKILL' : signal;
   }
 
-  /** Kills a kiosk by closing its window, and opens it again. */
   async restart(id: number): Promise<KioskWindow> {
     await this.close(id);
     return this.open(id);
   }
 
-  /** Deletes the data of a closed kiosk. Its Chromium may still be writing, so this waits. */
+  /** Deletes the data of a closed kiosk, retrying while its Chromium is still writing. */
   async loseData(id: number): Promise<void> {
     await removeFolder(this.data(id));
   }
@@ -165,9 +156,8 @@ export class Cluster extends Site {
     );
   }
 
-  /** The leader, as another kiosk's screen shows it. */
-  async leader(seenFrom: number): Promise<number> {
-    const bar = this.page(seenFrom).getByTestId('majority-bar');
+  async leader(observer: number): Promise<number> {
+    const bar = this.page(observer).getByTestId('majority-bar');
     await expect(bar).toContainText(/kiosk \d+ leads/);
     return Number(/kiosk (\d+) leads/.exec((await bar.textContent()) ?? '')![1]);
   }
@@ -203,7 +193,7 @@ export async function killApp(child: ChildProcess): Promise<void> {
 /** A whole season, for pictures and for screens that scroll. */
 export const SEASON = ['--from', seasonFile()];
 
-export const test = base.extend<{ cluster: Cluster; one: Cluster; cups: PrivateCups; site: readonly string[] }>({
+export const test = base.extend<{ cluster: Cluster; soloSite: Cluster; cups: PrivateCups; site: readonly string[] }>({
   /** Options of `site create`. */
   site: [['--event', 'match=100:1200', '--event', 'final=10:0'], { option: true }],
   cluster: async ({ site }, use, info) => {
@@ -218,7 +208,7 @@ export const test = base.extend<{ cluster: Cluster; one: Cluster; cups: PrivateC
     await cluster.remove();
   },
   /** A site of a single kiosk, for tests of screens. */
-  one: async ({ site }, use) => {
+  soloSite: async ({ site }, use) => {
     const cluster = await Cluster.make(site, 1, 1);
     await use(cluster);
     await cluster.remove();
@@ -239,9 +229,9 @@ export const test = base.extend<{ cluster: Cluster; one: Cluster; cups: PrivateC
 export function runInPage(app: ElectronApplication, script: string): Promise<unknown> {
   return app
     .evaluate(({ BrowserWindow }, code) => {
-      const window = BrowserWindow.getAllWindows().find((one) => one.isVisible());
-      const silence = new Promise((resolve) => setTimeout(resolve, 200, null));
-      return Promise.race([window?.webContents.mainFrame.executeJavaScript(code), silence]);
+      const window = BrowserWindow.getAllWindows().find((candidate) => candidate.isVisible());
+      const timeout = new Promise((resolve) => setTimeout(resolve, 200, null));
+      return Promise.race([window?.webContents.mainFrame.executeJavaScript(code), timeout]);
     }, script)
     .catch(() => null);
 }

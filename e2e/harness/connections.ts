@@ -5,7 +5,7 @@ import type { Site } from './site';
 
 /** Keeps one connection to each kiosk's local socket, and opens a new one after the kiosk has restarted. */
 export class Connections {
-  private readonly opened = new Map<number, Promise<Connection | null>>();
+  private readonly pending = new Map<number, Promise<Connection | null>>();
 
   constructor(private readonly site: Pick<Site, 'connect'>) {}
 
@@ -17,16 +17,16 @@ export class Connections {
   }
 
   close(): void {
-    for (const opened of this.opened.values()) void opened.then((connection) => connection?.close());
-    this.opened.clear();
+    for (const pending of this.pending.values()) void pending.then((connection) => connection?.close());
+    this.pending.clear();
   }
 
   private async connect(kiosk: number): Promise<Connection | null> {
-    const opened = this.opened.get(kiosk) ?? this.site.connect(kiosk).catch(() => null);
-    this.opened.set(kiosk, opened);
-    const connection = await opened;
+    const pending = this.pending.get(kiosk) ?? this.site.connect(kiosk).catch(() => null);
+    this.pending.set(kiosk, pending);
+    const connection = await pending;
     if (connection !== null && !connection.closed) return connection;
-    if (this.opened.get(kiosk) === opened) this.opened.delete(kiosk);
+    if (this.pending.get(kiosk) === pending) this.pending.delete(kiosk);
     return connection === null ? null : this.connect(kiosk);
   }
 }

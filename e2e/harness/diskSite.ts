@@ -15,8 +15,7 @@ interface JournalDocument {
 
 /** A site whose disks can fail, and whose data folders can be saved, restored and read. */
 export class DiskSite extends LiveSite {
-  /** The kiosk whose disk is frozen. */
-  private frozen: number | null = null;
+  private frozenKiosk: number | null = null;
 
   private constructor(private readonly mounts: Namespace | null) {
     super();
@@ -33,9 +32,9 @@ export class DiskSite extends LiveSite {
 
   /** Puts a kiosk's data folder on a disk that can fail. Returns why that is impossible here, or null. */
   async mount(kiosk: number, failure: Failure): Promise<string | null> {
-    await Promise.all([mkdir(this.backing(kiosk)), mkdir(this.data(kiosk))]);
+    await Promise.all([mkdir(this.backingFolder(kiosk)), mkdir(this.data(kiosk))]);
     try {
-      await this.mounts!.run(DISKS[failure].make, this.backing(kiosk), this.data(kiosk));
+      await this.mounts!.run(DISKS[failure].make, this.backingFolder(kiosk), this.data(kiosk));
       return null;
     } catch (error) {
       return `needs a small disk of its own, which can't be made here: ${(error as Error).message}`;
@@ -43,32 +42,32 @@ export class DiskSite extends LiveSite {
   }
 
   async failDisk(kiosk: number, failure: Failure): Promise<void> {
-    await this.mounts!.run(DISKS[failure].fail, this.backing(kiosk), this.data(kiosk));
+    await this.mounts!.run(DISKS[failure].fail, this.backingFolder(kiosk), this.data(kiosk));
   }
 
   /** From now on writes to a kiosk's disk hang, as on a network drive without its server. */
   async freezeDisk(kiosk: number): Promise<void> {
-    this.frozen = kiosk;
+    this.frozenKiosk = kiosk;
     await this.mounts!.run('fsfreeze --freeze $1', this.data(kiosk));
   }
 
   async thawDisk(): Promise<void> {
-    if (this.frozen !== null) await this.mounts!.run('fsfreeze --unfreeze $1', this.data(this.frozen));
-    this.frozen = null;
+    if (this.frozenKiosk !== null) await this.mounts!.run('fsfreeze --unfreeze $1', this.data(this.frozenKiosk));
+    this.frozenKiosk = null;
   }
 
   /** Mounts the folder again. The kiosk must not be running. */
   async repairDisk(kiosk: number, failure: Failure): Promise<void> {
-    await this.mounts!.run(DISKS[failure].repair, this.backing(kiosk), this.data(kiosk));
+    await this.mounts!.run(DISKS[failure].repair, this.backingFolder(kiosk), this.data(kiosk));
   }
 
   /** Kills a kiosk whose disk is an ext4 image, and drops everything that had not reached that image. */
   async cutPower(kiosk: number): Promise<void> {
     await this.end(kiosk);
-    await this.mounts!.run(CUT_POWER, this.backing(kiosk), this.data(kiosk));
+    await this.mounts!.run(CUT_POWER, this.backingFolder(kiosk), this.data(kiosk));
   }
 
-  /** Ends a kiosk, and deletes its data and the recorded sales. */
+  /** Kills a kiosk, and deletes its data folder and the sales that this site has recorded. */
   async forget(kiosk: number): Promise<void> {
     await this.end(kiosk);
     await rm(this.data(kiosk), { recursive: true, force: true });
@@ -84,13 +83,13 @@ export class DiskSite extends LiveSite {
     await cp(this.data(kiosk), copy, { recursive: true, filter: (file) => !file.endsWith('.sock') });
     const { incarnation } = JSON.parse(await readFile(path.join(copy, 'journal.exists'), 'utf8')) as { incarnation: string };
     const highWaterMark = path.join(highWaterMarkFolder(), incarnation);
-    const marked = await readFile(highWaterMark);
+    const savedMark = await readFile(highWaterMark);
     const [sold, unknown] = [[...this.sold], [...this.unknown]];
     return async () => {
       for (const name of await readdir(this.data(kiosk))) await rm(path.join(this.data(kiosk), name), { recursive: true });
       await cp(copy, this.data(kiosk), { recursive: true });
       // Otherwise the kiosk would notice that its data were rolled back.
-      await writeFile(highWaterMark, marked);
+      await writeFile(highWaterMark, savedMark);
       this.sold.clear();
       for (const [id, tickets] of sold) this.sold.set(id, tickets);
       this.unknown.clear();
@@ -98,7 +97,6 @@ export class DiskSite extends LiveSite {
     };
   }
 
-  /** The highest promise in a stopped kiosk's journal. */
   async promised(kiosk: number): Promise<Ballot> {
     let highest = ZERO_BALLOT;
     for (const name of (await readdir(this.data(kiosk))).filter((file) => /^journal-\d+\.db$/.test(file))) {
@@ -123,7 +121,7 @@ export class DiskSite extends LiveSite {
     return this.mounts?.fromOutside(this.data(kiosk)) ?? this.data(kiosk);
   }
 
-  private backing(kiosk: number): string {
+  private backingFolder(kiosk: number): string {
     return path.join(this.folder, `disk-${kiosk}`);
   }
 }

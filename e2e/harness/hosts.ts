@@ -43,17 +43,16 @@ export class Hosts {
     return `${this.subnet}.${id}`;
   }
 
-  /** Returns the beginning of a command that runs on a host. */
+  /** Returns the command prefix that runs a program on a host. */
   on(id: number): Command {
     return this.namespaces.get(id)!.enter;
   }
 
-  /** Runs a shell script on a host. @throws Error if one of its commands fails */
+  /** Runs a shell script on a host. Throws if one of its commands fails. */
   run(id: number, script: string): Promise<void> {
     return this.namespaces.get(id)!.run(script);
   }
 
-  /** Moves every host to another subnet, for example `10.77.1`. */
   async renumber(subnet: string): Promise<void> {
     this.subnet = subnet;
     for (const id of [...this.namespaces.keys()].filter((other) => other !== SWITCH)) {

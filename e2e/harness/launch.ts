@@ -1,19 +1,19 @@
 import { _electron, type ElectronApplication } from '@playwright/test';
 
 /** Electron 33, the fallback runtime, crashed (SIGSEGV) in about one of 500 starts while Playwright attached its debugger. */
-const CRASHED = /Process failed to launch[\s\S]*signal=SIGSEGV/;
+const CRASH_PATTERN = /Process failed to launch[\s\S]*signal=SIGSEGV/;
 
 /**
  * Starts a program's window, and tries again once if the runtime crashes at once. It uses no printer of this machine, only one that the
  * test sets in CUPS_SERVER. By default tickets are PDF files.
  */
-export async function launch(given: NonNullable<Parameters<typeof _electron.launch>[0]>): Promise<ElectronApplication> {
+export async function launch(overrides: NonNullable<Parameters<typeof _electron.launch>[0]>): Promise<ElectronApplication> {
   // On Linux, Chromium takes its language from LANGUAGE, not from --lang.
-  const options = { ...given, env: { CUPS_SERVER: '/nowhere', ...given.env, LANGUAGE: 'en' } };
+  const options = { ...overrides, env: { CUPS_SERVER: '/nowhere', ...overrides.env, LANGUAGE: 'en' } };
   try {
     return await _electron.launch(options);
   } catch (error) {
-    if (!CRASHED.test((error as Error).message)) throw error;
+    if (!CRASH_PATTERN.test((error as Error).message)) throw error;
     process.stderr.write('the runtime crashed (SIGSEGV) while it was started: it is started once more\n');
     return _electron.launch(options);
   }

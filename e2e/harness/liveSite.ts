@@ -23,7 +23,6 @@ export function orSkip<T>(context: TestContext, value: T | string): T {
 
 /** The site of a live test. It records the sales that its kiosks acknowledge, and is removed when the test ends. */
 export class LiveSite extends Site {
-  /** The acknowledged tickets by request id. */
   readonly sold = new Map<string, readonly number[]>();
   /** The ids of the requests whose outcome is unknown. */
   readonly unknown = new Set<string>();
@@ -49,7 +48,6 @@ export class LiveSite extends Site {
     return super.createFiles({ events: ['match=100000:1200'], ...options });
   }
 
-  /** Starts kiosks 1 to 3, and sells one ticket at each. */
   async startSelling(options?: LaunchOptions): Promise<this> {
     await this.startAll(THREE, options);
     for (const kiosk of THREE) await this.sellsAt(kiosk);
@@ -67,7 +65,7 @@ export class LiveSite extends Site {
     return { ...responses.at(-1), exit: status };
   }
 
-  /** Runs a line with the command-line client, and returns what it prints for people. */
+  /** Runs a line with the command-line client, and returns its human-readable output. */
   async text(kiosk: number, line: string): Promise<string> {
     const { stdout, stderr } = await this.client(kiosk, line.split(' '), { json: false });
     return stdout + stderr;
@@ -83,7 +81,6 @@ export class LiveSite extends Site {
     return `sale-${this.counter}`;
   }
 
-  /** Asks once for `n` tickets, and records the outcome. */
   async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs = BUY_TIMEOUT_MS } = {}): Promise<Response> {
     const response = await this.ask(kiosk, { op: 'buy', items: [{ n }], id, timeoutMs });
     if (response.ok) {
@@ -107,10 +104,10 @@ export class LiveSite extends Site {
     }
   }
 
-  /** Sells single tickets, `atOnce` at a time, until `total` sales are acknowledged. */
-  async sellUpTo(kiosk: number, total: number, atOnce = 1_024): Promise<void> {
+  /** Sells single tickets, `concurrency` at a time, until `total` sales are acknowledged. */
+  async sellUpTo(kiosk: number, total: number, concurrency = 1_024): Promise<void> {
     while (this.sold.size < total) {
-      const ids = Array.from({ length: Math.min(total - this.sold.size, atOnce) }, () => this.newId());
+      const ids = Array.from({ length: Math.min(total - this.sold.size, concurrency) }, () => this.newId());
       await Promise.all(ids.map((id) => this.buy(kiosk, id)));
       // On a busy machine some requests get no answer. They are repeated with the same ids.
       for (const id of ids.filter((open) => !this.sold.has(open))) await this.sellsAt(kiosk, id);
@@ -134,7 +131,6 @@ export class LiveSite extends Site {
     }
   }
 
-  /** Waits until the kiosk's status has these fields. */
   async expectStatus(kiosk: number, fields: object): Promise<void> {
     await expect.poll(() => this.status(kiosk), { message: `the status of kiosk ${kiosk}` }).toMatchObject(fields);
   }
@@ -150,14 +146,13 @@ export class LiveSite extends Site {
     return [first, ...kiosks.filter((kiosk) => kiosk !== first)] as [number, number, number];
   }
 
-  /** Returns a kiosk's state, by default with its newest entry. @throws Error if the kiosk refuses */
+  /** Returns a kiosk's state, by default with its newest entry. Throws if the kiosk refuses. */
   async show(kiosk: number, range: { last: number } | { from: number } = { last: 1 }): Promise<ShowResponse> {
     const response = await this.ask(kiosk, { op: 'show', ...range });
     if (!response.ok) throw new Error(`kiosk ${kiosk}: ${response.message}`);
     return response as ShowResponse;
   }
 
-  /** Returns the state of the first event, as a kiosk shows it. */
   async event(kiosk: number) {
     return (await this.show(kiosk)).state.events[0]!;
   }
@@ -177,7 +172,7 @@ export class LiveSite extends Site {
    * Repeats the requests with an unknown outcome. Then checks that the kiosks reach the same state and log, that no acknowledged sale is
    * missing, and that no ticket was sold twice. Returns the log.
    */
-  async checkBooks(kiosks: readonly number[] = THREE): ReturnType<LiveSite['log']> {
+  async checkLogs(kiosks: readonly number[] = THREE): ReturnType<LiveSite['log']> {
     for (const id of this.unknown) await this.sellsAt(kiosks[0]!, id);
     const showAll = () => Promise.all(kiosks.map((kiosk) => this.show(kiosk)));
     await expect
@@ -185,19 +180,19 @@ export class LiveSite extends Site {
       .toBe(true);
     // A kiosk that has installed a snapshot fetches the older entries in the background.
     await expect.poll(async () => new Set((await showAll()).map(({ firstSlot }) => firstSlot)).size).toBe(1);
-    const shows = await showAll();
-    expect(new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
+    const responses = await showAll();
+    expect(new Set(responses.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
     const [log = [], ...others] = await Promise.all(kiosks.map((kiosk) => this.log(kiosk)));
     for (const other of others) expect(other).toEqual(log);
     const sales = log
       .flatMap(({ commands }) => commands)
       .flatMap(({ op, requestId, result }) => (op === 'buy' && result.ok && !result.duplicate ? [{ requestId, result }] : []));
-    const kept = new Map(sales.map(({ requestId, result }) => [requestId, result.tickets]));
-    const lost = [...this.sold].filter(([id, tickets]) => String(kept.get(id)) !== String(tickets));
-    expect(lost, 'lost sales').toEqual([]);
+    const loggedTickets = new Map(sales.map(({ requestId, result }) => [requestId, result.tickets]));
+    const lostSales = [...this.sold].filter(([id, tickets]) => String(loggedTickets.get(id)) !== String(tickets));
+    expect(lostSales, 'lost sales').toEqual([]);
     const numbers = sales.flatMap(({ result }) => result.tickets);
     expect(new Set(numbers).size).toBe(numbers.length);
-    for (const { state } of shows) expect(state.events[0]!.sold).toBe(numbers.length);
+    for (const { state } of responses) expect(state.events[0]!.sold).toBe(numbers.length);
     return log;
   }
 

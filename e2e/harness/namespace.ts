@@ -28,12 +28,11 @@ export class Namespace {
     return isReady ? new Namespace(holder, flags) : `needs namespaces, but unshare ${flags.join(' ')} fails here`;
   }
 
-  /** The id of a process in the namespace. */
   get pid(): number {
     return this.holder.pid!;
   }
 
-  /** The beginning of a command that runs in the namespace. */
+  /** The command prefix that runs a program in the namespace. */
   get enter(): Command {
     return ['nsenter', `--target=${this.pid}`, ...this.flags, '--'];
   }
@@ -43,7 +42,7 @@ export class Namespace {
     return path.join(`/proc/${this.pid}/root`, file);
   }
 
-  /** Runs a shell script in the namespace, with `args` as $1, $2 and so on. @throws Error if one of its commands fails */
+  /** Runs a shell script in the namespace, with `args` as $1, $2 and so on. Throws if one of its commands fails. */
   async run(script: string, ...args: readonly string[]): Promise<void> {
     await output(...this.enter, 'bash', '-eu', '-c', script, 'bash', ...args);
   }

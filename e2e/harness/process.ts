@@ -3,9 +3,7 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-/** The checkout. */
 export const ROOT = path.resolve(import.meta.dirname, '../..');
-/** The folder with the built programs. */
 export const PROGRAMS = path.join(ROOT, 'out/main');
 
 /** The line that a kiosk prints when it accepts clients. */
@@ -13,7 +11,6 @@ export const READY = /^ready \{/;
 
 const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
 
-/** A program and its arguments. */
 export type Command = readonly string[];
 
 /** Returns the command that starts a subcommand of the command-line program, such as `kiosk`, `client` or `site`. */
@@ -29,12 +26,10 @@ export async function output(...[program = '', ...args]: Command): Promise<strin
   return (await promisify(execFile)(program, args, { maxBuffer: OUTPUT_MAX_BYTES })).stdout;
 }
 
-/** Runs one of the product's programs, like `output`. */
 export function runProgram(name: string, ...args: readonly string[]): Promise<string> {
   return output(...programCommand(name), ...args);
 }
 
-/** A running child process whose output is recorded. */
 export class TestProcess {
   stdout = '';
   stderr = '';
@@ -44,7 +39,7 @@ export class TestProcess {
   private readonly child: ChildProcessWithoutNullStreams;
   private readonly waiters: (() => void)[] = [];
 
-  /** @param options `input` is the whole standard input */
+  /** `input` is written to standard input, which is then closed. */
   constructor([program = '', ...args]: Command, { input = '', ...options }: SpawnOptionsWithoutStdio & { readonly input?: string } = {}) {
     this.child = spawn(program, args, options);
     // A program may end without reading its input.
@@ -80,7 +75,7 @@ export class TestProcess {
     }
   }
 
-  /** Waits until a kiosk accepts clients. @throws Error with its messages if it ends before that */
+  /** Waits until a kiosk accepts clients. Throws, with its standard error, if it exits first. */
   async waitUntilReady(): Promise<this> {
     if ((await this.waitForLine(READY)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
     return this;

@@ -11,10 +11,10 @@ import { pickLocality } from '../../shared/domain/site';
 import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */
-const AT_ONCE = 1_000;
+const ARCHIVE_BATCH_SIZE = 1_000;
 /** A sale every five seconds. */
-const BETWEEN_MS = 5_000;
-const BEGAN = Date.UTC(2026, 8, 1);
+const SALE_INTERVAL_MS = 5_000;
+const SEASON_START = Date.UTC(2026, 8, 1);
 
 /**
  * Writes the data folder of a single kiosk with this many slots, one sale each. It uses the real application and store, but without an
@@ -28,7 +28,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slots: number): P
   const store = await Store.open({ folder: path.resolve(files.data(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
   try {
     const { id: _, ...address } = self;
-    const founding: Bootstrap = {
+    const bootstrap: Bootstrap = {
       kind: 'founding',
       uid,
       locality: pickLocality(site.value),
@@ -36,21 +36,21 @@ export async function writeSeason(files: Site, kiosk: KioskId, slots: number): P
       events,
       version: COMMANDS_VERSION,
     };
-    const founded = { round: 0, priority: 0, kiosk, incarnation: store.incarnation };
-    const ballot = { ...founded, round: 1, priority: self.priority };
+    const bootstrapBallot = { round: 0, priority: 0, kiosk, incarnation: store.incarnation };
+    const ballot = { ...bootstrapBallot, round: 1, priority: self.priority };
     await store.append([
-      { t: 'sign', founding },
-      { t: 'learn', slot: 1, ballot: founded, value: founding },
+      { t: 'sign', founding: bootstrap },
+      { t: 'learn', slot: 1, ballot: bootstrapBallot, value: bootstrap },
       { t: 'promise', ballot },
     ]);
     const tickets = new Tickets();
     let entries: AppliedEntry[] = [];
     const [{ id: event, categories }] = events as [(typeof events)[number]];
     for (let slot = 1; slot <= slots; slot += 1) {
-      const value: Value = slot === 1 ? founding : sale(slot, kiosk, event, categories[0]!.id);
+      const value: Value = slot === 1 ? bootstrap : sale(slot, kiosk, event, categories[0]!.id);
       const results = tickets.apply(slot, value);
-      entries.push({ slot, ballot: slot === 1 ? founded : ballot, value, results, hash: tickets.hash });
-      if (entries.length < AT_ONCE && slot < slots) continue;
+      entries.push({ slot, ballot: slot === 1 ? bootstrapBallot : ballot, value, results, hash: tickets.hash });
+      if (entries.length < ARCHIVE_BATCH_SIZE && slot < slots) continue;
       await store.archive.append(entries);
       entries = [];
     }
@@ -62,7 +62,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slots: number): P
 }
 
 function sale(slot: number, kiosk: KioskId, event: string, category: string): Value {
-  const at = BEGAN + slot * BETWEEN_MS;
+  const at = SEASON_START + slot * SALE_INTERVAL_MS;
   const items = [{ event, category, n: 1 }];
   return {
     kind: 'batch',

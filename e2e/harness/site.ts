@@ -33,15 +33,13 @@ export interface SiteOptions {
 }
 
 export interface LaunchOptions {
-  /** The beginning of a command that runs the kiosk and becomes its process, such as strace. */
+  /** A command prefix that execs the kiosk, such as strace. */
   readonly wrapper?: Command;
-  /** Variables to add to the environment. */
   readonly env?: Readonly<Record<string, string>>;
   /** More arguments for the kiosk. They override the usual `--site` and `--data`. */
   readonly args?: readonly string[];
 }
 
-/** The result of a program that has ended. */
 export interface ProgramResult {
   readonly status: number | string;
   readonly stdout: string;
@@ -55,7 +53,7 @@ export interface ProgramResult {
  * and the benchmarks all start from it. `Cluster` adds windows, and `DiskSite` adds failing disks.
  */
 export class Site {
-  /** Returns the beginning of the command that starts a kiosk, for example to run it on another host. */
+  /** Returns the command prefix for a kiosk, for example to run it on another host. */
   wrapper: (kiosk: number) => Command = () => [];
   /** Every kiosk process that was launched, oldest first. */
   private readonly launched: { readonly kiosk: number; readonly process: TestProcess }[] = [];
@@ -89,7 +87,6 @@ export class Site {
     return path.join(this.siteFolder, 'site.json');
   }
 
-  /** Returns a kiosk's data folder. */
   data(kiosk: number): string {
     return path.join(this.folder, `k${kiosk}`);
   }
@@ -103,7 +100,6 @@ export class Site {
     return JSON.parse(await readFile(this.siteFile, 'utf8')) as SiteFile;
   }
 
-  /** Changes the site file, and returns its new contents. */
   async editSite(edit: (site: SiteFile) => SiteFile): Promise<SiteFile> {
     const site = edit(await this.readSite());
     await writeFile(this.siteFile, JSON.stringify(site));
@@ -120,15 +116,15 @@ export class Site {
   launch(kiosk: number, { wrapper = [], env = {}, args = [] }: LaunchOptions = {}): TestProcess {
     const command = [...programCommand('kiosk', this.programs), ...this.kioskArgs(kiosk), '--headless', ...args];
     // The working directory is not the checkout, as when a service or an icon starts the kiosk.
-    const started = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], {
+    const child = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], {
       cwd: this.folder,
       env: { ...process.env, ...env },
     });
-    this.launched.push({ kiosk, process: started });
-    return started;
+    this.launched.push({ kiosk, process: child });
+    return child;
   }
 
-  /** Starts a kiosk, and waits until it accepts clients. @throws Error with its messages if it ends before that */
+  /** Starts a kiosk, and waits until it accepts clients. Throws, with its standard error, if it exits first. */
   start(kiosk: number, options?: LaunchOptions): Promise<TestProcess> {
     return this.launch(kiosk, options).waitUntilReady();
   }
@@ -137,7 +133,6 @@ export class Site {
     await Promise.all(kiosks.map((kiosk) => this.start(kiosk, options)));
   }
 
-  /** Returns the latest process of a kiosk. */
   process(kiosk: number): TestProcess {
     return this.processesOf(kiosk).at(-1)!;
   }
@@ -173,12 +168,12 @@ export class Site {
     return this.program('client', [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command], input);
   }
 
-  /** Connects to a kiosk's local socket. @throws the system's error if the kiosk is not running */
+  /** Connects to a kiosk's local socket. Rejects with the system's error if the kiosk is not running. */
   async connect(kiosk: number): Promise<Connection> {
     return Connection.open(await findEndpoint(this.dataForClients(kiosk)));
   }
 
-  /** Sends one request as the operator, over a new connection. This is much faster than `client`. @throws like `connect` */
+  /** Sends one request as the operator, over a new connection. This is much faster than `client`, and rejects like `connect`. */
   async ask(kiosk: number, request: Request): Promise<Response> {
     const connection = await this.connect(kiosk);
     return connection.execute(request).finally(() => connection.close());
@@ -188,7 +183,7 @@ export class Site {
     return (await this.ask(kiosk, { op: 'status' })) as StatusResponse;
   }
 
-  /** Like `ask`, but retries while the kiosks elect a leader or a write is slow. @throws Error if the request is refused */
+  /** Like `ask`, but retries while the kiosks elect a leader or a write is slow. Throws if the request is refused. */
   async askUntilOk<R extends OkResponse>(kiosk: number, request: Request): Promise<R> {
     for (let attempts = 1; ; attempts += 1) {
       const response = await this.ask(kiosk, request);
@@ -199,22 +194,20 @@ export class Site {
     }
   }
 
-  /** Waits until these kiosks have applied the same log, and returns what the first one shows. @throws Error after a minute */
+  /** Waits until these kiosks have applied the same log, and returns what the first one shows. Throws after a minute. */
   async converge(kiosks: readonly number[]): Promise<ShowResponse> {
     for (const deadline = performance.now() + CONVERGE_TIMEOUT_MS; ; await sleep(POLL_INTERVAL_MS)) {
-      const shows = await Promise.all(kiosks.map((kiosk) => this.askUntilOk<ShowResponse>(kiosk, { op: 'show' })));
-      const states = new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`));
-      if (states.size === 1) return shows[0]!;
+      const responses = await Promise.all(kiosks.map((kiosk) => this.askUntilOk<ShowResponse>(kiosk, { op: 'show' })));
+      const states = new Set(responses.map(({ state }) => `${state.applied} ${state.hash}`));
+      if (states.size === 1) return responses[0]!;
       if (performance.now() > deadline) throw new Error(`the logs differ: ${[...states].join(', ')}`);
     }
   }
 
-  /** Kills every process that was launched and still runs. */
   async killAll(): Promise<void> {
     await Promise.all(this.launched.map(({ process }) => process.end()));
   }
 
-  /** Kills all kiosks and deletes the folder. */
   async remove(): Promise<void> {
     await this.killAll();
     await removeFolder(this.folder);
@@ -226,7 +219,7 @@ export class Site {
   }
 
   private processesOf(kiosk: number): readonly TestProcess[] {
-    return this.launched.flatMap((one) => (one.kiosk === kiosk ? [one.process] : []));
+    return this.launched.flatMap((entry) => (entry.kiosk === kiosk ? [entry.process] : []));
   }
 }
 

@@ -5,7 +5,7 @@ import { Hosts } from './hosts';
 /** One direction of a kiosk's link. Without options it is like a LAN. */
 export interface LinkQuality {
   readonly delayMs?: number;
-  /** Random additional delay of each packet, up to this. */
+  /** The maximum random delay that is added to each packet. */
   readonly jitterMs?: number;
   readonly kbitPerSecond?: number;
   /** Share of lost packets, from 0 to 1. */
@@ -38,12 +38,12 @@ export class SlowNetwork {
     private readonly socket: Socket,
   ) {
     for (const kiosk of kiosks) {
-      this.queues.set(`from ${kiosk}`, new PacketQueue((packet) => this.pass(kiosk, packet)));
+      this.queues.set(`from ${kiosk}`, new PacketQueue((packet) => this.forward(kiosk, packet)));
       this.queues.set(`to ${kiosk}`, new PacketQueue((packet) => this.socket.send(packet, VXLAN_PORT, hosts.address(kiosk))));
     }
     // A busy machine must not slow the network down.
     os.setPriority(-15);
-    socket.on('message', (packet, { address }) => this.queue('from', Number(address.split('.')[3])).take(packet));
+    socket.on('message', (packet, { address }) => this.queue('from', Number(address.split('.')[3])).enqueue(packet));
   }
 
   /** Returns the network, or the reason why this machine can't create it. */
@@ -79,19 +79,17 @@ export class SlowNetwork {
     return addressOf(kiosk);
   }
 
-  /** The beginning of a command line that runs on the kiosk's host. */
+  /** Returns the command prefix that runs a program on the kiosk's host. */
   on(kiosk: number): readonly string[] {
     return this.hosts.on(kiosk);
   }
 
-  /** Sets both directions of a kiosk's link, or one. */
   set(kiosk: number, quality: LinkQuality, directions: readonly ('from' | 'to')[] = ['from', 'to']): void {
     for (const direction of directions) this.queue(direction, kiosk).quality = quality;
   }
 
-  /** Bytes that a kiosk has received. */
   received(kiosk: number): number {
-    return this.queue('to', kiosk).passed;
+    return this.queue('to', kiosk).deliveredBytes;
   }
 
   async close(): Promise<void> {
@@ -106,33 +104,33 @@ export class SlowNetwork {
   }
 
   /** Forwards a packet by its destination MAC address. The last byte of that is the kiosk's id, and an odd first byte means all kiosks. */
-  private pass(from: number, packet: Buffer): void {
-    const isForAll = packet[VXLAN_HEADER_BYTES]! % 2 === 1;
+  private forward(from: number, packet: Buffer): void {
+    const isBroadcast = packet[VXLAN_HEADER_BYTES]! % 2 === 1;
     const to = packet[VXLAN_HEADER_BYTES + 5];
-    for (const kiosk of this.kiosks) if (kiosk !== from && (isForAll || kiosk === to)) this.queue('to', kiosk).take(packet);
+    for (const kiosk of this.kiosks) if (kiosk !== from && (isBroadcast || kiosk === to)) this.queue('to', kiosk).enqueue(packet);
   }
 }
 
 /** One direction of a link. It delays and drops packets, but keeps their order. */
 class PacketQueue {
   quality: LinkQuality = {};
-  passed = 0;
+  deliveredBytes = 0;
   private readonly packets: { readonly packet: Buffer; readonly at: number }[] = [];
   private timer: NodeJS.Timeout | null = null;
   /** When the last packet was sent, and when it arrives. */
   private sentAt = 0;
-  private outAt = 0;
+  private arrivesAt = 0;
 
   constructor(private readonly deliver: (packet: Buffer) => void) {}
 
-  take(packet: Buffer): void {
+  enqueue(packet: Buffer): void {
     const { delayMs = 0, jitterMs = 0, kbitPerSecond = Number.POSITIVE_INFINITY, lost = 0 } = this.quality;
     const now = performance.now();
-    const begins = Math.max(now, this.sentAt);
-    if (begins - now > BUFFER_MS || Math.random() < lost) return;
-    this.sentAt = begins + (8 * packet.length) / kbitPerSecond;
-    this.outAt = Math.max(this.outAt, this.sentAt + delayMs + jitterMs * Math.random());
-    this.packets.push({ packet, at: this.outAt });
+    const sendStart = Math.max(now, this.sentAt);
+    if (sendStart - now > BUFFER_MS || Math.random() < lost) return;
+    this.sentAt = sendStart + (8 * packet.length) / kbitPerSecond;
+    this.arrivesAt = Math.max(this.arrivesAt, this.sentAt + delayMs + jitterMs * Math.random());
+    this.packets.push({ packet, at: this.arrivesAt });
     if (this.timer === null) this.release();
   }
 
@@ -150,7 +148,7 @@ class PacketQueue {
         return;
       }
       this.packets.shift();
-      this.passed += next.packet.length;
+      this.deliveredBytes += next.packet.length;
       this.deliver(next.packet);
     }
   }
@@ -160,7 +158,6 @@ function addressOf(kiosk: number): string {
   return `10.78.0.${kiosk}`;
 }
 
-/** Returns a kiosk's MAC address, which ends with the kiosk's id. */
 function macAddress(kiosk: number): string {
   return `02:00:00:00:00:${kiosk.toString(16).padStart(2, '0')}`;
 }

@@ -9,9 +9,9 @@ import type { LaunchOptions } from './site';
 /** strace counts calls per thread, so the kiosk does all file work in one thread. */
 const ONE_DISK_THREAD = { UV_THREADPOOL_SIZE: '1' };
 /** Delay between the start of a prevented call and the kill, so that messages that don't wait for the call get out. */
-const TALK_US = 50_000;
+const KILL_DELAY_US = 50_000;
 /** Much longer than it takes to notice the end of the call and to kill the process. */
-const HOLD_US = 20_000_000;
+const EXIT_DELAY_US = 20_000_000;
 /** System calls that make data durable, or rename and delete files. */
 const STEP_CALLS = ['fsync', 'fdatasync', 'pwrite64', 'rename', 'unlink'] as const;
 /** State of a connected socket in /proc/net. */
@@ -34,7 +34,7 @@ export interface Step {
   readonly file: string;
 }
 
-/** Why strace can't be used here; null if it can. */
+/** Returns the reason why strace can't be used here, or null if it can. */
 export async function withoutStrace(): Promise<string | null> {
   if (process.platform !== 'linux') return 'needs Linux: it kills kiosks at chosen system calls by strace';
   try {
@@ -47,27 +47,22 @@ export async function withoutStrace(): Promise<string | null> {
   }
 }
 
-/** A kiosk that can be killed at crash points. */
+/** Launch options for a kiosk that `crash` or `killAtCall` will attach to. */
 export const TRACEABLE: LaunchOptions = { env: ONE_DISK_THREAD };
 
-/** A kiosk that is killed at the start of its n-th such call, if it gets there. */
+/** Returns launch options that kill the kiosk on entry to the nth call of a system call. */
 export function killedAt({ call, n }: Pick<Step, 'call' | 'n'>): LaunchOptions {
   return underStrace(['-qq', '-o', '/dev/null', '-e', `trace=${call}`, '-e', `inject=${call}:signal=KILL:when=${n}`]);
 }
 
-/**
- * A kiosk whose disk is slow.
- * @param file the file whose writes take longer
- * @param ms how much longer
- * @param when which writes, as strace names them: `3` is only the third
- */
+/** Returns launch options that delay writes to `file` by `ms`. `when` selects writes in strace's syntax: `3` is only the third. */
 export function slowFile(file: string, ms: number, when = '1+'): LaunchOptions {
   const calls = 'write,pwrite64';
   const inject = `inject=${calls}:delay_enter=${1_000 * ms}:when=${when}`;
   return underStrace(['-qq', '-o', '/dev/null', '-P', file, '-e', `trace=${calls}`, '-e', inject]);
 }
 
-/** A kiosk whose steps are recorded in a file. */
+/** Returns launch options that record the kiosk's steps in a file. */
 export function recorded(file: string): LaunchOptions {
   return underStrace(['-qq', '-y', '-o', file, '-e', `trace=${STEP_CALLS.join(',')}`]);
 }
@@ -77,19 +72,19 @@ function underStrace(args: readonly string[]): LaunchOptions {
   return { wrapper: ['strace', '-D', '-f', '--seccomp-bpf', ...args], env: ONE_DISK_THREAD };
 }
 
-/** The steps that `recorded` wrote. Of repeated calls for the same kind of file, only the first and the last. */
+/** Reads the steps that `recorded` wrote. A run of the same call on the same kind of file is reduced to its first and last. */
 export async function readSteps(file: string): Promise<readonly Step[]> {
   const counts = new Map<string, number>();
   const steps: Step[] = [];
   for (const line of (await readFile(file, 'utf8')).split('\n')) {
-    const [, call, named] = /^\d+ +([a-z0-9]+)\((?:"([^"]*)"|\d+<[^>]*>)/.exec(line) ?? [];
+    const [, call, pathArgument] = /^\d+ +([a-z0-9]+)\((?:"([^"]*)"|\d+<[^>]*>)/.exec(line) ?? [];
     if (call === undefined) continue;
-    const target = named ?? /<([^>]*)>/.exec(line)![1]!;
+    const target = pathArgument ?? /<([^>]*)>/.exec(line)![1]!;
     const n = (counts.get(call) ?? 0) + 1;
     counts.set(call, n);
     const step = { call, n, file: path.basename(target).replace(/\d+/g, '#') };
-    const same = (other: Step | undefined) => other?.call === step.call && other.file === step.file;
-    if (same(steps.at(-1)) && same(steps.at(-2))) steps.pop();
+    const isSameStep = (other: Step | undefined) => other?.call === step.call && other.file === step.file;
+    if (isSameStep(steps.at(-1)) && isSameStep(steps.at(-2))) steps.pop();
     steps.push(step);
   }
   return steps;
@@ -100,16 +95,12 @@ export async function killAtCall(victim: TestProcess, { call, n }: Pick<Step, 'c
   await trace(victim, call, [], `signal=KILL:when=${n}`);
 }
 
-/** Kills a kiosk at the next such crash point. Something must be sold meanwhile, so that it gets there. */
+/** Kills a kiosk at the next matching crash point. The caller must keep selling, or the kiosk never reaches it. */
 export async function crash(victim: TestProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
   const files = on === 'journal' ? [await newestSegment(folder)] : await sockets(victim.pid, on);
-  const inject = at === 'enter' ? `delay_enter=${TALK_US}:signal=KILL` : `delay_exit=${HOLD_US}`;
-  await trace(
-    victim,
-    calls,
-    files.flatMap((file) => ['-P', file]),
-    `${inject}:when=1`,
-  );
+  const inject = at === 'enter' ? `delay_enter=${KILL_DELAY_US}:signal=KILL` : `delay_exit=${EXIT_DELAY_US}`;
+  const filter = files.flatMap((file) => ['-P', file]);
+  await trace(victim, calls, filter, `${inject}:when=1`);
 }
 
 async function trace(victim: TestProcess, calls: string, filter: readonly string[], inject: string): Promise<void> {
@@ -117,17 +108,17 @@ async function trace(victim: TestProcess, calls: string, filter: readonly string
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   const closed = once(tracer, 'close');
-  const seen: string[] = [];
+  const traceLines: string[] = [];
   createInterface({ input: tracer.stderr }).on('line', (line) => {
-    seen.push(line);
+    traceLines.push(line);
     if (!line.endsWith('(DELAYED)')) return;
     void victim.end();
-    // It would wait for the end of the delay.
+    // Otherwise strace would wait for the delay to end.
     tracer.kill('SIGKILL');
   });
   await closed;
-  if (!seen.some((line) => /\(DELAYED\)$|killed by SIGKILL/.test(line)))
-    throw new Error(`strace did not get the kiosk to its ${calls}: ${seen.join('\n')}`);
+  if (!traceLines.some((line) => /\(DELAYED\)$|killed by SIGKILL/.test(line)))
+    throw new Error(`strace did not get the kiosk to its ${calls}: ${traceLines.join('\n')}`);
   await victim.ended;
 }
 
@@ -136,7 +127,6 @@ async function newestSegment(folder: string): Promise<string> {
   return path.join(folder, names.at(-1)!);
 }
 
-/** A process's open sockets to other kiosks or to clients. */
 async function sockets(pid: number, to: 'peers' | 'clients'): Promise<readonly string[]> {
   const table = await readFile(`/proc/${pid}/net/${to === 'peers' ? 'tcp' : 'unix'}`, 'utf8');
   const rows = table.split('\n').map((row) => row.trim().split(/\s+/));

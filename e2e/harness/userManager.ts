@@ -8,13 +8,13 @@ import { output } from './process';
 const SYSTEMD = '/lib/systemd/systemd';
 const START_MS = 20_000;
 
-/** Why no systemd for a user can run here; null if one can. */
+/** Returns the reason why a user instance of systemd can't run here, or null if it can. */
 export function whyNoUserManager(): string | null {
   if (!existsSync(SYSTEMD)) return 'there is no systemd here';
   return process.getuid?.() === 0 ? null : 'only root can run a systemd of its own for the test';
 }
 
-/** A systemd like that of a signed-in user, on any machine. */
+/** A private `systemd --user` instance, which also works on a machine that was not booted with systemd. */
 export class UserManager {
   private constructor(
     /** Value for XDG_RUNTIME_DIR. */
@@ -24,7 +24,7 @@ export class UserManager {
 
   static async start(folder: string): Promise<UserManager> {
     await mkdir(folder, { mode: 0o700 });
-    // It needs this folder, which only exists if systemd started the machine.
+    // systemd requires /run/systemd/system, which only exists on a machine that it has booted.
     const script = `mount -t tmpfs tmpfs /run/systemd && mkdir /run/systemd/system && exec ${SYSTEMD} --user`;
     const env = { ...process.env, XDG_RUNTIME_DIR: folder, HOME: folder };
     const child = spawn('unshare', ['--mount', 'sh', '-c', script], { env, stdio: 'ignore' });
@@ -37,12 +37,10 @@ export class UserManager {
     return manager;
   }
 
-  /** A property of a unit, for example `SubState`. */
   async property(unit: string, name: string): Promise<string> {
     return (await this.systemctl('show', unit, '--property', name, '--value')).trim();
   }
 
-  /** Starts a unit with this text. */
   async run(unit: string, text: string): Promise<void> {
     const folder = path.join(this.folder, 'systemd/user');
     await mkdir(folder, { recursive: true });
@@ -51,7 +49,6 @@ export class UserManager {
     await this.systemctl('start', unit);
   }
 
-  /** Ends it with all its processes. */
   async stop(): Promise<void> {
     const ended = once(this.child, 'exit');
     this.child.kill('SIGTERM');

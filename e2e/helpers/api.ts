@@ -6,9 +6,9 @@ import type { Response } from '../../shared/api/responses';
 import type { Settings } from '../../shared/api/settings';
 import { AppError } from '../../shared/i18n/messages';
 
-/** Calls a route from the page, behind the back of its screens. @throws AppError if the main process refuses */
+/** Calls a route from the page, bypassing the UI. Throws an AppError if the main process refuses. */
 export async function call<N extends RouteName>(page: Page, route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
-  const reply = await page.evaluate(([name, given]) => window.kiosk.call(name, given), [route, argument] as [string, unknown]);
+  const reply = await page.evaluate(([name, payload]) => window.kiosk.call(name, payload), [route, argument] as [string, unknown]);
   if (!reply.ok) throw new AppError(reply.error);
   return reply.value as Result<N>;
 }
@@ -22,7 +22,6 @@ export async function execute(page: Page, request: Request): Promise<Response> {
   return response;
 }
 
-/** Like `execute`, and checks that the request succeeds. */
 export async function executeOk(page: Page, request: Request): Promise<void> {
   expect(await execute(page, request)).toMatchObject({ ok: true });
 }

@@ -16,28 +16,30 @@ export interface LoggedSale {
   readonly pay: string;
   readonly given: number;
   readonly change: number;
-  /** Those that were refunded: event/number. */
+  /** The refunded tickets, each as "event/number". */
   readonly refunded: Set<string>;
-  /** The last refund. */
   voided: { readonly clerk: string; readonly approver: string | undefined; readonly reason: string | undefined } | null;
   /** Total number of print claims of its tickets. */
   claims: number;
 }
 
-/** Gives a kiosk a command with the command-line client. Rejects if it is refused. */
+/** Runs a line with the command-line client, and returns its JSON response. Rejects if the kiosk refuses. */
 export async function ask<A>(cluster: Cluster, kiosk: number, line: string): Promise<A> {
   return JSON.parse(await runProgram('client', ...cluster.kioskArgs(kiosk), '--json', ...line.split(' '))) as A;
 }
 
 /** A kiosk's whole log and its last state, read with the command-line client. */
-export async function wholeLog(cluster: Cluster, kiosk: number): Promise<{ state: ShowResponse['state']; log: readonly LogEntryView[] }> {
+export async function readWholeLog(
+  cluster: Cluster,
+  kiosk: number,
+): Promise<{ state: ShowResponse['state']; log: readonly LogEntryView[] }> {
   const log: LogEntryView[] = [];
   for (let from = 1; ; ) {
-    const answer = await ask<ShowResponse>(cluster, kiosk, `show --from ${from}`);
-    expect(answer).toMatchObject({ ok: true, confirmed: true, firstSlot: 1 });
-    log.push(...answer.log);
-    if (answer.nextSlot === undefined) return { state: answer.state, log };
-    from = answer.nextSlot;
+    const response = await ask<ShowResponse>(cluster, kiosk, `show --from ${from}`);
+    expect(response).toMatchObject({ ok: true, confirmed: true, firstSlot: 1 });
+    log.push(...response.log);
+    if (response.nextSlot === undefined) return { state: response.state, log };
+    from = response.nextSlot;
   }
 }
 
@@ -45,7 +47,7 @@ export async function wholeLog(cluster: Cluster, kiosk: number): Promise<{ state
 export function auditLog(log: readonly LogEntryView[]): ReadonlyMap<string, LoggedSale> {
   const sales = new Map<string, LoggedSale>();
   const requests = new Set<string>();
-  const held = new Map<string, string>();
+  const saleByTicket = new Map<string, string>();
   expect(log.map(({ slot }) => slot)).toEqual(log.map((_, index) => index + 1));
   for (const { commands } of log) {
     for (const command of commands) {
@@ -58,8 +60,8 @@ export function auditLog(log: readonly LogEntryView[]): ReadonlyMap<string, Logg
         const tickets = result.items!.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
         for (const ticket of tickets) {
           const name = `${ticket.event}/${ticket.number}`;
-          expect(held.get(name), `${name} is free when sale ${result.sale} takes it`).toBeUndefined();
-          held.set(name, result.sale!);
+          expect(saleByTicket.get(name), `${name} is free when sale ${result.sale} takes it`).toBeUndefined();
+          saleByTicket.set(name, result.sale!);
         }
         const { kind, given, change } = result.payment!;
         const { kiosk, clerk } = command;
@@ -70,8 +72,8 @@ export function auditLog(log: readonly LogEntryView[]): ReadonlyMap<string, Logg
         sale.voided = { clerk: command.clerk, approver: command.approver, reason: command.reason };
         for (const { event, tickets } of result.items!)
           for (const name of tickets.map((number) => `${event}/${number}`)) {
-            expect(held.get(name), `ticket ${name} of sale ${sale.sale} is refunded once`).toBe(sale.sale);
-            held.delete(name);
+            expect(saleByTicket.get(name), `ticket ${name} of sale ${sale.sale} is refunded once`).toBe(sale.sale);
+            saleByTicket.delete(name);
             sale.refunded.add(name);
           }
       } else if (op === 'print') sales.get(command.sale!)!.claims += command.n!;

@@ -3,12 +3,11 @@ import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
 import { suggestCashAmounts } from '../../renderer/sell/tender';
 import { countAndClose, go, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
 
-/** Whole orders and shifts at a window, for tests that keep their own books. Each action waits until the screen shows its result. */
+/** The number of suggested cash amounts on the Sell screen. */
 
-const NOTES_SHOWN = 3;
+const CASH_SUGGESTIONS = 3;
 
 export interface Clerk {
-  /** The id in the log. */
   readonly id: string;
   readonly name: string;
   readonly pin: string;
@@ -16,13 +15,13 @@ export interface Clerk {
 
 /** A line of a cart: names as on the screen, and the price of one ticket in cents. */
 export interface Line {
-  readonly event: Priced;
+  readonly event: PricedEvent;
   readonly category: string;
   readonly n: number;
 }
 
 /** An event. Prices in cents, by the name of the category. */
-export interface Priced {
+export interface PricedEvent {
   readonly id: string;
   readonly name: string;
   readonly prices: Readonly<Record<string, number>>;
@@ -56,7 +55,6 @@ function parseCents(text: string): number {
   return Math.round(Number(text.replace(/[^\d.]/g, '')) * 100);
 }
 
-/** Signs in with the keypad on the screen. */
 export async function signInByTouch(page: Page, { name, pin }: Clerk): Promise<void> {
   await page.getByRole('button', { name, exact: true }).click();
   for (const digit of pin) await page.locator('.sign-in-pin').getByRole('button', { name: digit, exact: true }).click();
@@ -64,8 +62,7 @@ export async function signInByTouch(page: Page, { name, pin }: Clerk): Promise<v
   await expect(page.locator('.clerk-chip')).toContainText(name);
 }
 
-/** An X or Z report on the screen. */
-export interface ShiftPaper {
+export interface ShiftReport {
   readonly title: string;
   /** Tickets, sales and refunds, by kind of payment. */
   readonly kinds: Readonly<Record<string, readonly string[]>>;
@@ -73,14 +70,14 @@ export interface ShiftPaper {
 }
 
 /** Counts the drawer and closes the shift. Resolves with the Z report. */
-export async function closeShift(page: Page, counted: number): Promise<ShiftPaper> {
+export async function closeShift(page: Page, counted: number): Promise<ShiftReport> {
   await go(page, 'Shift');
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, counted);
   const report = page.getByTestId('shift-report');
   await expect(report).toContainText(/Z report \d+/);
   return report.evaluate((element) => {
-    const texts = (within: Element, where: string) => [...within.querySelectorAll(where)].map(({ textContent }) => textContent ?? '');
+    const texts = (within: Element, selector: string) => [...within.querySelectorAll(selector)].map(({ textContent }) => textContent ?? '');
     const rows = [...element.querySelectorAll('tbody tr')].map((row) => [texts(row, 'th')[0]!, texts(row, 'td')] as const);
     const sums = [...element.querySelectorAll('.sum')].map((sum) => [texts(sum, 'dt')[0]!, texts(sum, 'dd')[0]!] as const);
     return { title: texts(element, 'h3')[0]!, kinds: Object.fromEntries(rows), sums: Object.fromEntries(sums) };
@@ -88,7 +85,7 @@ export async function closeShift(page: Page, counted: number): Promise<ShiftPape
 }
 
 /** Turns off the automatic lock: on a slow machine it could interrupt the test. */
-export async function neverLock(page: Page): Promise<void> {
+export async function disableAutoLock(page: Page): Promise<void> {
   await page.locator('.clerk-chip').click();
   await page.getByRole('button', { name: 'Language and appearance' }).click();
   const dialog = page.getByRole('dialog', { name: 'Language and appearance' });
@@ -96,31 +93,29 @@ export async function neverLock(page: Page): Promise<void> {
   await dialog.getByRole('button', { name: 'Done' }).click();
 }
 
-/** Selects this kiosk's printer. */
-export async function printTo(page: Page, printer: string): Promise<void> {
+export async function selectPrinter(page: Page, printer: string): Promise<void> {
   await go(page, 'Printing');
   const choice = page.getByTestId('printer').filter({ hasText: printer });
   await choice.getByRole('button').click();
   await expect(choice.getByRole('button', { name: 'Selected' })).toBeVisible();
 }
 
-/** Fills the cart by touch and selects the payment. */
 export async function fillCart(page: Page, order: Order): Promise<void> {
   for (const { event, category, n } of order.lines) {
     await page.locator('.event', { hasText: event.name }).click();
     await page.locator('.categories .choice', { hasText: category }).click();
-    const quick = QUICK_QUANTITIES.some((one) => one === n);
-    if (quick) await press(page.locator('.quantity'), String(n));
+    const hasKey = QUICK_QUANTITIES.some((quantity) => quantity === n);
+    if (hasKey) await press(page.locator('.quantity'), String(n));
     else await page.keyboard.type(String(n));
     await expect(page.getByTestId('quantity')).toHaveText(String(n));
   }
   await expect(page.locator('.till-amount')).toHaveText(dollars(totalOf(order)));
   if (order.pay === 'card') await page.locator('.payment-kinds').getByRole('button', { name: 'Card' }).click();
-  if (order.given !== undefined) await putDown(page, order.given, totalOf(order));
+  if (order.given !== undefined) await enterCash(page, order.given, totalOf(order));
 }
 
-async function putDown(page: Page, given: number, total: number): Promise<void> {
-  if (suggestCashAmounts(total, 'USD', NOTES_SHOWN).includes(given)) {
+async function enterCash(page: Page, given: number, total: number): Promise<void> {
+  if (suggestCashAmounts(total, 'USD', CASH_SUGGESTIONS).includes(given)) {
     await page.getByRole('button', { name: `${dollars(given)} received` }).click();
   } else {
     await page.getByRole('button', { name: 'Other amount' }).click();
@@ -131,21 +126,20 @@ async function putDown(page: Page, given: number, total: number): Promise<void> 
 }
 
 /** Sells the cart. The print dialog stays open. */
-export async function touchSell(page: Page): Promise<ShownSale> {
+export async function sellCart(page: Page): Promise<ShownSale> {
   await page.locator('.sell-button').click();
-  const approved = page.getByRole('button', { name: 'Approved: sell' });
-  await expect(printDialog(page).or(approved)).toBeVisible();
-  if (await approved.isVisible()) await approved.click();
+  const approveButton = page.getByRole('button', { name: 'Approved: sell' });
+  await expect(printDialog(page).or(approveButton)).toBeVisible();
+  if (await approveButton.isVisible()) await approveButton.click();
   await expect(printDialog(page)).toBeVisible();
-  return readSold(page);
+  return readShownSale(page);
 }
 
-/** The last sale on the screen. */
-async function readSold(page: Page): Promise<ShownSale> {
+async function readShownSale(page: Page): Promise<ShownSale> {
   const panel = page.getByTestId('result');
   await expect(panel).toHaveAttribute('data-state', 'sold');
-  const read = await panel.evaluate((element) => {
-    const text = (where: string) => element.querySelector(where)?.textContent ?? '';
+  const texts = await panel.evaluate((element) => {
+    const text = (selector: string) => element.querySelector(selector)?.textContent ?? '';
     return {
       sale: text('.result-id'),
       total: text('.result-total').replace(/(Cash|Card|Free)$/, ''),
@@ -154,10 +148,10 @@ async function readSold(page: Page): Promise<ShownSale> {
     };
   });
   return {
-    sale: read.sale.replace('Sale ', ''),
-    total: parseCents(read.total),
-    change: parseCents(read.change),
-    tickets: read.tickets.flatMap(numbersIn),
+    sale: texts.sale.replace('Sale ', ''),
+    total: parseCents(texts.total),
+    change: parseCents(texts.change),
+    tickets: texts.tickets.flatMap(numbersIn),
   };
 }
 
@@ -168,15 +162,13 @@ export function numbersIn(text: string): number[] {
   );
 }
 
-/** Sells and prints an order. */
 export async function sellAndPrint(page: Page, order: Order): Promise<ShownSale> {
   await fillCart(page, order);
-  const shown = await touchSell(page);
+  const shownSale = await sellCart(page);
   await print(page);
-  return shown;
+  return shownSale;
 }
 
-/** Sells with a console command. */
 export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<ShownSale> {
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
   const answer = await runInConsole(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
@@ -191,22 +183,21 @@ export async function typeSale(page: Page, { lines, pay, given }: Order): Promis
   };
 }
 
-/** Dismisses all sales that were answered while the kiosk was away. Nothing else may be unfinished. */
-export async function readAnswers(page: Page): Promise<void> {
+/** Dismisses the outcomes that arrived while the kiosk was down. Nothing else may be unfinished. */
+export async function dismissOutcomes(page: Page): Promise<void> {
   const strip = page.getByTestId('open-sales');
   await expect(async () => {
     if (await strip.isVisible()) {
-      const open = await openMessages(page);
-      for (const row of await open.getByTestId('delayed-action').all())
+      const messages = await openMessages(page);
+      for (const row of await messages.getByTestId('delayed-action').all())
         await row.getByRole('button', { name: 'OK' }).click({ timeout: 1_000 });
-      await open.getByRole('button', { name: 'Close' }).click();
+      await messages.getByRole('button', { name: 'Close' }).click();
     }
     await expect(strip).toBeHidden({ timeout: 1_000 });
   }).toPass();
 }
 
-/** Finds a sale on the Sales screen. */
-export async function find(page: Page, sale: string) {
+export async function findSale(page: Page, sale: string) {
   await go(page, 'Sales');
   await page.getByRole('textbox', { name: 'Ticket or sale number' }).fill(sale);
   const details = page.getByTestId('sale-details');
@@ -214,12 +205,11 @@ export async function find(page: Page, sale: string) {
   return details;
 }
 
-/** Scans a code at the gate: types it and presses Enter. */
 export async function scan(page: Page, code: string) {
-  const earlier = page.locator('.gate-row');
-  const before = (await earlier.count()) + (await page.getByTestId('verdict').filter({ hasNotText: 'Ready to scan' }).count());
+  const historyRows = page.locator('.gate-row');
+  const before = (await historyRows.count()) + (await page.getByTestId('verdict').filter({ hasNotText: 'Ready to scan' }).count());
   await page.getByRole('textbox', { name: 'Scan a ticket' }).fill(code);
   await page.keyboard.press('Enter');
-  await expect(earlier).toHaveCount(before);
+  await expect(historyRows).toHaveCount(before);
   return page.getByTestId('verdict');
 }

@@ -1,8 +1,6 @@
 import type { ElectronApplication, Locator, Page } from '@playwright/test';
 import { type Cluster, expect } from '../harness/cluster';
 
-/** A clerk's actions that several tests use. */
-
 export type ScreenName =
   'Sell' | 'Holds' | 'Sales' | 'Printing' | 'Gate' | 'Shift' | 'Reports' | 'Events' | 'Clerks' | 'Kiosks' | 'Log' | 'Console';
 
@@ -15,22 +13,18 @@ export function button(within: Page | Locator, name: string | RegExp): Locator {
   return within.getByRole('button', { name, exact: true }).last();
 }
 
-/** Clicks these buttons, one after another. */
 export async function press(within: Page | Locator, ...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) await button(within, name).click();
 }
 
-/** An event's tile on the Sell screen. */
 export function eventTile(page: Page, name: string): Locator {
   return page.locator('.event', { hasText: name });
 }
 
-/** The panel with the outcome of the last sale. */
 export function result(page: Page): Locator {
   return page.getByTestId('result');
 }
 
-/** Sells by touch. The print dialog stays open. */
 export async function sell(page: Page, n: number, event?: string): Promise<void> {
   if (event !== undefined) await eventTile(page, event).click();
   await press(page, String(n));
@@ -72,27 +66,25 @@ export async function runInConsole(page: Page, line: string): Promise<string> {
   return (await entries.last().locator('pre').textContent()) ?? '';
 }
 
-/** Opens the list of messages, which has the unfinished sales. */
 export async function openMessages(page: Page) {
   // It may open by itself at any moment, and would then cover the button.
   await page.locator('.notices-open').dispatchEvent('click');
   return page.getByRole('dialog', { name: 'Messages' });
 }
 
-/** Prints a sale from the list of unfinished sales. If it was answered while its kiosk was away, it also has to be dismissed. */
-export async function printOpen(page: Page, open: Locator, sale: string): Promise<void> {
-  const row = open.locator('.open-row', { hasText: `Sale ${sale} ·` });
-  const answered = (await row.getAttribute('data-testid')) === 'delayed-action';
+/** Prints a sale from the list of unfinished sales, and dismisses its row if it is a delayed outcome. */
+export async function printUnfinished(page: Page, messages: Locator, sale: string): Promise<void> {
+  const row = messages.locator('.open-row', { hasText: `Sale ${sale} ·` });
+  const isDelayed = (await row.getAttribute('data-testid')) === 'delayed-action';
   await row.getByRole('button', { name: /^Print/ }).click();
   await print(page);
-  if (answered) await row.getByRole('button', { name: 'OK' }).click();
+  if (isDelayed) await row.getByRole('button', { name: 'OK' }).click();
   await expect(row).toHaveCount(0);
 }
 
-/** Closes the list, which must be empty. */
-export async function closeFinished(open: Locator): Promise<void> {
-  await expect(open).toContainText('All done');
-  await open.getByRole('button', { name: 'Close' }).click();
+export async function closeFinished(messages: Locator): Promise<void> {
+  await expect(messages).toContainText('All done');
+  await messages.getByRole('button', { name: 'Close' }).click();
 }
 
 /** Selects a sale on the Sales screen, by default the newest. Returns its details. */
@@ -102,7 +94,6 @@ export async function selectSale(page: Page, index = 0): Promise<Locator> {
   return page.getByTestId('sale-details');
 }
 
-/** Asks to refund all tickets of the selected sale. */
 export async function refund(page: Page, reason = 'Wrong tickets'): Promise<void> {
   await press(page.getByTestId('sale-details'), 'Refund');
   await press(page, reason, 'Refund the sale');
@@ -119,7 +110,6 @@ export async function createManager(page: Page, name: string, pin: string): Prom
   await expect(chip(page, name)).toBeVisible();
 }
 
-/** The button with the clerk's name. */
 export function chip(page: Page, name: string) {
   return page.getByRole('button', { name: `${name}: shift, lock and sign out` });
 }
@@ -135,13 +125,12 @@ export async function openShift(page: Page, cents: number): Promise<number> {
   return Number(/Shift (\d+) open/.exec((await status.textContent()) ?? '')![1]);
 }
 
-/** The pace of a person. Faster typing is a scanner's. */
-export const BY_HAND = { delay: 50 };
+/** Types at a human pace. The page takes faster input for a barcode scanner. */
+export const HUMAN_PACE = { delay: 50 };
 
-/** Types an amount on the keyboard, as on a till. */
 export async function typeAmount(page: Page, label: string, cents: number): Promise<void> {
   await page.getByRole('spinbutton', { name: label }).focus();
-  await page.keyboard.type(String(cents), BY_HAND);
+  await page.keyboard.type(String(cents), HUMAN_PACE);
 }
 
 /** Counts the drawer as one amount, and closes the shift, also with a difference. */
@@ -149,9 +138,9 @@ export async function countAndClose(page: Page, cents: number): Promise<void> {
   const dialog = page.getByRole('dialog');
   await typeAmount(page, 'Other amount', cents);
   await dialog.getByRole('button', { name: 'Close the shift' }).click();
-  const anyway = dialog.getByRole('button', { name: /^Close with/ });
-  await expect(anyway.or(page.getByTestId('shift-report'))).toBeVisible();
-  if (await anyway.isVisible()) await anyway.click();
+  const confirmButton = dialog.getByRole('button', { name: /^Close with/ });
+  await expect(confirmButton.or(page.getByTestId('shift-report'))).toBeVisible();
+  if (await confirmButton.isVisible()) await confirmButton.click();
 }
 
 export async function signOut(page: Page, name: string): Promise<void> {
@@ -160,7 +149,6 @@ export async function signOut(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('heading', { name: 'Who is selling?' })).toBeVisible();
 }
 
-/** Signs in or unlocks the screen, by keyboard. */
 export async function signIn(page: Page, name: string, pin: string): Promise<void> {
   await press(page, name);
   await enterPin(page, name, pin);
@@ -178,13 +166,13 @@ export async function enterPin(page: Page, name: string, pin: string): Promise<v
 }
 
 /** Adds a clerk with the permissions that have these labels, or else with the default ones. */
-export async function addClerk(page: Page, name: string, pin: string, may?: readonly string[]): Promise<void> {
+export async function addClerk(page: Page, name: string, pin: string, permissions?: readonly string[]): Promise<void> {
   await go(page, 'Clerks');
   await page.getByRole('button', { name: 'New clerk' }).click();
   const dialog = page.getByRole('dialog', { name: 'New clerk' });
   await dialog.getByLabel('Name').fill(name);
-  if (may !== undefined) for (const box of await dialog.getByRole('checkbox').all()) await box.setChecked(false);
-  for (const permission of may ?? []) await dialog.getByRole('checkbox', { name: permission, exact: true }).check();
+  if (permissions !== undefined) for (const box of await dialog.getByRole('checkbox').all()) await box.setChecked(false);
+  for (const permission of permissions ?? []) await dialog.getByRole('checkbox', { name: permission, exact: true }).check();
   await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('toast')).toContainText(`${name} was saved`);
@@ -201,27 +189,30 @@ export async function resize(app: ElectronApplication, page: Page, width: number
 }
 
 /** Opens the window of kiosk 1, the only member of its site, and waits until it sells. */
-export async function openAlone(cluster: Cluster) {
+export async function openSoloKiosk(cluster: Cluster) {
   const kiosk = await cluster.open(1);
   await cluster.selling(1);
   return kiosk;
 }
 
-/** Like `openAlone`. The manager Maria, whose PIN is 4711, then opens a shift with a float of 100.00, and stays on the Shift screen. */
+/** Like `openSoloKiosk`. The manager Maria, whose PIN is 4711, then opens a shift with a float of 100.00, and stays on the Shift screen. */
 export async function openOffice(cluster: Cluster) {
-  const kiosk = await openAlone(cluster);
+  const kiosk = await openSoloKiosk(cluster);
   await createManager(kiosk.page, 'Maria', '4711');
   await openShift(kiosk.page, 10_000);
   return kiosk;
 }
 
-/** A scanner at a machine with a German keyboard: it presses the keys of a US one, as fast as it can. */
+/** Simulates a US-layout barcode scanner on a machine with a German keyboard layout, where Y and Z are swapped. */
 export async function scanInGerman(page: Page, code: string): Promise<void> {
   const keyboard = await page.context().newCDPSession(page);
-  const swapped: Readonly<Record<string, string>> = { Y: 'Z', Z: 'Y' };
-  const pressed = [...code].map((letter) => ({ code: `${/\d/.test(letter) ? 'Digit' : 'Key'}${letter}`, key: swapped[letter] ?? letter }));
+  const swappedKeys: Readonly<Record<string, string>> = { Y: 'Z', Z: 'Y' };
+  const keystrokes = [...code].map((letter) => ({
+    code: `${/\d/.test(letter) ? 'Digit' : 'Key'}${letter}`,
+    key: swappedKeys[letter] ?? letter,
+  }));
   const keys = [
-    ...pressed.map((key) => ({ ...key, text: key.key })),
+    ...keystrokes.map((key) => ({ ...key, text: key.key })),
     { code: 'Enter', key: 'Enter', text: '\r', windowsVirtualKeyCode: 13 },
   ];
   await Promise.all(

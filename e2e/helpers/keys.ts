@@ -1,17 +1,16 @@
 import type { Page } from '@playwright/test';
 import { expect } from '../harness/cluster';
-import { BY_HAND } from './clerk';
+import { HUMAN_PACE } from './clerk';
 
-/** More Tab stops than any screen has. What was not reached by then can't be reached. */
+/** An upper bound on the Tab stops of any screen. An element that is not reached by then is unreachable. */
 const STOPS_MAX = 120;
 
-interface Stop {
-  /** The name that a screen reader says. */
+interface TabStop {
+  /** The accessible name. */
   readonly name: string;
   /** Whether the focus is visible: on the screen and with an outline. */
-  readonly seen: boolean;
-  /** Whether a dialog covers it. */
-  readonly under: boolean;
+  readonly isVisible: boolean;
+  readonly isCovered: boolean;
 }
 
 /** A clerk who only uses the keyboard. At every stop the test checks that the focus is visible. */
@@ -23,79 +22,77 @@ export class Keys {
   }
 
   type(text: string): Promise<void> {
-    return this.page.keyboard.type(text, BY_HAND);
+    return this.page.keyboard.type(text, HUMAN_PACE);
   }
 
-  /** Presses Tab until the element with this name has the focus. */
-  async to(name: string | RegExp): Promise<void> {
-    const passed: string[] = [];
+  async tabTo(name: string | RegExp): Promise<void> {
+    const visitedNames: string[] = [];
     for (let stop = 0; stop < STOPS_MAX; stop += 1) {
       await this.page.keyboard.press('Tab');
-      const here = await this.page.evaluate(stopOf);
+      const focus = await this.page.evaluate(readFocus);
       // At the end of the page, Tab starts again.
-      if (here === null) continue;
+      if (focus === null) continue;
       // The page may still be scrolling.
-      if (!here.seen || here.under)
+      if (!focus.isVisible || focus.isCovered)
         await expect
-          .poll(() => this.page.evaluate(stopOf), `the focus is on "${here.name}", and it can be seen there`)
-          .toMatchObject({ seen: true, under: false });
-      if (typeof name === 'string' ? here.name === name : name.test(here.name)) return;
-      passed.push(here.name);
+          .poll(() => this.page.evaluate(readFocus), `the focus is on "${focus.name}", and it can be seen there`)
+          .toMatchObject({ isVisible: true, isCovered: false });
+      if (typeof name === 'string' ? focus.name === name : name.test(focus.name)) return;
+      visitedNames.push(focus.name);
     }
-    throw new Error(`Tab does not lead to ${name}, only to: ${[...new Set(passed)].join(' | ')}`);
+    throw new Error(`Tab does not lead to ${name}, only to: ${[...new Set(visitedNames)].join(' | ')}`);
   }
 
-  /** Moves there and types. */
+  /** Tabs to a field and types into it. */
   async fill(name: string | RegExp, text: string): Promise<void> {
-    await this.to(name);
+    await this.tabTo(name);
     await this.type(text);
   }
 
-  /** Moves there and presses Enter. */
+  /** Tabs to an element and presses Enter. */
   async use(name: string | RegExp): Promise<void> {
-    await this.to(name);
+    await this.tabTo(name);
     await this.page.keyboard.press('Enter');
   }
 
-  /** Checks that the focus is there without pressing a key: a dialog took it or returned it. */
-  async at(name: string | RegExp): Promise<void> {
+  /** Checks that an element has the focus, without pressing a key. */
+  async expectFocus(name: string | RegExp): Promise<void> {
     await expect
-      .poll(async () => (await this.page.evaluate(stopOf))?.name ?? '')
+      .poll(async () => (await this.page.evaluate(readFocus))?.name ?? '')
       .toMatch(typeof name === 'string' ? new RegExp(`^${name.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')}$`) : name);
   }
 
   /** Checks that Tab stays within the dialog, forwards and backwards. */
-  async round(dialog: string | RegExp): Promise<void> {
-    const inside = this.page.getByRole('dialog', { name: dialog });
-    await expect(inside).toBeVisible();
+  async expectFocusTrap(dialog: string | RegExp): Promise<void> {
+    const container = this.page.getByRole('dialog', { name: dialog });
+    await expect(container).toBeVisible();
     const names = new Set<string>();
-    const stops = await inside.locator('button, input, select, [tabindex="0"]').count();
+    const stops = await container.locator('button, input, select, [tabindex="0"]').count();
     for (const key of ['Tab', 'Shift+Tab'])
       for (let stop = 0; stop < 2 * stops; stop += 1) {
         await this.page.keyboard.press(key);
-        const here = await this.page.evaluate(stopOf);
-        if (here === null) continue;
-        expect(here, String(dialog)).toMatchObject({ under: false });
-        names.add(here.name);
+        const focus = await this.page.evaluate(readFocus);
+        if (focus === null) continue;
+        expect(focus, String(dialog)).toMatchObject({ isCovered: false });
+        names.add(focus.name);
       }
     expect(names.size, String(dialog)).toBeGreaterThan(1);
   }
 }
 
-/** The element with the focus; null for none. Runs in the page. */
-function stopOf(): Stop | null {
+function readFocus(): TabStop | null {
   const element = document.activeElement;
   if (!(element instanceof HTMLElement) || element === document.body || element instanceof HTMLDialogElement) return null;
   const labels = element instanceof HTMLInputElement || element instanceof HTMLSelectElement ? element.labels : null;
   const label = labels?.[0]?.querySelector('span') ?? null;
-  const shown = element instanceof HTMLInputElement && element.type === 'radio' ? (element.nextElementSibling ?? element) : element;
-  const { outlineStyle, outlineWidth } = getComputedStyle(shown);
-  const box = shown.getBoundingClientRect();
+  const indicator = element instanceof HTMLInputElement && element.type === 'radio' ? (element.nextElementSibling ?? element) : element;
+  const { outlineStyle, outlineWidth } = getComputedStyle(indicator);
+  const box = indicator.getBoundingClientRect();
   const onScreen = box.bottom > 0 && box.top < window.innerHeight && box.right > 0 && box.left < window.innerWidth;
   const top = [...document.querySelectorAll('dialog[open]')].at(-1);
   return {
     name: (element.getAttribute('aria-label') ?? label?.textContent ?? element.textContent ?? '').trim(),
-    seen: outlineStyle !== 'none' && Number.parseFloat(outlineWidth) >= 2 && onScreen,
-    under: top !== undefined && !top.contains(element),
+    isVisible: outlineStyle !== 'none' && Number.parseFloat(outlineWidth) >= 2 && onScreen,
+    isCovered: top !== undefined && !top.contains(element),
   };
 }

@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 /** Checks for every screen and dialog: axe's rules, contrast in each theme, and size and distance of touch targets. */
 
 export const THEMES = ['light', 'dark', 'contrast'] as const;
-/** Pages in CSS pixels, from a third of a small screen to the widest. A larger window is zoomed to one of these. */
+/** Viewport sizes in CSS pixels, from a third of a small screen to the widest. A larger window is zoomed to one of these. */
 export const SIZES = [
   [560, 860],
   [640, 800],
@@ -14,54 +14,54 @@ export const SIZES = [
   [1366, 768],
   [1440, 810],
 ] as const;
-/** In pixels. */
-export const TARGET = 56;
-export const APART = 8;
+/** The minimum size of a touch target, and the minimum gap between two, in pixels. */
+export const TARGET_SIZE_PX = 56;
+export const TARGET_GAP_PX = 8;
 /** Amounts that are read out to a customer. */
-const AMOUNTS =
+const AMOUNT_SELECTOR =
   '.till-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .details-amount, .row-amount';
 
-/** Saves a picture of the page as `name`.png among the test's results, and applies `tidy` and `cleanInThemes`. */
+/** Saves a picture of the page as `name`.png among the test's results, and applies `expectTidy` and `checkThemes`. */
 export async function inspect(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-  await tidy(page, name);
-  await cleanInThemes(page, name);
+  await expectTidy(page, name);
+  await checkThemes(page, name);
 }
 
 /** Checks the current page in all three themes: axe's rules, and contrast wherever colours differ. */
-export async function cleanInThemes(page: Page, name: string): Promise<void> {
+export async function checkThemes(page: Page, name: string): Promise<void> {
   const before = await page.evaluate(() => document.documentElement.dataset.theme ?? 'system');
   for (const theme of THEMES) {
-    await wear(page, theme);
+    await applyTheme(page, theme);
     if (theme === 'light') await expectAccessible(page, name);
     else await expectAccessible(page, `${name}, ${theme}`, 'color-contrast');
-    if (theme === 'contrast') expect.soft(await page.evaluate(lookEnabled), `disabled buttons of ${name}`).toEqual([]);
-    await expectAccessible(page, `amounts of ${name}, ${theme}`, 'color-contrast-enhanced', AMOUNTS);
+    if (theme === 'contrast') expect.soft(await page.evaluate(findMisstyledButtons), `disabled buttons of ${name}`).toEqual([]);
+    await expectAccessible(page, `amounts of ${name}, ${theme}`, 'color-contrast-enhanced', AMOUNT_SELECTOR);
   }
-  await wear(page, before);
+  await applyTheme(page, before);
 }
 
 /** Finds disabled buttons that look like enabled ones. Runs in the page. */
-function lookEnabled(): string[] {
-  const ink = getComputedStyle(document.body).color;
+function findMisstyledButtons(): string[] {
+  const textColour = getComputedStyle(document.body).color;
   return [...document.querySelectorAll('button:disabled')]
-    .filter((button) => getComputedStyle(button).color === ink || getComputedStyle(button).borderStyle !== 'dashed')
+    .filter((button) => getComputedStyle(button).color === textColour || getComputedStyle(button).borderStyle !== 'dashed')
     .map((button) => button.outerHTML);
 }
 
 /** Switches this page's theme without a transition: fading colours would give wrong contrasts. */
-async function wear(page: Page, theme: string): Promise<void> {
-  await page.evaluate((chosen) => {
-    document.documentElement.dataset.theme = chosen;
+async function applyTheme(page: Page, theme: string): Promise<void> {
+  await page.evaluate((name) => {
+    document.documentElement.dataset.theme = name;
     for (const animation of document.getAnimations()) animation.finish();
   }, theme);
 }
 
 /** Checks that nothing is cut off, that no texts touch, and that touch targets are large enough and far enough apart. */
-export async function tidy(page: Page, name: string): Promise<void> {
+export async function expectTidy(page: Page, name: string): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
-  expect.soft(await page.evaluate(crowded, { target: TARGET, apart: APART }), name).toEqual([]);
-  expect.soft(await page.evaluate(touchingTexts), name).toEqual([]);
+  expect.soft(await page.evaluate(findCrowding, { target: TARGET_SIZE_PX, minGap: TARGET_GAP_PX }), name).toEqual([]);
+  expect.soft(await page.evaluate(findTouchingTexts), name).toEqual([]);
 }
 
 /**
@@ -86,47 +86,50 @@ export async function expectAccessible(page: Page, name: string, rule?: string, 
 }
 
 /** Finds touch targets that are too small or too close to each other. Ignores what is below a dialog. Runs in the page. */
-function crowded({ target, apart }: { target: number; apart: number }): string[] {
+function findCrowding({ target, minGap }: { target: number; minGap: number }): string[] {
   const selector = 'button, select, input:not([type="radio"]):not([type="checkbox"]), label.segment, label.check, [role="spinbutton"]';
   const root = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
-  const seen = [...root.querySelectorAll<HTMLElement>(selector)].filter((element) => element.checkVisibility() && element.offsetWidth > 0);
+  const controls = [...root.querySelectorAll<HTMLElement>(selector)].filter(
+    (element) => element.checkVisibility() && element.offsetWidth > 0,
+  );
   const name = (element: HTMLElement) => element.getAttribute('aria-label') ?? element.textContent?.trim() ?? element.tagName;
-  const boxes = seen.map((element) => ({ element, box: element.getBoundingClientRect() }));
-  const wrong: string[] = [];
+  const boxes = controls.map((element) => ({ element, box: element.getBoundingClientRect() }));
+  const problems: string[] = [];
   for (const [index, { element, box }] of boxes.entries()) {
     const isField = element instanceof HTMLInputElement || element instanceof HTMLSelectElement;
     if (Math.round(box.height) < target || (!isField && Math.round(box.width) < target))
-      wrong.push(`${name(element)} is ${Math.round(box.width)} x ${Math.round(box.height)}`);
+      problems.push(`${name(element)} is ${Math.round(box.width)} x ${Math.round(box.height)}`);
     for (const inner of element.querySelectorAll(':not(.visually-hidden)')) {
       const { left, right, width } = inner.getBoundingClientRect();
-      if (width > 0 && (left < box.left - 0.5 || right > box.right + 0.5)) wrong.push(`"${inner.textContent}" is wider than its button`);
+      if (width > 0 && (left < box.left - 0.5 || right > box.right + 0.5)) problems.push(`"${inner.textContent}" is wider than its button`);
     }
     for (const other of boxes.slice(index + 1)) {
-      const across = Math.max(box.left, other.box.left) - Math.min(box.right, other.box.right);
-      const down = Math.max(box.top, other.box.top) - Math.min(box.bottom, other.box.bottom);
+      const gapX = Math.max(box.left, other.box.left) - Math.min(box.right, other.box.right);
+      const gapY = Math.max(box.top, other.box.top) - Math.min(box.bottom, other.box.bottom);
       // Scrolling lists can be below their neighbours, so only compare elements in the same container.
       if (
         element.parentElement?.closest('section, nav, header, form, ul, ol, dialog') !==
         other.element.parentElement?.closest('section, nav, header, form, ul, ol, dialog')
       )
         continue;
-      if (Math.round(Math.max(across, down)) < apart)
-        wrong.push(`${name(element)} and ${name(other.element)} are ${Math.round(Math.max(across, down))} apart`);
+      if (Math.round(Math.max(gapX, gapY)) < minGap)
+        problems.push(`${name(element)} and ${name(other.element)} are ${Math.round(Math.max(gapX, gapY))} apart`);
     }
   }
   for (const tile of root.querySelectorAll<HTMLElement>('.tile'))
-    if (tile.scrollWidth > tile.clientWidth) wrong.push(`"${tile.textContent}" stands out of its tile`);
+    if (tile.scrollWidth > tile.clientWidth) problems.push(`"${tile.textContent}" stands out of its tile`);
   for (const part of root.querySelectorAll('*')) {
     const { overflowX, textOverflow } = getComputedStyle(part);
-    // Tickets lie in a row, and some texts are only for screen readers.
+    // Ticket previews scroll sideways, and some texts are only for screen readers.
     if (part.scrollWidth <= part.clientWidth + 1 || part.closest('.previews, .visually-hidden, input, select') !== null) continue;
-    if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button'))) wrong.push(`"${part.textContent}" is cut off`);
+    if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button')))
+      problems.push(`"${part.textContent}" is cut off`);
   }
-  return wrong;
+  return problems;
 }
 
 /** Finds texts of neighbouring boxes that share a line with less than a space between them. Runs in the page. */
-function touchingTexts(): string[] {
+function findTouchingTexts(): string[] {
   const SPACE_PX = 3;
   const lines = (element: Element): DOMRect[] => {
     if (!element.checkVisibility() || element.matches('.visually-hidden, svg') || getComputedStyle(element).overflowX !== 'visible')

@@ -9,8 +9,7 @@ const TOOLS = ['/usr/bin/pdftoppm', '/usr/bin/pdftotext', '/usr/bin/zbarimg'];
 /** The resolution of thermal printers. */
 const DPI = 203;
 
-/** The text on a printed ticket. */
-export interface Page {
+export interface PrintedTicket {
   readonly file: string;
   readonly event: string;
   readonly number: number;
@@ -21,15 +20,13 @@ export interface Page {
   readonly copy: number;
 }
 
-/** The PDF files in a folder; none if it does not exist. */
 export async function pdfsIn(folder: string): Promise<readonly string[]> {
   const names = await readdir(folder).catch(() => []);
   return names.filter((name) => name.endsWith('.pdf')).map((name) => path.join(folder, name));
 }
 
-/** Reads all pages of these files with pdftotext. */
-export async function readPages(files: readonly string[]): Promise<readonly Page[]> {
-  const pages: Page[] = [];
+export async function readPages(files: readonly string[]): Promise<readonly PrintedTicket[]> {
+  const pages: PrintedTicket[] = [];
   for (const file of files) {
     const texts = (await output('pdftotext', '-raw', file, '-')).split('\f');
     for (const text of texts.filter((page) => page.trim() !== '')) pages.push(readPage(file, text));
@@ -37,23 +34,22 @@ export async function readPages(files: readonly string[]): Promise<readonly Page
   return pages;
 }
 
-/** The values below each label of the stub. */
-function readPage(file: string, text: string): Page {
-  const under = (name: string) => new RegExp(`^${name}\\n(.+)$`, 'm').exec(text)?.[1] ?? '';
+/** Parses the text of one ticket. On its stub, each value is on the line below its label. */
+function readPage(file: string, text: string): PrintedTicket {
+  const readField = (name: string) => new RegExp(`^${name}\\n(.+)$`, 'm').exec(text)?.[1] ?? '';
   const [, event = '', number = '', copy = '0'] = /^(\S+) · (\d+)(?: · COPY (\d+))?$/m.exec(text) ?? [];
   if (event === '') throw new Error(`no ticket is printed in ${file}:\n${text}`);
   return {
     file,
     event,
     number: Number(number),
-    sale: under('SALE'),
-    kiosk: Number(under('KIOSK')),
-    clerk: under('CLERK'),
+    sale: readField('SALE'),
+    kiosk: Number(readField('KIOSK')),
+    clerk: readField('CLERK'),
     copy: Number(copy),
   };
 }
 
-/** Reads the code on the first page of a file. */
 export async function scanFirstCode(file: string, folder: string): Promise<string> {
   await mkdir(folder, { recursive: true });
   const picture = path.join(folder, 'page');
@@ -63,20 +59,19 @@ export async function scanFirstCode(file: string, folder: string): Promise<strin
   return stdout.trim();
 }
 
-/** Why printed pages can't be read here; null if they can. */
+/** Returns the reason why printed pages can't be read here, or null if they can. */
 export function whyNoPdfTools(): string | null {
   const missing = TOOLS.filter((file) => !existsSync(file));
   return missing.length === 0 ? null : `not installed here: ${missing.join(', ')} (on Debian: poppler-utils, zbar-tools)`;
 }
 
-/** The text of a PDF. */
 export function readText(pdf: string): Promise<string> {
   return output('pdftotext', '-layout', pdf, '-');
 }
 
 /** The main colours on a PDF's first page, sorted. */
 export async function readColours(pdf: string): Promise<readonly string[]> {
-  const TRACE = 400;
+  const MIN_PIXELS = 400;
   const { stdout } = await promisify(execFile)('pdftoppm', ['-r', '50', '-aa', 'no', '-aaVector', 'no', '-f', '1', '-l', '1', pdf], {
     encoding: 'buffer',
     maxBuffer: 2 ** 26,
@@ -88,10 +83,10 @@ export async function readColours(pdf: string): Promise<readonly string[]> {
     const colour = stdout.toString('hex', at, at + 3);
     counts.set(colour, (counts.get(colour) ?? 0) + 1);
   }
-  return [...counts].flatMap(([colour, count]) => (count > TRACE ? [colour] : [])).sort();
+  return [...counts].flatMap(([colour, count]) => (count > MIN_PIXELS ? [colour] : [])).sort();
 }
 
-/** Reads the codes on a PDF's pages, from their picture like a scanner. */
+/** Renders a PDF's pages and decodes the barcodes on them, as a scanner would. */
 export async function scanCodes(pdf: string): Promise<readonly string[]> {
   const picture = pdf.replace(/\.pdf$/, '');
   await output('pdftoppm', '-r', String(DPI), '-png', pdf, picture);
@@ -99,7 +94,6 @@ export async function scanCodes(pdf: string): Promise<readonly string[]> {
   return stdout.trim().split('\n');
 }
 
-/** The output of `npm run verify` for a code. */
 export async function verifyCode(code: string, site: string): Promise<unknown> {
   return JSON.parse(await runProgram('verify', code, '--site', site, '--json'));
 }

@@ -18,7 +18,6 @@ const buy = (requestId: string, n: number, event = 'match'): CommandCall => ({
   items: [{ event, category: 'adult', n }],
 });
 const cancel = (requestId: string, target: string): CommandCall => ({ op: 'cancel', requestId, target });
-/** Claims the two tickets of the first sale. */
 const print = (requestId: string): CommandCall => ({
   op: 'print',
   requestId,
@@ -73,7 +72,6 @@ class Sample {
     return listAttempts(this.evidence.history, 'show').at(nth)!;
   }
 
-  /** Overwrites fields of a successful response. */
   setResponse({ outcome }: Attempt, fields: object): void {
     if (outcome.kind === 'ok') Object.assign(outcome.answer, fields);
   }
@@ -82,7 +80,6 @@ class Sample {
     Object.assign(attempt, { outcome: { kind: 'refused', reason, remaining } });
   }
 
-  /** Overwrites fields of a request's entry in all logs. */
   setEntry(id: string, fields: object): void {
     for (const log of this.logs) Object.assign(log.find(({ commands }) => commands[0]?.requestId === id)!, fields);
   }
@@ -117,7 +114,6 @@ class Sample {
     for (const log of this.logs) log.push({ slot, ballot: '1.0.1', kind: 'batch', commands });
   }
 
-  /** Records that the kiosk of an attempt was cut off during it. */
   isolate({ kiosk, start, end }: Attempt): void {
     (this.evidence.history as object[]).push({ type: 'isolation', kiosks: [kiosk], hears: true, start: start - 1, end: end + 1 });
   }
@@ -257,8 +253,8 @@ describe('the checker', () => {
     expect(figures).toMatchObject({ sold: 5, cancelled: 2, voided: 1, printed: 2, changed: 1, unknown: 2 });
   });
 
-  const cases = Object.entries(CORRUPTIONS).flatMap(([code, ways]) =>
-    Object.entries(ways).map(([name, corrupt]) => ({ code, name, corrupt })),
+  const cases = Object.entries(CORRUPTIONS).flatMap(([code, corruptions]) =>
+    Object.entries(corruptions).map(([name, corrupt]) => ({ code, name, corrupt })),
   );
   it.each(cases)('reports $code for $name', ({ code, corrupt }) => {
     const sample = new Sample();
@@ -269,7 +265,7 @@ describe('the checker', () => {
   it('reports a history in which too little happened', () => {
     const evidence = buildSample();
     const dumps = evidence.dumps.map((dump) => ({ ...dump, complete: false }));
-    expect(check({ ...evidence, dumps }, { sold: 6, confirmedShows: 4 }).tooLittle).toEqual([
+    expect(check({ ...evidence, dumps }, { sold: 6, confirmedShows: 4 }).shortfalls).toEqual([
       'sold is 5, but must be at least 6',
       'confirmedShows is 3, but must be at least 4',
       'no log was read to its end',
@@ -279,16 +275,16 @@ describe('the checker', () => {
   });
 
   it('lets a kiosk without a majority respond only if it hears others that may have decided the request (S21, S25)', () => {
-    const found = (kiosks: number[], hears: boolean, options: SendOptions = {}) => {
+    const checkIsolated = (kiosks: number[], hears: boolean, options: SendOptions = {}) => {
       const builder = new HistoryBuilder().send(buy('r1', 2), options).send(buy('r1', 2), { kiosk: 2 });
       builder.history.push({ type: 'isolation', kiosks, hears, start: 0, end: 100 });
       return findCodes(builder.build());
     };
-    expect(found([2], true)).toEqual([]);
-    expect(found([2], false)).toContain('minority-sold');
-    expect(found([1, 2], true)).toContain('minority-sold');
-    expect(found([2], true, { fate: 'not-sent' })).toContain('minority-sold');
-    expect(found([2], true, { fate: 'response-lost' })).toEqual([]);
+    expect(checkIsolated([2], true)).toEqual([]);
+    expect(checkIsolated([2], false)).toContain('minority-sold');
+    expect(checkIsolated([1, 2], true)).toContain('minority-sold');
+    expect(checkIsolated([2], true, { fate: 'not-sent' })).toContain('minority-sold');
+    expect(checkIsolated([2], true, { fate: 'response-lost' })).toEqual([]);
   });
 });
 

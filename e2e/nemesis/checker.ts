@@ -19,7 +19,6 @@ import { type AttemptsById, checkPrints, checkResponses, checkShows, listWrites 
 
 export interface Evidence {
   readonly history: readonly HistoryLine[];
-  /** The logs as the kiosks showed them. */
   readonly dumps: readonly Dump[];
   readonly events: readonly EventSpec[];
 }
@@ -36,7 +35,7 @@ const MAX_SLOTS = 50_000;
 /**
  * Checks that a history is linearizable. The committed log gives the order of the writes. It must be the same at every kiosk, its results
  * must be those of the reference model, and every response must fit into that order at a time when its client was waiting.
- * @returns the violations; in `tooLittle`, the reasons why even a clean run would prove nothing; and statistics
+ * @returns the violations; in `shortfalls`, the reasons why even a clean run would prove nothing; and statistics
  */
 export function check({ history, dumps, events }: Evidence, minimums: Minimums) {
   const findings = new Findings();
@@ -62,21 +61,21 @@ export function check({ history, dumps, events }: Evidence, minimums: Minimums) 
     ...checkShows(listAttempts(history, 'show'), entries, replay, findings),
   ];
   for (const { first, second } of writesOutOfOrder(writes)) {
-    const message = `${describe(second.about)} was answered before ${describe(first.about)} was sent, but is later in the log`;
-    findings.add('realtime-order', message, second.about, first.about);
+    const message = `${describe(second.subject)} was answered before ${describe(first.subject)} was sent, but is later in the log`;
+    findings.add('realtime-order', message, second.subject, first.subject);
   }
   for (const { kind, read, other } of misplacedReads(reads, writes))
-    findings.add(kind, `the response to ${describe(read.about)} does not fit into the log at that time`, read.about, other?.about);
+    findings.add(kind, `the response to ${describe(read.subject)} does not fit into the log at that time`, read.subject, other?.subject);
   checkPrints(listAttempts(history, 'print'), replay, findings);
   for (const line of history) if (line.type === 'isolation') checkIsolation(line, attempts, attemptsById, findings);
 
   const figures = { ...computeFigures(history), slots: entries.length };
-  const tooLittle = (['sold', 'confirmedShows'] as const)
+  const shortfalls = (['sold', 'confirmedShows'] as const)
     .filter((name) => figures[name] < minimums[name])
     .map((name) => `${name} is ${figures[name]}, but must be at least ${minimums[name]}`);
-  if (!dumps.some(({ complete }) => complete)) tooLittle.push('no log was read to its end');
-  if (!attempts.some(({ start }, index) => index > 0 && start < attempts[index - 1]!.end)) tooLittle.push('no two attempts overlapped');
-  return { violations: findings.violations, tooLittle, figures };
+  if (!dumps.some(({ complete }) => complete)) shortfalls.push('no log was read to its end');
+  if (!attempts.some(({ start }, index) => index > 0 && start < attempts[index - 1]!.end)) shortfalls.push('no two attempts overlapped');
+  return { violations: findings.violations, shortfalls, figures };
 }
 
 /** Each client must do one thing at a time. The attempts are sorted by their start. */
@@ -100,9 +99,9 @@ function checkIsolation(isolation: Isolation, attempts: readonly Attempt[], atte
       if (attempt.outcome.kind === 'ok' && attempt.outcome.answer.confirmed) findings.add('minority-read', message, attempt, isolation);
       continue;
     }
-    const all = attemptsById.get(attempt.call.requestId)!;
-    const isNew = all.every(({ start }) => start > isolation.start);
-    const mayBeDecidedOutside = all.some(
+    const retries = attemptsById.get(attempt.call.requestId)!;
+    const isNew = retries.every(({ start }) => start > isolation.start);
+    const mayBeDecidedOutside = retries.some(
       (other) => !kiosks.includes(other.kiosk) && other.start < attempt.end && (other.outcome.kind === 'unknown' || neededMajority(other)),
     );
     if (neededMajority(attempt) && isNew && !(hears && mayBeDecidedOutside)) findings.add('minority-sold', message, attempt, isolation);

@@ -7,13 +7,12 @@ import { type Attempt, type CommandCall, isSettled } from './history';
 import type { Requester } from './requester';
 
 /** A small pool that is nearly sold out all the time, and one that never is. */
-export const CONTESTED = { event: 'match', category: 'adult', capacity: 40, priceCents: 1_200 };
-export const ENDLESS = { event: 'final', category: 'adult', capacity: 500_000, priceCents: 0 };
+export const SCARCE_EVENT = { event: 'match', category: 'adult', capacity: 40, priceCents: 1_200 };
+export const LARGE_EVENT = { event: 'final', category: 'adult', capacity: 500_000, priceCents: 0 };
 
 const CLIENTS_PER_KIOSK = 2;
 const THINK_MS = [5, 60] as const;
 const TIMEOUT_MS = [300, 2_500] as const;
-/** The delay before a retry. */
 const RETRY_MS = 40;
 const TRIES_MAX = 4;
 /** The chances that a request with an unknown outcome is retried, and that it is cancelled. Otherwise it is forgotten. */
@@ -21,7 +20,7 @@ const RETRY_CHANCE = 0.65;
 const CANCEL_CHANCE = 0.2;
 const TICKETS_MAX = 4;
 /** The number of sales, and of requests, that the clients remember. */
-const REMEMBERED = 300;
+const MEMORY_SIZE = 300;
 
 /** Recent sales and requests, which any client may pick to cancel, void, print or repeat. */
 interface SharedMemory {
@@ -52,18 +51,18 @@ class Client {
 
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.doOneThing();
+      await this.step();
       await pause(this.random.int(...THINK_MS));
     }
   }
 
-  private async doOneThing(): Promise<void> {
+  private async step(): Promise<void> {
     const { random, memory } = this;
     if (random.chance(0.2)) {
       await this.requester.ask(this.name, this.home, { op: 'show' }, 0, random.int(1, 5));
       return;
     }
-    const call = this.choose();
+    const call = this.chooseCall();
     remember(memory.calls, call);
     const attempt = await this.sendWithRetries(call);
     if (attempt.outcome.kind !== 'unknown') return;
@@ -88,19 +87,19 @@ class Client {
     return attempt;
   }
 
-  private choose(): CommandCall {
+  private chooseCall(): CommandCall {
     const { random, memory } = this;
     const requestId = this.newId();
     const sale = memory.sales.length > 0 ? random.pick(memory.sales) : null;
-    const earlier = memory.calls.length > 0 ? random.pick(memory.calls) : null;
-    const drawn = random.next();
-    if (drawn < 0.1 && earlier !== null) return earlier;
-    if (drawn < 0.27 && earlier !== null) return { op: 'cancel', requestId, target: earlier.requestId };
-    if (drawn < 0.37 && sale !== null) return { op: 'void', requestId, sale: sale.sale };
-    if (drawn < 0.42 && sale !== null) return { op: 'print', requestId, sale: sale.sale, tickets: listTickets(sale.items) };
+    const earlierCall = memory.calls.length > 0 ? random.pick(memory.calls) : null;
+    const roll = random.next();
+    if (roll < 0.1 && earlierCall !== null) return earlierCall;
+    if (roll < 0.27 && earlierCall !== null) return { op: 'cancel', requestId, target: earlierCall.requestId };
+    if (roll < 0.37 && sale !== null) return { op: 'void', requestId, sale: sale.sale };
+    if (roll < 0.42 && sale !== null) return { op: 'print', requestId, sale: sale.sale, tickets: listTickets(sale.items) };
     // Sometimes reuse the id of another request, as a buggy client might.
-    const reused = drawn > 0.99 && earlier !== null;
-    return { op: 'buy', requestId: reused ? earlier.requestId : requestId, items: this.drawItems() };
+    const reusesId = roll > 0.99 && earlierCall !== null;
+    return { op: 'buy', requestId: reusesId ? earlierCall.requestId : requestId, items: this.drawItems() };
   }
 
   private drawItems(): readonly BuyItem[] {
@@ -110,9 +109,9 @@ class Client {
       category,
       n: random.int(1, TICKETS_MAX),
     });
-    const drawn = random.next();
-    if (drawn < 0.1) return [line(CONTESTED), line(ENDLESS)];
-    return [line(drawn < 0.55 ? CONTESTED : ENDLESS)];
+    const roll = random.next();
+    if (roll < 0.1) return [line(SCARCE_EVENT), line(LARGE_EVENT)];
+    return [line(roll < 0.55 ? SCARCE_EVENT : LARGE_EVENT)];
   }
 
   private newId(): string {
@@ -123,5 +122,5 @@ class Client {
 
 function remember<T>(list: T[], item: T): void {
   list.push(item);
-  if (list.length > REMEMBERED) list.shift();
+  if (list.length > MEMORY_SIZE) list.shift();
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { mountMemory } from './sandbox';
 
-/** Enough for a whole run. */
+/** The size of the disk, which is enough for a whole run. */
 const SIZE = '48m';
 /** Writes large blocks until no more fit, then small ones. */
 const CHUNKS_BYTES = [1024 * 1024, 4096] as const;
@@ -21,7 +21,6 @@ export class SmallDisk {
     return new SmallDisk(kiosk, folder);
   }
 
-  /** Fills it completely. */
   async fill(): Promise<void> {
     const file = await open(this.filler, 'w');
     try {

@@ -25,7 +25,6 @@ export function computeFigures(history: readonly HistoryLine[]) {
   };
 }
 
-/** Counts the distinct requests of one kind that succeeded. */
 function countDone(history: readonly HistoryLine[], op: CommandCall['op']): number {
   return new Set(listAttempts(history, op).flatMap(({ call, outcome }) => (outcome.kind === 'ok' ? [call.requestId] : []))).size;
 }

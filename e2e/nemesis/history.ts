@@ -84,20 +84,20 @@ export interface FaultNote {
 
 export type HistoryLine = Attempt | Isolation | FaultNote;
 
-const LOCAL: ReadonlySet<Reason> = new Set<LocalReason>(['bad_request', 'faulty', 'unreachable', 'no_majority', 'timeout']);
+const LOCAL_REASONS: ReadonlySet<Reason> = new Set<LocalReason>(['bad_request', 'faulty', 'unreachable', 'no_majority', 'timeout']);
 
 function isLocal(reason: Reason): reason is LocalReason {
-  return LOCAL.has(reason);
+  return LOCAL_REASONS.has(reason);
 }
 
 /**
  * Combines a call and its response into a line of the history.
  * @throws Error if the response belongs to another kind of request
  */
-export function toAttempt(where: Pick<Attempt, 'client' | 'kiosk' | 'start' | 'end'>, call: Call, response: Response): Attempt {
+export function toAttempt(context: Pick<Attempt, 'client' | 'kiosk' | 'start' | 'end'>, call: Call, response: Response): Attempt {
   if (response.ok && (response.op === 'add_kiosk' ? 'change' : response.op) !== call.op)
-    throw new Error(`kiosk ${where.kiosk} answered ${response.op} to ${call.op}: ${JSON.stringify(response)}`);
-  return { type: 'attempt', ...where, call, outcome: toOutcome(response) } as Attempt;
+    throw new Error(`kiosk ${context.kiosk} answered ${response.op} to ${call.op}: ${JSON.stringify(response)}`);
+  return { type: 'attempt', ...context, call, outcome: toOutcome(response) } as Attempt;
 }
 
 function toOutcome(response: Response): Failure | { readonly kind: 'ok'; readonly answer: Response | ShownState } {
@@ -114,7 +114,6 @@ function toOutcome(response: Response): Failure | { readonly kind: 'ok'; readonl
   return { kind: 'ok', answer: { confirmed, applied: state.applied, hash: state.hash, events, log } };
 }
 
-/** Returns the attempts of one kind of request. */
 export function listAttempts<Op extends Call['op']>(history: readonly HistoryLine[], op: Op) {
   return history.filter((line): line is Extract<Attempt, { call: { op: Op } }> => isAttempt(line) && line.call.op === op);
 }
@@ -132,7 +131,6 @@ export function wasDecidedOffline({ outcome }: CommandAttempt): boolean {
   return outcome.kind === 'ok' ? 'offline' in outcome.answer : 'offline' in outcome;
 }
 
-/** Reports whether an attempt got a final response. */
 export function isSettled({ outcome }: Attempt): boolean {
   return outcome.kind === 'ok' || outcome.kind === 'refused';
 }

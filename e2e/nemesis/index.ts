@@ -15,11 +15,11 @@ const SECONDS = 20;
 const SECONDS_MAX = 3_600;
 /** The time that a run may take besides its faults: for the bootstrap, the final restart and the check. */
 const OVERHEAD_S = 480;
-const SEEDS = 2 ** 31;
+const SEED_RANGE = 2 ** 31;
 const OPTIONS_FILE = 'options.json';
 const RESULT_FILE = 'result.json';
 /** The time limit for the faults of a run with --cuts or --reserves. */
-const CUTS_S = 240;
+const CUTS_TIMEOUT_S = 240;
 
 interface Options {
   readonly runs?: number;
@@ -42,22 +42,22 @@ async function main(options: Options): Promise<void> {
       ? { kind: 'random', seconds }
       : { kind: 'cuts', kiosks: cuts, most };
   const runs = options.runs ?? (mode.kind === 'random' ? RUNS : 1);
-  const first = options.seed ?? Math.floor(Math.random() * SEEDS);
+  const firstSeed = options.seed ?? Math.floor(Math.random() * SEED_RANGE);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-nemesis-'));
   const sandbox = await findSandbox();
   const results: RunResult[] = [];
   for (let index = 0; index < runs; index += 1) {
-    const runFolder = path.join(folder, `run-${first + index}`);
-    const result = await inSandbox(sandbox, runFolder, { seed: first + index, mode });
+    const runFolder = path.join(folder, `run-${firstSeed + index}`);
+    const result = await inSandbox(sandbox, runFolder, { seed: firstSeed + index, mode });
     results.push(result);
     printResult(result, runFolder);
     if (result.ok && !options.keep) await rm(runFolder, { recursive: true, force: true });
   }
   if (options.report !== undefined) await writeFile(options.report, JSON.stringify(results));
-  const failed = results.filter(({ ok }) => !ok).length;
-  if (failed === 0 && !options.keep) await rm(folder, { recursive: true, force: true });
-  process.stdout.write(`${runs - failed} of ${runs} runs clean, seeds ${first} to ${first + runs - 1}\n`);
-  if (failed > 0) process.exitCode = FAILURE_STATUS;
+  const failedCount = results.filter(({ ok }) => !ok).length;
+  if (failedCount === 0 && !options.keep) await rm(folder, { recursive: true, force: true });
+  process.stdout.write(`${runs - failedCount} of ${runs} runs clean, seeds ${firstSeed} to ${firstSeed + runs - 1}\n`);
+  if (failedCount > 0) process.exitCode = FAILURE_STATUS;
 }
 
 /** Starts this program again in its own namespaces, for one run with a time limit. */
@@ -69,7 +69,7 @@ async function inSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<
   const options: RunOptions = { seed, mode, folder, programs: import.meta.dirname, whyNoSandbox: sandbox.ok ? null : sandbox.why };
   await writeFile(path.join(folder, OPTIONS_FILE), JSON.stringify(options));
   const [program = '', ...args] = [...(sandbox.ok ? sandbox.command : []), process.execPath, import.meta.filename, '--within', folder];
-  const seconds = OVERHEAD_S + (mode.kind === 'random' ? mode.seconds : CUTS_S);
+  const seconds = OVERHEAD_S + (mode.kind === 'random' ? mode.seconds : CUTS_TIMEOUT_S);
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'], timeout: seconds * 1_000, killSignal: 'SIGKILL' });
   let stderrText = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -78,8 +78,8 @@ async function inSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<
   const [status, signal] = (await once(child, 'close')) as [number | null, string | null];
   const file = path.join(folder, RESULT_FILE);
   if (existsSync(file)) return JSON.parse(await readFile(file, 'utf8')) as RunResult;
-  const why = signal === null ? `it ended with ${status}` : `it was not over after ${seconds} s`;
-  return { seed, ok: false, report: `no verdict: ${why}\n${stderrText.trim()}`, missing: [], faults: {}, figures: null };
+  const reason = signal === null ? `it ended with ${status}` : `it was not over after ${seconds} s`;
+  return { seed, ok: false, report: `no verdict: ${reason}\n${stderrText.trim()}`, missing: [], faults: {}, figures: null };
 }
 
 async function runInFolder(folder: string): Promise<void> {

@@ -8,13 +8,12 @@ import type { Site } from '../harness/site';
 
 /** A start reads the journal and opens the socket. It needs no majority. */
 const START_TIMEOUT_MS = 90_000;
-/** How much of a dead kiosk's output is reported. */
 const TAIL_CHARS = 2_000;
 
 /** Kills, pauses and restarts the kiosks of a site, and notices if one ends by itself. */
 export class Kiosks {
   /** A message for each process that ended although no fault killed it. */
-  readonly died: string[] = [];
+  readonly unexpectedExits: string[] = [];
   private readonly running = new Map<KioskId, TestProcess>();
 
   /** @param clocks empty if libfaketime is not installed */
@@ -30,15 +29,15 @@ export class Kiosks {
    */
   async start(kiosk: KioskId): Promise<void> {
     if (this.running.has(kiosk)) return;
-    const started = this.site.launch(kiosk, { env: this.clocks.get(kiosk)?.environment ?? {} });
-    this.running.set(kiosk, started);
-    void started.ended.then((status) => {
-      appendFileSync(path.join(this.site.folder, `kiosk-${kiosk}.log`), started.stderr);
-      if (this.running.get(kiosk) !== started) return;
+    const child = this.site.launch(kiosk, { env: this.clocks.get(kiosk)?.environment ?? {} });
+    this.running.set(kiosk, child);
+    void child.ended.then((status) => {
+      appendFileSync(path.join(this.site.folder, `kiosk-${kiosk}.log`), child.stderr);
+      if (this.running.get(kiosk) !== child) return;
       this.running.delete(kiosk);
-      this.died.push(`kiosk ${kiosk} ended by itself (${status}): ${started.stderr.slice(-TAIL_CHARS).trim()}`);
+      this.unexpectedExits.push(`kiosk ${kiosk} ended by itself (${status}): ${child.stderr.slice(-TAIL_CHARS).trim()}`);
     });
-    await withTimeout(started.waitForLine(READY), START_TIMEOUT_MS, `the start of kiosk ${kiosk}`);
+    await withTimeout(child.waitForLine(READY), START_TIMEOUT_MS, `the start of kiosk ${kiosk}`);
   }
 
   async kill(kiosk: KioskId): Promise<void> {
@@ -47,7 +46,6 @@ export class Kiosks {
     await victim?.end();
   }
 
-  /** Pauses or resumes a kiosk, if it is running. */
   signal(kiosk: KioskId, signal: 'SIGSTOP' | 'SIGCONT'): void {
     this.running.get(kiosk)?.signal(signal);
   }

@@ -12,7 +12,6 @@ type Merged<Union> = Pick<Union, keyof Union> & { readonly [Key in Exclude<AnyKe
 export type LoggedCommand = Omit<Merged<api.LoggedCommand>, 'result'> & { readonly result: Merged<api.LoggedCommand['result']> };
 export type LogEntryView = Omit<api.LogEntryView, 'commands'> & { readonly commands: readonly LoggedCommand[] };
 
-/** The whole log of one kiosk, read at one time. */
 export interface Dump {
   readonly kiosk: KioskId;
   /** Counts the dumps of one kiosk, from 1. */
@@ -30,8 +29,9 @@ export function compareDumps(dumps: readonly Dump[], findings: Pick<Findings, 'a
     const name = `dump ${sequence} of kiosk ${kiosk}`;
     const gap = entries.findIndex(({ slot }, index) => slot !== index + 1);
     if (gap >= 0) findings.add('log-gap', `${name} lacks slot ${gap + 1}`, entries[gap]);
-    const other = entries.findIndex((entry, index) => signature(entry) !== signatures[index]);
-    if (other >= 0) findings.add('log-diverged', `${name} has another entry in slot ${other + 1}`, entries[other], longest[other]);
+    const mismatch = entries.findIndex((entry, index) => signature(entry) !== signatures[index]);
+    if (mismatch >= 0)
+      findings.add('log-diverged', `${name} has another entry in slot ${mismatch + 1}`, entries[mismatch], longest[mismatch]);
     if (complete && entries.length < longest.length)
       findings.add('log-behind', `${name} ends at slot ${entries.length} of ${longest.length}`);
     if (dumps.some((earlier) => earlier.kiosk === kiosk && earlier.sequence < sequence && earlier.entries.length > entries.length))

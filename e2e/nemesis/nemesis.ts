@@ -14,7 +14,6 @@ const SLOW_LINK = 'tbf rate 256kbit burst 4kb latency 400ms';
 /** These faults must not overlap: a kiosk with a full disk can't start, and one that is not running can't be paused. */
 const PROCESS_FAULTS: ReadonlySet<FaultKind> = new Set(['kill', 'blackout', 'pause', 'clock', 'full-disk']);
 
-/** Undoes a fault. */
 type Heal = () => Promise<void>;
 
 export interface NemesisDeps {
@@ -25,26 +24,23 @@ export interface NemesisDeps {
   readonly disk: SmallDisk | null;
 }
 
-/** Injects the faults of a plan, and undoes each of them. */
 export class Nemesis {
   /** The number of injected faults of each kind. */
   readonly done = new Map<FaultKind, number>();
   /** A message for each fault that could not be injected or undone. */
   readonly problems: string[] = [];
-  /** The kiosks whose link is slow at the moment. */
-  private readonly slowed = new Set<KioskId>();
+  private readonly slowKiosks = new Set<KioskId>();
   private queue: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: NemesisDeps) {}
 
-  /** Resolves when all faults are undone. */
   async run(plan: readonly PlannedFault[]): Promise<void> {
-    const began = now();
+    const startedAt = now();
     await Promise.all(
       plan.map(async (planned) => {
-        await pause(Math.max(0, planned.at - (now() - began)));
-        const late = () => now() - began > planned.at + planned.lastsMs;
-        await (PROCESS_FAULTS.has(planned.fault.kind) ? this.enqueue(planned, late) : this.execute(planned));
+        await pause(Math.max(0, planned.at - (now() - startedAt)));
+        const isOverdue = () => now() - startedAt > planned.at + planned.lastsMs;
+        await (PROCESS_FAULTS.has(planned.fault.kind) ? this.enqueue(planned, isOverdue) : this.execute(planned));
       }),
     );
     await this.deps.operator.done();
@@ -54,8 +50,8 @@ export class Nemesis {
    * Queues a process fault behind the previous one, which a busy machine may undo late. The fault is skipped if its planned time is over
    * by then.
    */
-  private enqueue(planned: PlannedFault, late: () => boolean): Promise<void> {
-    this.queue = this.queue.then(() => (late() ? undefined : this.execute(planned)));
+  private enqueue(planned: PlannedFault, isOverdue: () => boolean): Promise<void> {
+    this.queue = this.queue.then(() => (isOverdue() ? undefined : this.execute(planned)));
     return this.queue;
   }
 
@@ -137,10 +133,10 @@ export class Nemesis {
       case 'slow': {
         const kiosk = await this.resolve(fault.target);
         // A link that is slow already stays slow until the first fault ends.
-        if (this.slowed.has(kiosk)) return null;
-        this.slowed.add(kiosk);
+        if (this.slowKiosks.has(kiosk)) return null;
+        this.slowKiosks.add(kiosk);
         await hosts.run(kiosk, `tc qdisc add dev cable${kiosk} root ${SLOW_LINK}`);
-        return () => hosts.run(kiosk, `tc qdisc del dev cable${kiosk} root`).then(() => void this.slowed.delete(kiosk));
+        return () => hosts.run(kiosk, `tc qdisc del dev cable${kiosk} root`).then(() => void this.slowKiosks.delete(kiosk));
       }
     }
   }
@@ -148,7 +144,7 @@ export class Nemesis {
   private async cut(side: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
     const heals: Heal[] = [];
     for (const kiosk of side)
-      for (const direction of directions) heals.push(await hosts.drop(kiosk, matchPackets(this.without(side), direction, hosts)));
+      for (const direction of directions) heals.push(await hosts.drop(kiosk, matchPackets(this.otherKiosks(side), direction, hosts)));
     return async () => {
       for (const heal of heals) await heal();
     };
@@ -182,7 +178,7 @@ export class Nemesis {
     return (await this.deps.operator.leader()) ?? this.deps.kiosks.all[0]!;
   }
 
-  private without(kiosks: readonly KioskId[]): readonly KioskId[] {
+  private otherKiosks(kiosks: readonly KioskId[]): readonly KioskId[] {
     return this.deps.kiosks.all.filter((kiosk) => !kiosks.includes(kiosk));
   }
 }

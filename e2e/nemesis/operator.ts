@@ -11,14 +11,13 @@ const MIN_MEMBERS = 3;
 const TIMEOUT_MS = 3_000;
 const RETRY_MS = 150;
 const TRIES_MAX = 4;
-/** Timeout for a kiosk's status. During faults, kiosks may be paused. */
+/** The timeout for a status request. It is short because a kiosk may be paused. */
 const STATUS_MS = 400;
 
-/** The operator of the site, who changes its members, one at a time. */
 export class Operator {
   private counter = 0;
-  private busy: Promise<void> = Promise.resolve();
-  private idle = true;
+  private pendingChange: Promise<void> = Promise.resolve();
+  private isIdle = true;
 
   constructor(
     private readonly kiosks: readonly KioskId[],
@@ -27,16 +26,15 @@ export class Operator {
     private readonly random: Random,
   ) {}
 
-  /** Returns the status of every kiosk that responds in time. */
   async statuses(withinMs = STATUS_MS): Promise<readonly StatusResponse[]> {
-    const answers = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, withinMs)));
-    return answers.filter((answer) => answer !== null);
+    const responses = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, withinMs)));
+    return responses.filter((response) => response !== null);
   }
 
   async status(kiosk: KioskId, withinMs = STATUS_MS): Promise<StatusResponse | null> {
-    const late = pause(withinMs, null);
-    const answer = await Promise.race([this.connections.ask(kiosk, { op: 'status' }), late]);
-    return answer?.ok && answer.op === 'status' ? answer : null;
+    const timeout = pause(withinMs, null);
+    const response = await Promise.race([this.connections.ask(kiosk, { op: 'status' }), timeout]);
+    return response?.ok && response.op === 'status' ? response : null;
   }
 
   /** Returns the leader as any kiosk reports it, or null if none knows one. */
@@ -45,19 +43,18 @@ export class Operator {
     return statuses.find(({ role }) => role === 'leader')?.kiosk ?? statuses.find(({ leader }) => leader !== null)?.leader ?? null;
   }
 
-  /** Begins a membership change. @returns false if the last one is still pending */
+  /** Begins a membership change. Returns false if the previous one is still pending. */
   change(): boolean {
-    if (!this.idle) return false;
-    this.idle = false;
-    this.busy = this.execute().finally(() => {
-      this.idle = true;
+    if (!this.isIdle) return false;
+    this.isIdle = false;
+    this.pendingChange = this.execute().finally(() => {
+      this.isIdle = true;
     });
     return true;
   }
 
-  /** Resolves when no change is pending. */
   done(): Promise<void> {
-    return this.busy;
+    return this.pendingChange;
   }
 
   private async execute(): Promise<void> {
@@ -77,12 +74,12 @@ export class Operator {
   private async choose(): Promise<string | null> {
     const { random } = this;
     const statuses = await this.statuses();
-    const known = statuses.find(({ majority, members }) => majority && members.length > 0);
-    if (known === undefined) return null;
-    const others = this.kiosks.filter((kiosk) => !known.members.includes(kiosk));
-    const choice = [`leader ${random.pick(known.members)}`];
-    if (others.length > 0) choice.push(`add ${random.pick(others)}`);
-    if (known.members.length > MIN_MEMBERS) choice.push(`remove ${random.pick(known.members)}`);
-    return random.pick(choice);
+    const status = statuses.find(({ majority, members }) => majority && members.length > 0);
+    if (status === undefined) return null;
+    const others = this.kiosks.filter((kiosk) => !status.members.includes(kiosk));
+    const candidates = [`leader ${random.pick(status.members)}`];
+    if (others.length > 0) candidates.push(`add ${random.pick(others)}`);
+    if (status.members.length > MIN_MEMBERS) candidates.push(`remove ${random.pick(status.members)}`);
+    return random.pick(candidates);
   }
 }

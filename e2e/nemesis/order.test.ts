@@ -6,25 +6,25 @@ import { isLinearizable } from './testing/search';
 const SEEDS = 4_000;
 
 function write(position: number, start: number, end: number): Write<string> {
-  return { position, start, end, about: `write ${position}` };
+  return { position, start, end, subject: `write ${position}` };
 }
 
 function read(spans: readonly Span[], start: number, end: number, mayBeOld = false): Read<string> {
-  return { spans, start, end, mayBeOld, about: `read ${JSON.stringify(spans)}` };
+  return { spans, start, end, mayBeOld, subject: `read ${JSON.stringify(spans)}` };
 }
 
-/** Mostly valid: everything happens close to its own time. */
+/** Generates a history that is usually linearizable: each operation happens near the time of its position. */
 function randomOrder(random: Random): { readonly reads: readonly Read<string>[]; readonly writes: readonly Write<string>[] } {
   const count = random.int(1, 5);
-  const near = (time: number) => [time - random.int(0, 12), time + random.int(0, 12)] as const;
-  const slip = () => (random.chance(0.1) ? random.int(-15, 15) : 0);
+  const intervalAround = (time: number) => [time - random.int(0, 12), time + random.int(0, 12)] as const;
+  const jitter = () => (random.chance(0.1) ? random.int(-15, 15) : 0);
   const writes = Array.from({ length: count }, (_, index) => {
-    const [start, end] = near(10 * (index + 1) + slip());
+    const [start, end] = intervalAround(10 * (index + 1) + jitter());
     return write(index + 1, start, random.chance(0.2) ? Number.POSITIVE_INFINITY : end);
   });
   const reads = Array.from({ length: random.int(1, 6) }, () => {
     const position = random.int(0, count);
-    const [start, end] = near(10 * position + 5 + slip());
+    const [start, end] = intervalAround(10 * position + 5 + jitter());
     const spans: Span[] = [[position, Math.min(count, position + random.int(0, 1))]];
     if (random.chance(0.3) && position >= 3) spans.unshift([0, random.int(0, position - 2)]);
     return read(random.chance(0.05) ? [] : spans, start, end);
@@ -34,40 +34,40 @@ function randomOrder(random: Random): { readonly reads: readonly Read<string>[];
 
 describe('the order that real time allows', () => {
   it(`gives the same result as an exhaustive search in ${SEEDS} histories`, () => {
-    let wrong = 0;
+    let invalidCount = 0;
     for (let seed = 0; seed < SEEDS; seed += 1) {
       const { reads, writes } = randomOrder(new Random(seed));
-      const right = isLinearizable(reads, writes);
-      const found = writesOutOfOrder(writes).length === 0 && misplacedReads(reads, writes).length === 0;
-      expect(found, `seed ${seed}: ${JSON.stringify({ reads, writes })}`).toBe(right);
-      if (!right) wrong += 1;
+      const expected = isLinearizable(reads, writes);
+      const actual = writesOutOfOrder(writes).length === 0 && misplacedReads(reads, writes).length === 0;
+      expect(actual, `seed ${seed}: ${JSON.stringify({ reads, writes })}`).toBe(expected);
+      if (!expected) invalidCount += 1;
     }
     // There must be examples of both results.
-    expect(wrong).toBeGreaterThan(SEEDS / 10);
-    expect(wrong).toBeLessThan((9 * SEEDS) / 10);
+    expect(invalidCount).toBeGreaterThan(SEEDS / 10);
+    expect(invalidCount).toBeLessThan((9 * SEEDS) / 10);
   });
 
   it('finds an inversion across another write', () => {
-    const inverted = writesOutOfOrder([write(1, 100, 110), write(2, 0, 200), write(3, 50, 60)]);
-    expect(inverted).toEqual([{ first: write(1, 100, 110), second: write(3, 50, 60) }]);
+    const inversions = writesOutOfOrder([write(1, 100, 110), write(2, 0, 200), write(3, 50, 60)]);
+    expect(inversions).toEqual([{ first: write(1, 100, 110), second: write(3, 50, 60) }]);
   });
 
   it('reports what a read misses, knows too early, or forgets', () => {
     const writes = [write(1, 0, 10), write(2, 20, 90)];
-    const seen = read([[2, 2]], 30, 40);
+    const earlierRead = read([[2, 2]], 30, 40);
     expect(misplacedReads([read([[0, 0]], 12, 15)], writes)).toMatchObject([{ kind: 'stale-read', other: writes[0] }]);
     expect(misplacedReads([read([[2, 2]], 12, 15)], writes)).toMatchObject([{ kind: 'future-read', other: writes[1] }]);
-    expect(misplacedReads([seen, read([[1, 1]], 50, 60)], writes)).toMatchObject([{ kind: 'read-went-back', other: seen }]);
+    expect(misplacedReads([earlierRead, read([[1, 1]], 50, 60)], writes)).toMatchObject([{ kind: 'read-went-back', other: earlierRead }]);
     expect(misplacedReads([read([], 12, 15)], writes)).toMatchObject([{ kind: 'impossible-read' }]);
   });
 
   it('lets an unconfirmed read be old, but not know the future', () => {
     const writes = [write(1, 0, 10), write(2, 20, 30)];
-    const old = read([[0, 0]], 50, 60, true);
-    expect(misplacedReads([old, read([[2, 2]], 70, 80)], writes)).toEqual([]);
+    const staleRead = read([[0, 0]], 50, 60, true);
+    expect(misplacedReads([staleRead, read([[2, 2]], 70, 80)], writes)).toEqual([]);
     expect(misplacedReads([read([[2, 2]], 12, 15, true)], writes)).toMatchObject([{ kind: 'future-read' }]);
     // Other reads do not have to agree with it.
-    const early = read([[2, 2]], 22, 23, true);
-    expect(misplacedReads([early, read([[1, 1]], 24, 25)], writes)).toEqual([]);
+    const earlyRead = read([[2, 2]], 22, 23, true);
+    expect(misplacedReads([earlyRead, read([[1, 1]], 24, 25)], writes)).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ export interface Write<T> {
   readonly start: number;
   /** When it was first answered, or Infinity if it never was. */
   readonly end: number;
-  readonly about: T;
+  readonly subject: T;
 }
 
 /** A range of positions, including both ends. */
@@ -25,18 +25,18 @@ export interface Read<T> {
   readonly end: number;
   /** An unconfirmed read may be out of date, but it still can't know the future. */
   readonly mayBeOld: boolean;
-  readonly about: T;
+  readonly subject: T;
 }
 
 /** Returns the pairs of writes in which `second` is later in the log, but was answered before `first` was requested. */
 export function writesOutOfOrder<T>(writes: readonly Write<T>[]): { readonly first: Write<T>; readonly second: Write<T> }[] {
-  const found = [];
+  const violations = [];
   let latest: Write<T> | null = null;
   for (const write of [...writes].sort((a, b) => a.position - b.position)) {
-    if (latest !== null && latest.start > write.end) found.push({ first: latest, second: write });
+    if (latest !== null && latest.start > write.end) violations.push({ first: latest, second: write });
     if (latest === null || write.start > latest.start) latest = write;
   }
-  return found;
+  return violations;
 }
 
 export interface MisplacedRead<T> {
@@ -50,7 +50,6 @@ export interface MisplacedRead<T> {
   readonly other?: Write<T> | Read<T>;
 }
 
-/** Returns the reads that have no valid position in the log. */
 export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): MisplacedRead<T>[] {
   // For each read, find the first write in the log that was requested after the read had ended.
   const firstUnseen = new Map<Read<T>, Write<T> | undefined>();
@@ -70,7 +69,7 @@ export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Wr
   const byEnd = [...writes, ...reads].sort((a, b) => (a.end > b.end ? -1 : Number(a.end < b.end)));
   let newest: Write<T> | Read<T> | undefined;
   let newestWrite: Write<T> | undefined;
-  const found: MisplacedRead<T>[] = [];
+  const violations: MisplacedRead<T>[] = [];
   for (const read of [...reads].sort((a, b) => a.start - b.start)) {
     while (byEnd.at(-1)!.end < read.start) {
       const ended = byEnd.pop()!;
@@ -81,12 +80,12 @@ export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Wr
     const span = read.spans.find(([, last]) => last >= floor);
     const position = Math.max(floor, span?.[0] ?? 0);
     const other = firstUnseen.get(read);
-    if (read.spans.length === 0) found.push({ kind: 'impossible-read', read });
+    if (read.spans.length === 0) violations.push({ kind: 'impossible-read', read });
     else if (span === undefined && read.spans.at(-1)![1] < positionOf(newestWrite))
-      found.push({ kind: 'stale-read', read, other: newestWrite! });
-    else if (span === undefined) found.push({ kind: 'read-went-back', read, other: newest! });
-    else if (other !== undefined && position >= other.position) found.push({ kind: 'future-read', read, other });
+      violations.push({ kind: 'stale-read', read, other: newestWrite! });
+    else if (span === undefined) violations.push({ kind: 'read-went-back', read, other: newest! });
+    else if (other !== undefined && position >= other.position) violations.push({ kind: 'future-read', read, other });
     else if (!read.mayBeOld) positions.set(read, position);
   }
-  return found;
+  return violations;
 }

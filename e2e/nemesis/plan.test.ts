@@ -3,7 +3,7 @@ import { Random } from '../../main/simulator/random';
 import { type Capabilities, describeFault, drawPlan, type FaultKind } from './plan';
 
 const KIOSKS = [1, 2, 3, 4, 5];
-const ALL: Capabilities = { network: true, clock: true, smallDisk: 2 };
+const ALL_CAPABILITIES: Capabilities = { network: true, clock: true, smallDisk: 2 };
 const LENGTH_MS = 20_000;
 
 function kinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
@@ -13,13 +13,13 @@ function kinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
 
 describe('the plan of a run', () => {
   it('is the same for the same seed', () => {
-    const once = drawPlan(new Random(7), KIOSKS, ALL, LENGTH_MS);
-    expect(drawPlan(new Random(7), KIOSKS, ALL, LENGTH_MS)).toEqual(once);
-    expect(drawPlan(new Random(8), KIOSKS, ALL, LENGTH_MS)).not.toEqual(once);
+    const plan = drawPlan(new Random(7), KIOSKS, ALL_CAPABILITIES, LENGTH_MS);
+    expect(drawPlan(new Random(7), KIOSKS, ALL_CAPABILITIES, LENGTH_MS)).toEqual(plan);
+    expect(drawPlan(new Random(8), KIOSKS, ALL_CAPABILITIES, LENGTH_MS)).not.toEqual(plan);
   });
 
   it('has every kind of fault if all are possible', () => {
-    expect([...kinds(ALL)].sort()).toEqual(
+    expect([...kinds(ALL_CAPABILITIES)].sort()).toEqual(
       ['blackout', 'clock', 'full-disk', 'isolate', 'kill', 'loss', 'members', 'one-way', 'pause', 'slow', 'split'].sort(),
     );
   });
@@ -29,7 +29,7 @@ describe('the plan of a run', () => {
   });
 
   it('begins every fault within the run, in order', () => {
-    const plan = drawPlan(new Random(3), KIOSKS, ALL, LENGTH_MS);
+    const plan = drawPlan(new Random(3), KIOSKS, ALL_CAPABILITIES, LENGTH_MS);
     expect(plan.length).toBeGreaterThan(15);
     expect(plan.every(({ at, lastsMs }) => at >= 0 && at < LENGTH_MS && lastsMs >= 0)).toBe(true);
     expect(plan.map(({ at }) => at)).toEqual([...plan].map(({ at }) => at).sort((a, b) => a - b));

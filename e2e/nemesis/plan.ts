@@ -1,7 +1,6 @@
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 
-/** The direction of packets, as seen from a kiosk. */
 export type Direction = 'in' | 'out';
 
 /** The kiosk that a fault hits: a given one, or whichever is the leader at that moment. */
@@ -18,17 +17,13 @@ export type Fault =
   | { readonly kind: 'full-disk' }
   /** The wall clock is wrong by this many seconds. */
   | { readonly kind: 'clock'; readonly target: Target; readonly seconds: number }
-  /** The target is cut off from all other kiosks. */
   | { readonly kind: 'isolate'; readonly target: Target }
-  /** Two kiosks are cut off from the other three. */
   | { readonly kind: 'split'; readonly side: readonly [KioskId, KioskId] }
   /** This minority is cut off from the others, in one or both directions. */
   | { readonly kind: 'cut-off'; readonly side: readonly KioskId[]; readonly directions: readonly Direction[] }
   /** The target's packets from or to these other kiosks are dropped. */
   | { readonly kind: 'one-way'; readonly target: Target; readonly others: readonly KioskId[]; readonly direction: Direction }
-  /** A share of the packets to the target is lost. */
   | { readonly kind: 'loss'; readonly target: Target; readonly share: number }
-  /** The target's packets are delayed. */
   | { readonly kind: 'slow'; readonly target: Target }
   /** A kiosk is added or removed, or the leader changes. */
   | { readonly kind: 'members' };
@@ -41,17 +36,14 @@ export interface PlannedFault {
   readonly lastsMs: number;
 }
 
-/** The faults that are possible on this machine. */
 export interface Capabilities {
   readonly network: boolean;
   readonly clock: boolean;
-  /** The kiosk whose disk can be filled. */
   readonly smallDisk: KioskId | null;
 }
 
 interface FaultGenerator {
   readonly weight: number;
-  /** The range of the fault's duration. */
   readonly lastsMs: readonly [number, number];
   readonly draw: (random: Random, kiosks: readonly KioskId[]) => Fault;
 }
@@ -125,7 +117,7 @@ export function drawPlan(
 ): readonly PlannedFault[] {
   const processes = Object.entries(PROCESS_FAULTS)
     .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk !== null))
-    .map(([, weighted]) => weighted);
+    .map(([, generator]) => generator);
   const changes: FaultGenerator = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
   const plan = [
     ...drawSequence(random, kiosks, processes, GAP_MS, lengthMs),
@@ -139,25 +131,25 @@ export function drawPlan(
 const CUT_MS = 2_600;
 export const GAP_AFTER_CUT_MS = 900;
 
-/** Cuts off every minority in one and both directions, in random order. @param most the highest number of cuts */
-export function cuts(random: Random, kiosks: readonly KioskId[], most: number): readonly PlannedFault[] {
+/** Plans up to `maxCuts` cuts in random order. Each cuts off a minority, in one direction or both. */
+export function cuts(random: Random, kiosks: readonly KioskId[], maxCuts: number): readonly PlannedFault[] {
   const sides = subsets(kiosks).filter(({ length }) => length > 0 && length * 2 < kiosks.length);
   const faults = sides.flatMap((side) =>
     ([['in', 'out'], ['in'], ['out']] as const).map((directions): Fault => ({ kind: 'cut-off', side, directions })),
   );
-  const chosen: PlannedFault[] = [];
-  while (faults.length > 0 && chosen.length < most) {
+  const plan: PlannedFault[] = [];
+  while (faults.length > 0 && plan.length < maxCuts) {
     const [fault] = faults.splice(random.int(0, faults.length - 1), 1);
-    chosen.push({ fault: fault!, at: GAP_AFTER_CUT_MS + chosen.length * (CUT_MS + GAP_AFTER_CUT_MS), lastsMs: CUT_MS });
+    plan.push({ fault: fault!, at: GAP_AFTER_CUT_MS + plan.length * (CUT_MS + GAP_AFTER_CUT_MS), lastsMs: CUT_MS });
   }
-  return chosen;
+  return plan;
 }
 
 function subsets(kiosks: readonly KioskId[]): readonly (readonly KioskId[])[] {
   const [first, ...rest] = kiosks;
   if (first === undefined) return [[]];
-  const without = subsets(rest);
-  return [...without, ...without.map((side) => [first, ...side])];
+  const restSubsets = subsets(rest);
+  return [...restSubsets, ...restSubsets.map((side) => [first, ...side])];
 }
 
 /** Returns the length of a plan in ms, including the gap after its last fault. */
@@ -168,14 +160,14 @@ export function computeDuration(plan: readonly PlannedFault[]): number {
 function drawSequence(
   random: Random,
   kiosks: readonly KioskId[],
-  choice: readonly FaultGenerator[],
+  generators: readonly FaultGenerator[],
   gapMs: readonly [number, number],
   lengthMs: number,
 ): readonly PlannedFault[] {
   const faults: PlannedFault[] = [];
   let at = random.int(...gapMs);
   while (at < lengthMs) {
-    const { draw, lastsMs } = pickWeighted(random, choice);
+    const { draw, lastsMs } = pickWeighted(random, generators);
     const planned = { fault: draw(random, kiosks), at, lastsMs: random.int(...lastsMs) };
     faults.push(planned);
     at += planned.lastsMs + random.int(...gapMs);
@@ -183,23 +175,21 @@ function drawSequence(
   return faults;
 }
 
-function pickWeighted(random: Random, choice: readonly FaultGenerator[]): FaultGenerator {
-  let left = random.next() * choice.reduce((sum, { weight }) => sum + weight, 0);
-  for (const each of choice) {
-    left -= each.weight;
-    if (left < 0) return each;
+function pickWeighted(random: Random, generators: readonly FaultGenerator[]): FaultGenerator {
+  let remainingWeight = random.next() * generators.reduce((sum, { weight }) => sum + weight, 0);
+  for (const generator of generators) {
+    remainingWeight -= generator.weight;
+    if (remainingWeight < 0) return generator;
   }
-  return choice.at(-1)!;
+  return generators.at(-1)!;
 }
 
-/** Returns a line of plan.txt. */
 export function describePlannedFault({ fault, at, lastsMs }: PlannedFault): string {
   return `${at} +${lastsMs} ${describeFault(fault)}`;
 }
 
-/** A short description of a fault. */
 export function describeFault(fault: Fault): string {
-  const { kind, ...how } = fault;
-  const details = Object.values(how).map((value) => (Array.isArray(value) ? value.join('+') : String(value)));
+  const { kind, ...parameters } = fault;
+  const details = Object.values(parameters).map((value) => (Array.isArray(value) ? value.join('+') : String(value)));
   return [kind, ...details].join(' ');
 }

@@ -12,7 +12,6 @@ import type { LogEntryView, LoggedCommand } from './logs';
 /** Runs a log through the reference model, and reports every result that differs from the model's. */
 export class Replay {
   readonly model: Model;
-  /** The commands that took effect, without their duplicates. */
   readonly executed: { readonly command: Command; readonly position: Position; readonly result: Expected }[] = [];
   /** The numbers of sold and lent tickets of each event after each slot, from slot 0 on. */
   readonly countsAfter: { readonly id: string; readonly capacity: number; readonly sold: number; readonly lent: number }[][] = [];
@@ -40,7 +39,7 @@ export class Replay {
 
   private execute(command: Command, position: Position, logged: LoggedCommand): void {
     const actual = { op: logged.op, reserve: null, ...logged.result } as CommandResult;
-    const where = `slot ${position.slot}: ${command.op} ${command.requestId}`;
+    const label = `slot ${position.slot}: ${command.op} ${command.requestId}`;
     try {
       const result = this.model.execute(command, position, actual);
       if (!result.duplicate) this.executed.push({ command, position, result });
@@ -48,10 +47,10 @@ export class Replay {
       const isPredicted = command.op !== 'lend' && command.op !== 'settle';
       const expected = isPredicted ? loggedCommand(command, { op: command.op, ...result } as CommandResult).result : result;
       if (!matches(logged.result, { duplicate: undefined, sale: undefined, ...expected }))
-        this.findings.add('wrong-result', `${where} should have the result ${JSON.stringify(expected)}`, logged);
+        this.findings.add('wrong-result', `${label} should have the result ${JSON.stringify(expected)}`, logged);
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
-      this.findings.add('wrong-result', `${where}: ${error.message}`, logged);
+      this.findings.add('wrong-result', `${label}: ${error.message}`, logged);
     }
   }
 
@@ -76,18 +75,23 @@ export function toCommand(call: CommandCall, kiosk: KioskId): Command {
  */
 export function findSentCommand(logged: LoggedCommand, attempts: readonly CommandAttempt[], findings: Findings): Command | null {
   const { op, requestId, kiosk, clerk, at, result, offline } = logged;
-  const sent = attempts.filter((attempt) =>
+  const matchingAttempts = attempts.filter((attempt) =>
     matches(logged, { ...commandView(toCommand(attempt.call, attempt.kiosk)), requestId, clerk, at }),
   );
-  if (sent[0] === undefined) {
+  if (matchingAttempts[0] === undefined) {
     findings.add('phantom', `${op} ${requestId} is in the log, but no client sent it to kiosk ${kiosk}`, logged);
     return null;
   }
-  if (sent.every(({ outcome }) => outcome.kind === 'not-sent'))
-    findings.add('not-sent-but-committed', `${op} ${requestId} is in the log, but kiosk ${kiosk} said it was not sent`, logged, ...sent);
+  if (matchingAttempts.every(({ outcome }) => outcome.kind === 'not-sent'))
+    findings.add(
+      'not-sent-but-committed',
+      `${op} ${requestId} is in the log, but kiosk ${kiosk} said it was not sent`,
+      logged,
+      ...matchingAttempts,
+    );
   // The leader decides the outcome of a membership change. `checkMembership` checks it.
   return {
-    ...toCommand(sent[0].call, kiosk),
+    ...toCommand(matchingAttempts[0].call, kiosk),
     requestId,
     ...(offline && { offline }),
     ...(op === 'change' && { outcome: result.reason ?? 'done' }),

@@ -13,7 +13,6 @@ export function now(): number {
 /** Sends the clients' requests and records the history. Each line is also written to a file, so that it survives a crash of this process. */
 export class Requester {
   readonly history: HistoryLine[] = [];
-  /** A message for each request that a kiosk did not understand. */
   readonly problems: string[] = [];
   private readonly file: WriteStream;
 

@@ -21,10 +21,10 @@ function toNumber({ slot, index }: Position): number {
 export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<Attempt>[] {
   return replay.executed.map(({ command, position }) => {
     const attempts = attemptsById.get(('offline' in command && command.offline) || command.requestId)!;
-    const same = attempts.filter(({ call, kiosk }) => fingerprint(toCommand(call, kiosk)) === fingerprint(command));
-    const first = same.sort((a, b) => a.start - b.start)[0]!;
+    const matchingAttempts = attempts.filter(({ call, kiosk }) => fingerprint(toCommand(call, kiosk)) === fingerprint(command));
+    const first = matchingAttempts.sort((a, b) => a.start - b.start)[0]!;
     const end = Math.min(...attempts.filter((attempt) => isFromLog(attempt, attemptsById, replay)).map((attempt) => attempt.end));
-    return { position: toNumber(position), start: first.start, end, about: first };
+    return { position: toNumber(position), start: first.start, end, subject: first };
   });
 }
 
@@ -41,13 +41,13 @@ export function checkResponses(attemptsById: AttemptsById, replay: Replay, findi
     if (index >= 0) {
       const next = versions[index + 1];
       const span: Span = [toNumber(versions[index]!), next === undefined ? Infinity : toNumber(next) - 1];
-      return [{ spans: [span], start, end, mayBeOld: false, about: attempt }];
+      return [{ spans: [span], start, end, mayBeOld: false, subject: attempt }];
     }
     // A membership change that has no effect may be answered without a log entry.
     const needsEntry = call.op !== 'change' || (outcome.kind === 'ok' && 'inForce' in outcome.answer);
-    const what = `${call.op} ${call.requestId} at kiosk ${kiosk}`;
-    if (versions.length > 0) findings.add('wrong-response', `${what} got a result that it never had in the log`, attempt, ...versions);
-    else if (needsEntry) findings.add('lost-ack', `${what} got a final response, but is not in the log`, attempt);
+    const label = `${call.op} ${call.requestId} at kiosk ${kiosk}`;
+    if (versions.length > 0) findings.add('wrong-response', `${label} got a result that it never had in the log`, attempt, ...versions);
+    else if (needsEntry) findings.add('lost-ack', `${label} got a final response, but is not in the log`, attempt);
     return [];
   });
 }
@@ -126,6 +126,6 @@ export function checkShows(
         findings.add('log-diverged', `kiosk ${show.kiosk} showed another entry in slot ${entry.slot}`, entry, entries[entry.slot - 1]);
     const position = toNumber({ slot: applied, index: SLOT_SIZE - 1 });
     const spans: Span[] = applied > entries.length ? [] : [[position, position]];
-    return [{ spans, start: show.start, end: show.end, mayBeOld: !confirmed, about: show }];
+    return [{ spans, start: show.start, end: show.end, mayBeOld: !confirmed, subject: show }];
   });
 }

@@ -9,7 +9,7 @@ import { Connections } from '../harness/connections';
 import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
 import { check } from './checker';
-import { CONTESTED, ENDLESS, runClients } from './clients';
+import { LARGE_EVENT, runClients, SCARCE_EVENT } from './clients';
 import { SmallDisk } from './disk';
 import { computeFigures, hasMajoritySold } from './figures';
 import { collectFinalLogs, waitUntilSelling } from './finalLogs';
@@ -28,7 +28,7 @@ import {
   type PlannedFault,
 } from './plan';
 import { now, Requester } from './requester';
-import { RESERVED } from './reserves/clients';
+import { RESERVE_EVENT } from './reserves/clients';
 import { reservesScenario } from './reserves/scenario';
 import { firstLine } from './sandbox';
 import { type Scenario, type ScenarioResult, type TestSite, until } from './scenario';
@@ -41,7 +41,6 @@ const MIN_FAULTS_PER_S = 0.3;
 /** A slow machine repeats the planned faults until it has reached these numbers, in at most this many rounds. */
 const ROUNDS_MAX = 8;
 
-/** The kind of run. */
 export type RunMode =
   /** Random faults of all kinds for this long, with five kiosks, of which three are members at the beginning. */
   | { readonly kind: 'random'; readonly seconds: number }
@@ -53,9 +52,7 @@ export type RunMode =
 export interface RunOptions {
   readonly seed: number;
   readonly mode: RunMode;
-  /** An empty folder for this run. */
   readonly folder: string;
-  /** The folder with the built programs. */
   readonly programs: string;
   /** The reason why this run has no namespaces of its own, or null if it has them. */
   readonly whyNoSandbox: string | null;
@@ -99,7 +96,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
     const { problems, figures } = await waitUntilSelling(site)
       .then(() => scenario.run(site))
       .catch((error: Error) => ({ problems: [error.message], figures: null }));
-    const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.died].join('\n');
+    const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.unexpectedExits].join('\n');
     return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures };
   } finally {
     connections.close();
@@ -115,8 +112,8 @@ interface SitePlan {
 }
 
 function planSite(mode: RunMode): SitePlan {
-  if (mode.kind === 'reserves') return { size: 3, members: 3, events: [RESERVED, ENDLESS] };
-  const events = [CONTESTED, ENDLESS];
+  if (mode.kind === 'reserves') return { size: 3, members: 3, events: [RESERVE_EVENT, LARGE_EVENT] };
+  const events = [SCARCE_EVENT, LARGE_EVENT];
   return mode.kind === 'cuts' ? { size: mode.kiosks, members: mode.kiosks, events } : { size: 5, members: 3, events };
 }
 
@@ -138,18 +135,18 @@ function timedScenario(
         const { sold, confirmedShows } = computeFigures(history);
         return sold >= minimums.sold && confirmedShows >= minimums.confirmedShows && checkFaultCount(plan, nemesis, seconds).length === 0;
       };
-      const disturb = async () => {
+      const injectFaults = async () => {
         for (let round = 0; round < ROUNDS_MAX; round += 1) {
           await (mode.kind === 'cuts' ? runCuts(site, plan) : nemesis.run(plan));
           if (isEnough() || nemesis.problems.length > 0) return;
         }
       };
       const clients = new AbortController();
-      await Promise.all([runClients(ids, requester, random, clients.signal), disturb().finally(() => clients.abort())]);
+      await Promise.all([runClients(ids, requester, random, clients.signal), injectFaults().finally(() => clients.abort())]);
       const dumps = await collectFinalLogs(site);
       const problems = [...checkFaultCount(plan, nemesis, seconds)];
       const verdict = check({ history, dumps, events: (await kiosks.site.readSite()).events }, minimums);
-      problems.push(...formatViolations(verdict.violations), ...verdict.tooLittle.map((reason) => `TOO LITTLE ${reason}`));
+      problems.push(...formatViolations(verdict.violations), ...verdict.shortfalls.map((reason) => `TOO LITTLE ${reason}`));
       return { problems, figures: verdict.figures };
     },
   };

@@ -5,7 +5,7 @@ const UNSHARE = ['unshare', '--mount', '--net', '--pid', '--fork', '--mount-proc
 /** A user other than root also needs a user namespace, which the system may forbid. */
 const AS_USER = ['--user', '--map-root-user'];
 /** The folder in which iptables keeps its lock. */
-const RUN = '/run';
+const RUN_FOLDER = '/run';
 
 /** The prefix that runs a command in new namespaces, or the reason why that is not possible. */
 export type Sandbox = { readonly ok: true; readonly command: readonly string[] } | { readonly ok: false; readonly why: string };
@@ -21,18 +21,17 @@ export async function findSandbox(): Promise<Sandbox> {
   }
 }
 
-/** Call this first inside the sandbox. @throws the system's error */
+/** Mounts a private /run and brings up the loopback device. Call it first inside the sandbox. */
 export async function prepareSandbox(): Promise<void> {
-  await mountMemory(RUN);
+  await mountMemory(RUN_FOLDER);
   await output('ip', 'link', 'set', 'lo', 'up');
 }
 
-/** Mounts a file system in memory. @param size in the format of mount, for example 32m; default: the system's limit */
+/** Mounts a tmpfs. `size` is in mount's format, for example 32m. */
 export async function mountMemory(folder: string, size?: string): Promise<void> {
   await output('mount', '-t', 'tmpfs', ...(size === undefined ? [] : ['-o', `size=${size}`]), 'tmpfs', folder);
 }
 
-/** The error message of a failed program. */
 export function firstLine(error: unknown): string {
   const { stderr, message } = error as { readonly stderr?: string; readonly message: string };
   return (stderr?.trim() || message).split('\n')[0] ?? '';

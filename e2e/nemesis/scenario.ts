@@ -16,7 +16,6 @@ export interface TestSite {
   readonly requester: Requester;
   readonly connections: Connections;
   readonly nemesis: Nemesis;
-  /** The history so far. It grows during the run. */
   readonly history: readonly HistoryLine[];
 }
 
@@ -26,7 +25,6 @@ export interface ScenarioResult {
   readonly figures: Readonly<Record<string, number>> | null;
 }
 
-/** The clients, faults and checks of one kind of run. */
 export interface Scenario {
   /** The lines of plan.txt. */
   readonly plan: readonly string[];
@@ -38,9 +36,9 @@ export interface Scenario {
  * Waits until a condition holds.
  * @throws Error with `what` and the state of each kiosk, if it does not hold in time
  */
-export async function until(site: TestSite, what: string, holds: () => boolean | Promise<boolean>, withinMs = WAIT_MS): Promise<void> {
+export async function until(site: TestSite, what: string, condition: () => boolean | Promise<boolean>, withinMs = WAIT_MS): Promise<void> {
   const deadline = now() + withinMs;
-  while (!(await holds())) {
+  while (!(await condition())) {
     if (now() > deadline)
       throw new Error(`timeout after ${withinMs} ms of waiting until ${what}: ${JSON.stringify(await site.operator.statuses())}`);
     await pause(POLL_MS);

@@ -7,12 +7,12 @@ import type { SiteFile } from '../../shared/domain/site';
 import { Hosts } from '../harness/hosts';
 import { output, runProgram, TestProcess } from '../harness/process';
 import { BUILD_MS, dist, RELEASE } from './release';
-import { asRoot, CLEAN_ROOT, outside, withUsers } from './root';
+import { asRoot, CLEAN_ROOT, toHostPath, withUsers } from './root';
 import { TemporaryUser, whyNoUser } from './user';
 
 const SITE = 'deb-test';
 /** The package is only installed on this machine in CI. Otherwise it goes into a separate Debian. */
-const SKIP =
+const SKIP_REASON =
   process.env.CI === 'true' || CLEAN_ROOT !== null
     ? (whyNoUser() ?? (existsSync('/usr/bin/dpkg-deb') ? null : 'the deb is installed on Debian only'))
     : 'the deb is installed on this machine with CI=true only, or into a debootstrap root with QK_ROOT=<folder>';
@@ -23,7 +23,7 @@ const COMMAND_MS = 60_000;
 type Response = Record<string, unknown> & { readonly ok: boolean };
 
 /** A site's installed package, and simulated machines for its kiosks. */
-class Installed {
+class Installation {
   private readonly running = new Map<number, TestProcess>();
 
   private constructor(
@@ -33,11 +33,11 @@ class Installed {
     private readonly display: string,
   ) {}
 
-  static async make(): Promise<Installed> {
+  static async make(): Promise<Installation> {
     const hosts = await Hosts.open([1, 2, 3, 4]);
     if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.make();
-    const installed = new Installed(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
+    const installed = new Installation(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
     await installed.site('create', '--site', SITE, '--kiosks', '3', '--members', '3', '--event', 'match=100:1200');
     const file = path.join(installed.folder, 'site.json');
     const site = JSON.parse(await readFile(file, 'utf8')) as SiteFile;
@@ -57,20 +57,20 @@ class Installed {
   }
 
   /** Copies a kiosk's file and code to its machine, as from a USB stick. */
-  async bring(id: number, file: string, code: string): Promise<{ readonly brought: string; readonly codeFile: string }> {
+  async copyToHost(id: number, file: string, code: string): Promise<{ readonly provisioningFile: string; readonly codeFile: string }> {
     await mkdir(this.home(id), { recursive: true });
-    const brought = path.join(this.home(id), 'stick.provision');
+    const provisioningFile = path.join(this.home(id), 'stick.provision');
     const codeFile = path.join(this.home(id), 'code');
-    await copyFile(file, brought);
+    await copyFile(file, provisioningFile);
     await writeFile(codeFile, `${code}\n`);
-    await this.user.owns(this.home(id));
-    return { brought, codeFile };
+    await this.user.chown(this.home(id));
+    return { provisioningFile, codeFile };
   }
 
-  /** The same, then starts the kiosk for the first time. */
+  /** Like `copyToHost`, then starts the kiosk for the first time. */
   async provision(id: number, file: string, code: string): Promise<void> {
-    const { brought, codeFile } = await this.bring(id, file, code);
-    await this.start(id, '--provision', brought, '--code-file', codeFile, '--kiosk-mode');
+    const { provisioningFile, codeFile } = await this.copyToHost(id, file, code);
+    await this.start(id, '--provision', provisioningFile, '--code-file', codeFile, '--kiosk-mode');
   }
 
   /** Starts the installed program as its user. Resolves once the kiosk is ready. */
@@ -81,28 +81,28 @@ class Installed {
     await withTimeout(kiosk.waitUntilReady(), READY_MS, `the start of kiosk ${id}`);
   }
 
-  /** Runs one of the operator's programs as the kiosk's user. @returns its output */
+  /** Runs one of the operator's programs as the kiosk's user, and returns its output. */
   tool(id: number, ...args: readonly string[]): Promise<string> {
     return output('env', '-u', 'DISPLAY', ...this.command(id, '/usr/bin/quorum-kiosk-tool', args));
   }
 
-  async cut(id: number): Promise<void> {
+  async kill(id: number): Promise<void> {
     await this.running.get(id)!.end();
   }
 
-  /** Sends a command to the kiosk's own socket. @returns the final answer */
+  /** Sends a command to the kiosk's socket, and returns the final response. */
   async client(id: number, ...command: readonly string[]): Promise<Response> {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
     const args = [String(id), '--site', path.join(this.folder, 'site.json'), '--data', data, '--json'];
     // Reads have no time limit of their own.
-    const patience = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_MS)];
+    const timeoutArgs = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_MS)];
     const deadline = Date.now() + COMMAND_MS;
     for (;;) {
-      const printed = await runProgram('client', ...args, ...command, ...patience).catch(({ stdout }: { stdout: string }) => stdout);
-      const answer = JSON.parse(printed.trim().split('\n').at(-1) ?? '') as Response;
+      const stdout = await runProgram('client', ...args, ...command, ...timeoutArgs).catch(({ stdout }: { stdout: string }) => stdout);
+      const response = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Response;
       // It certainly had no effect, so repeat it: on a busy machine the majority may be missing for a moment.
-      const missed = answer.reason === 'no_majority' || answer.confirmed === false;
-      if (!missed || Date.now() > deadline) return answer;
+      const shouldRetry = response.reason === 'no_majority' || response.confirmed === false;
+      if (!shouldRetry || Date.now() > deadline) return response;
     }
   }
 
@@ -112,38 +112,42 @@ class Installed {
   }
 
   /** Returns the command that runs a program on a kiosk's host, as the kiosk's user. */
-  private command(id: number, program: string, args: readonly string[], more: Readonly<Record<string, string>> = {}): readonly string[] {
-    const environment = { QUORUM_HOME: path.join(this.home(id), 'data'), XDG_CONFIG_HOME: path.join(this.home(id), 'config'), ...more };
+  private command(
+    id: number,
+    program: string,
+    args: readonly string[],
+    extraEnv: Readonly<Record<string, string>> = {},
+  ): readonly string[] {
+    const environment = { QUORUM_HOME: path.join(this.home(id), 'data'), XDG_CONFIG_HOME: path.join(this.home(id), 'config'), ...extraEnv };
     return [...this.hosts.on(id), ...withUsers(this.user.command(program, args, environment))];
   }
 }
 
-/** Runs a program of the Debian with the package. */
-async function system(...command: readonly string[]): Promise<string> {
-  const [program = '', ...args] = asRoot(...command);
-  return output(program, ...args);
+/** Runs a command as root in the system where the package is installed. */
+async function runAsRoot(...command: readonly string[]): Promise<string> {
+  return output(...asRoot(...command));
 }
 
 test.describe.configure({ mode: 'serial' });
-test.skip(SKIP !== null, SKIP ?? '');
+test.skip(SKIP_REASON !== null, SKIP_REASON ?? '');
 
-let site: Installed;
+let site: Installation;
 let release: string;
 const codes = new Map<number, string>();
 
 test.beforeAll(async () => {
-  if (SKIP !== null) return;
+  if (SKIP_REASON !== null) return;
   test.setTimeout(BUILD_MS);
-  const before = await system('sh', '-c', 'dpkg-query -W quorum-kiosk 2>/dev/null || true');
+  const before = await runAsRoot('sh', '-c', 'dpkg-query -W quorum-kiosk 2>/dev/null || true');
   if (before !== '') throw new Error('quorum-kiosk is installed there already; purge it first');
   release = path.join(RELEASE, SITE);
-  site = await Installed.make();
+  site = await Installation.make();
   await dist('--site', site.folder, 'deb');
 });
 test.afterAll(async () => {
   if (site === undefined) return;
   await site.remove();
-  await system('sh', '-c', 'apt-get purge -y -qq quorum-kiosk >/dev/null 2>&1 || true');
+  await runAsRoot('sh', '-c', 'apt-get purge -y -qq quorum-kiosk >/dev/null 2>&1 || true');
   await rm(release, { recursive: true, force: true });
 });
 
@@ -159,24 +163,24 @@ test("a site's installer only has public files; each kiosk's provisioning file i
   const secrets = ['authority/ca.key', 'authority/tickets.key', ...[1, 2, 3].map((id) => `certificates/kiosk-${id}/kiosk.key`)];
   for (const secret of secrets) {
     const [, line] = (await readFile(path.join(site.folder, secret), 'utf8')).split('\n');
-    const found = await output('sh', '-c', 'grep -rlF -- "$0" "$1" "$2" || true', line!, resources, path.join(release, 'provisioning'));
-    expect(found, secret).toBe('');
+    const matches = await output('sh', '-c', 'grep -rlF -- "$0" "$1" "$2" || true', line!, resources, path.join(release, 'provisioning'));
+    expect(matches, secret).toBe('');
   }
 });
 
 test('three installed kiosks of a normal user start, sell, lose one, and add a fourth', async () => {
   const [deb] = (await readdir(release)).filter((name) => name.endsWith('.deb'));
   // In a folder that apt's own user can read.
-  const shown = path.join(site.user.home, deb!);
-  await copyFile(path.join(release, deb!), shown);
+  const debCopy = path.join(site.user.home, deb!);
+  await copyFile(path.join(release, deb!), debCopy);
   await chmod(site.user.home, 0o755);
-  await system('apt-get', 'install', '-y', '-qq', '--no-install-recommends', shown);
-  expect(await system('dpkg', '--verify', 'quorum-kiosk')).toBe('');
+  await runAsRoot('apt-get', 'install', '-y', '-qq', '--no-install-recommends', debCopy);
+  expect(await runAsRoot('dpkg', '--verify', 'quorum-kiosk')).toBe('');
   // On a clean Debian, a missing dependency would show here.
-  const linked = await system('sh', '-c', 'ldd "/opt/quorum-kiosk/quorum-kiosk" "/opt/quorum-kiosk/"*.so*');
-  expect(linked.split('\n').filter((line) => line.includes('not found'))).toEqual([]);
-  const provisioned = (id: number) => path.join(release, 'provisioning', `${SITE}-kiosk-${id}.provision`);
-  await Promise.all([1, 2, 3].map((id) => site.provision(id, provisioned(id), codes.get(id)!)));
+  const lddOutput = await runAsRoot('sh', '-c', 'ldd "/opt/quorum-kiosk/quorum-kiosk" "/opt/quorum-kiosk/"*.so*');
+  expect(lddOutput.split('\n').filter((line) => line.includes('not found'))).toEqual([]);
+  const provisioningPath = (id: number) => path.join(release, 'provisioning', `${SITE}-kiosk-${id}.provision`);
+  await Promise.all([1, 2, 3].map((id) => site.provision(id, provisioningPath(id), codes.get(id)!)));
   expect(await site.client(1, 'buy', '2')).toMatchObject({ ok: true, tickets: [1, 2] });
   expect(await site.client(2, 'buy', '1')).toMatchObject({ ok: true, tickets: [3] });
   expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 96 });
@@ -187,14 +191,14 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(renderers.length).toBeGreaterThanOrEqual(3);
   for (const renderer of renderers) expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });
 
-  await site.cut(3);
+  await site.kill(3);
   expect(await site.client(1, 'buy', '4')).toMatchObject({ ok: true, remaining: 92 });
 
   // The package does not know this kiosk. Its provisioning file has the newer site file.
   await site.site('add', '--kiosk', '4', '--host', site.hosts.address(4), '--port', '7404');
   const sticks = path.join(site.folder, 'sticks');
-  const said = await site.site('provision', '--kiosk', '4', '--to', sticks);
-  await site.provision(4, path.join(sticks, `${SITE}-kiosk-4.provision`), / code (\S+)/.exec(said)![1]!);
+  const provisionOutput = await site.site('provision', '--kiosk', '4', '--to', sticks);
+  await site.provision(4, path.join(sticks, `${SITE}-kiosk-4.provision`), / code (\S+)/.exec(provisionOutput)![1]!);
   expect(await site.client(1, 'add_kiosk', '4', `${site.hosts.address(4)}:7404`)).toMatchObject({ ok: true });
   expect(await site.client(4, 'buy', '2')).toMatchObject({ ok: true, remaining: 90 });
 
@@ -206,14 +210,18 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
 
   // Without user namespaces, the sandbox uses its SUID helper.
-  await site.cut(2);
+  await site.kill(2);
   await site.start(2, '--disable-namespace-sandbox');
 
   // A running kiosk takes new certificates from a new provisioning file.
   await site.site('renew', '--kiosk', '1');
-  const newer = await site.site('provision', '--kiosk', '1', '--to', sticks);
-  const { brought, codeFile } = await site.bring(1, path.join(sticks, `${SITE}-kiosk-1.provision`), / code (\S+)/.exec(newer)![1]!);
-  expect(await site.tool(1, 'provision', brought, '--code-file', codeFile)).toContain(`this machine is kiosk 1 of site ${SITE}`);
+  const renewalOutput = await site.site('provision', '--kiosk', '1', '--to', sticks);
+  const { provisioningFile, codeFile } = await site.copyToHost(
+    1,
+    path.join(sticks, `${SITE}-kiosk-1.provision`),
+    / code (\S+)/.exec(renewalOutput)![1]!,
+  );
+  expect(await site.tool(1, 'provision', provisioningFile, '--code-file', codeFile)).toContain(`this machine is kiosk 1 of site ${SITE}`);
   const log = path.join(site.home(1), 'data', SITE, 'kiosk-1/logs/kiosk.log');
   await expect
     .poll(() => readFile(log, 'utf8').catch(() => ''), { timeout: COMMAND_MS })
@@ -222,18 +230,18 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   // The lost kiosk starts again from the menu, without arguments.
   await site.start(3);
   expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 89 });
-  const seen = await Promise.all([1, 2, 3, 4].map((id) => site.client(id, 'show')));
-  for (const answer of seen) expect(answer).toMatchObject({ ok: true, confirmed: true, state: { members: [1, 2, 3, 4] } });
+  const responses = await Promise.all([1, 2, 3, 4].map((id) => site.client(id, 'show')));
+  for (const response of responses) expect(response).toMatchObject({ ok: true, confirmed: true, state: { members: [1, 2, 3, 4] } });
 });
 
 test('purging the package removes everything except the sales', async () => {
-  const files = (await system('dpkg', '-L', 'quorum-kiosk')).split('\n').filter((file) => /quorum-kiosk|Quorum Kiosk/.test(file));
+  const files = (await runAsRoot('dpkg', '-L', 'quorum-kiosk')).split('\n').filter((file) => /quorum-kiosk|Quorum Kiosk/.test(file));
   expect(files).toContain('/opt/quorum-kiosk/quorum-kiosk');
-  for (const id of [1, 2, 3, 4]) await site.cut(id);
-  await system('apt-get', 'purge', '-y', '-qq', 'quorum-kiosk');
-  expect(files.filter((file) => existsSync(outside(file)))).toEqual([]);
-  await expect(access(outside('/usr/bin/quorum-kiosk'))).rejects.toThrow();
-  await expect(system('dpkg-query', '-W', 'quorum-kiosk')).rejects.toThrow();
+  for (const id of [1, 2, 3, 4]) await site.kill(id);
+  await runAsRoot('apt-get', 'purge', '-y', '-qq', 'quorum-kiosk');
+  expect(files.filter((file) => existsSync(toHostPath(file)))).toEqual([]);
+  await expect(access(toHostPath('/usr/bin/quorum-kiosk'))).rejects.toThrow();
+  await expect(runAsRoot('dpkg-query', '-W', 'quorum-kiosk')).rejects.toThrow();
   for (const id of [1, 2, 3, 4]) {
     await access(path.join(site.home(id), 'data', SITE, 'site.json'));
     await access(path.join(site.home(id), 'data', SITE, `kiosk-${id}`));

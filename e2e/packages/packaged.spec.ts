@@ -5,7 +5,7 @@ import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { Cluster, expect, test } from '../harness/cluster';
 import { output, TestProcess } from '../harness/process';
 import { eventTile, sellAndDismiss } from '../helpers/clerk';
-import { BUILD_MS, dist, RELEASE, released, TestedCopy, UNPACKED } from './release';
+import { BUILD_MS, dist, findRelease, RELEASE, TestedCopy, UNPACKED } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 
 /** All fuses as they ship. If Electron adds one, decide about it here and in electron-builder.yml. */
@@ -31,8 +31,8 @@ test.beforeAll(async () => {
   test.setTimeout(BUILD_MS);
   // Packages of an earlier version may be next to the new ones.
   for (const name of await readdir(RELEASE).catch(() => [])) if (/\.(deb|tar\.gz)$/.test(name)) await rm(path.join(RELEASE, name));
-  const said = await dist('dir', 'tar.gz', 'deb');
-  expect(said).toContain('The packages are in');
+  const buildOutput = await dist('dir', 'tar.gz', 'deb');
+  expect(buildOutput).toContain('The packages are in');
   copy = await TestedCopy.make();
 });
 test.afterAll(() => copy?.remove());
@@ -50,28 +50,28 @@ test('the package has the app without any build files; every fuse is set', async
 test('the packaged program refuses to run without the sandbox, and ignores debugging options', async () => {
   const run = async (args: readonly string[], environment: Readonly<Record<string, string>>) => {
     const child = new TestProcess([path.join(UNPACKED, 'quorum-kiosk'), ...args, '0'], { env: { ...process.env, ...environment } });
-    return { status: await child.ended, printed: child.stdout + child.stderr };
+    return { status: await child.ended, text: child.stdout + child.stderr };
   };
-  for (const { printed, status } of [
+  for (const { text, status } of [
     await run(['-p', '6 * 7', '--no-sandbox'], { ELECTRON_RUN_AS_NODE: '1' }),
     await run(['--inspect=0', '--no-sandbox'], {}),
     await run([], { ELECTRON_DISABLE_SANDBOX: '1', NODE_OPTIONS: '--require=/nonexistent.js' }),
   ]) {
-    expect(printed).toContain("an installed kiosk does not run without Chromium's sandbox");
-    expect(printed).not.toMatch(/^42$|Debugger listening|nonexistent/m);
+    expect(text).toContain("an installed kiosk does not run without Chromium's sandbox");
+    expect(text).not.toMatch(/^42$|Debugger listening|nonexistent/m);
     // The code cache also works with these fuses.
-    expect(printed).not.toMatch(/compiled at each start/);
+    expect(text).not.toMatch(/compiled at each start/);
     expect(status).toBe(1);
   }
 });
 
 test('the deb and the tar.gz have the program, icons in all sizes, a man page and a menu entry', async () => {
   const names = await readdir(RELEASE);
-  const list = await output('tar', '-tzf', await released(/\.tar\.gz$/, names));
+  const list = await output('tar', '-tzf', await findRelease(/\.tar\.gz$/, names));
   expect(list).toMatch(/\/quorum-kiosk$/m);
   expect(list).toMatch(/\/resources\/app\.asar$/m);
   const licences = await readFile(path.join(UNPACKED, 'licences.md'), 'utf8');
-  const deb = await released(/\.deb$/, names);
+  const deb = await findRelease(/\.deb$/, names);
   const control = await output('dpkg-deb', '--field', deb);
   expect(control).toMatch(/^Package: quorum-kiosk$/m);
   expect(control).toMatch(/^Depends: libgtk-3-0, libnss3, libasound2t64 \| libasound2, libgbm1, libx11-xcb1$/m);
@@ -98,7 +98,7 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
 });
 
 test("three packaged kiosks of a normal user sell in Chromium's sandbox, and continue without one", async () => {
-  expect(await copy.differences()).toBe(1);
+  expect(await copy.countChangedBytes()).toBe(1);
   const reason = whyNoUser();
   test.skip(reason !== null, reason ?? '');
   const user = await TemporaryUser.make();
@@ -106,7 +106,7 @@ test("three packaged kiosks of a normal user sell in Chromium's sandbox, and con
   try {
     const executablePath = await user.launcher(copy.executable, { DISPLAY: await user.startDisplay() });
     cluster = await Cluster.make(['--event', 'match=100:1200'], 3, 3, { executablePath, args: [], sandbox: true });
-    await user.owns(cluster.folder);
+    await user.chown(cluster.folder);
     await cluster.openSite(1, 2, 3);
     await sellAndDismiss(cluster.page(1), 2);
     expect(await cluster.kiosk(1).app.evaluate(({ app }) => app.isPackaged)).toBe(true);

@@ -14,17 +14,16 @@ const OUTPUT_MAX = 64 * 1024 * 1024;
 
 export const execute = promisify(execFile);
 
-/** Runs `npm run dist -- ...`. */
 export async function dist(...args: readonly string[]): Promise<string> {
   const { stderr } = await execute(process.execPath, [path.join(ROOT, 'scripts/dist.mjs'), ...args], { cwd: ROOT, maxBuffer: OUTPUT_MAX });
   return stderr;
 }
 
-/** The only matching file in the release folder. */
-export async function released(pattern: RegExp, names: readonly string[]): Promise<string> {
-  const found = names.filter((name) => pattern.test(name));
-  if (found.length !== 1) throw new Error(`${found.length} of ${names.join(', ')} match ${pattern}`);
-  return path.join(RELEASE, found[0]!);
+/** Returns the path of the only release file that matches. Throws unless there is exactly one. */
+export async function findRelease(pattern: RegExp, names: readonly string[]): Promise<string> {
+  const matches = names.filter((name) => pattern.test(name));
+  if (matches.length !== 1) throw new Error(`${matches.length} of ${names.join(', ')} match ${pattern}`);
+  return path.join(RELEASE, matches[0]!);
 }
 
 /** A copy of the packaged app for other users, with the one fuse changed that lets a test control it. The rest is what ships. */
@@ -50,7 +49,7 @@ export class TestedCopy {
   }
 
   /** Number of bytes in which the executable differs from the one that ships. */
-  async differences(): Promise<number> {
+  async countChangedBytes(): Promise<number> {
     const [ours, theirs] = await Promise.all([readFile(this.executable), readFile(path.join(UNPACKED, 'quorum-kiosk'))]);
     if (ours.length !== theirs.length) return Number.POSITIVE_INFINITY;
     let count = 0;

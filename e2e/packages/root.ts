@@ -20,22 +20,22 @@ exec "$@"`;
 const USERS = '/etc/passwd /etc/group';
 const NAME_SERVERS = '/etc/resolv.conf';
 
-function entered(shared: string, command: readonly string[]): readonly string[] {
+function enterRoot(shared: string, command: readonly string[]): readonly string[] {
   if (CLEAN_ROOT === null) return command;
   return ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', ENTER, 'sh', CLEAN_ROOT, shared, ...command];
 }
 
-/** The command that runs this one as root where the package is installed. */
+/** Wraps a command to run as root in the system where the package is installed. */
 export function asRoot(...command: readonly string[]): readonly string[] {
-  return entered(NAME_SERVERS, command);
+  return enterRoot(NAME_SERVERS, command);
 }
 
-/** The same for a command that will run as a user of this machine. They are known there and share /tmp. */
+/** Like `asRoot`, but also shares this machine's user accounts with that system. */
 export function withUsers(command: readonly string[]): readonly string[] {
-  return entered(`${USERS} ${NAME_SERVERS}`, command);
+  return enterRoot(`${USERS} ${NAME_SERVERS}`, command);
 }
 
-/** The path on this machine of a file in that system. */
-export function outside(file: string): string {
+/** Translates a path in that system to the path on this machine. */
+export function toHostPath(file: string): string {
   return CLEAN_ROOT === null ? file : `${CLEAN_ROOT}${file}`;
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { startDisplay } from '../../scripts/start/display.mjs';
 import { output } from '../harness/process';
 
-/** Why no user can be created here; null if one can. */
+/** Returns the reason why no user can be created here, or null if one can. */
 export function whyNoUser(): string | null {
   if (process.platform !== 'linux') return 'users are made for tests on Linux only';
   return process.getuid?.() === 0 ? null : 'only root can make a user for the test';
@@ -25,25 +25,14 @@ export class TemporaryUser {
     return new TemporaryUser(name, Number(await output('id', '-u', name)), home);
   }
 
-  /** The command that runs this one as the user, in the same process. */
   command(program: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}): readonly string[] {
     const settings = Object.entries({ HOME: this.home, USER: this.name, LOGNAME: this.name, ...environment });
-    const { uid } = this;
-    return [
-      'setpriv',
-      `--reuid=${uid}`,
-      `--regid=${this.name}`,
-      '--init-groups',
-      'env',
-      '-u',
-      'XDG_RUNTIME_DIR',
-      ...settings.map(([key, value]) => `${key}=${value}`),
-      program,
-      ...args,
-    ];
+    const setpriv = ['setpriv', `--reuid=${this.uid}`, `--regid=${this.name}`, '--init-groups'];
+    const env = ['env', '-u', 'XDG_RUNTIME_DIR', ...settings.map(([key, value]) => `${key}=${value}`)];
+    return [...setpriv, ...env, program, ...args];
   }
 
-  /** A program that starts another one as this user, for tools that can only start a file. */
+  /** Writes a wrapper script that runs `program` as this user, for tools that only accept the path of an executable. */
   async launcher(program: string, environment: Readonly<Record<string, string>> = {}): Promise<string> {
     const file = path.join(this.home, `launch-${path.basename(program)}`);
     const words = this.command(program, [], environment).map((word) => `'${word.replaceAll("'", "'\\''")}'`);
@@ -52,13 +41,12 @@ export class TemporaryUser {
     return file;
   }
 
-  /** A virtual display for this user, until the user is deleted. Other users' displays refuse it. */
+  /** Starts a virtual display as this user, who can't connect to the displays of others. It ends when the user is deleted. */
   async startDisplay(): Promise<string> {
     return (await startDisplay({ size: '1280x800', wrapper: this.command('env', []) })).name;
   }
 
-  /** Gives a folder and everything in it to this user. */
-  async owns(folder: string): Promise<void> {
+  async chown(folder: string): Promise<void> {
     await output('chown', '-R', `${this.name}:${this.name}`, folder);
   }
 
@@ -66,33 +54,34 @@ export class TemporaryUser {
   async remove(): Promise<void> {
     await this.endAll();
     await output('userdel', '--remove', this.name).catch(async () => {
-      // The process has just ended.
+      // A process of the user was still exiting, so try again.
       await this.endAll();
       await output('userdel', '--remove', '--force', this.name);
     });
   }
 
   private async endAll(): Promise<void> {
-    for (let left = await this.processes(); left.length > 0; left = await this.processes()) {
-      for (const { pid } of left) {
+    for (let remaining = await this.processes(); remaining.length > 0; remaining = await this.processes()) {
+      for (const { pid } of remaining) {
         try {
           process.kill(pid, 'SIGKILL');
         } catch {
-          // It ended by itself.
+          // The process has already exited.
         }
       }
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
 
-  /** This user's running processes. */
-  async processes(): Promise<readonly Running[]> {
-    const running = await Promise.all((await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map((name) => look(Number(name))));
-    return running.filter((found): found is Running => found !== null && found.uid === this.uid);
+  async processes(): Promise<readonly ProcessInfo[]> {
+    const running = await Promise.all(
+      (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map((name) => readProcess(Number(name))),
+    );
+    return running.filter((info): info is ProcessInfo => info !== null && info.uid === this.uid);
   }
 }
 
-export interface Running {
+export interface ProcessInfo {
   readonly pid: number;
   readonly uid: number;
   readonly command: readonly string[];
@@ -102,8 +91,8 @@ export interface Running {
   readonly userNamespace: string;
 }
 
-/** A process; null if it has ended or is a zombie. */
-async function look(pid: number): Promise<Running | null> {
+/** Reads a process's details from /proc. Returns null if it has exited or is a zombie. */
+async function readProcess(pid: number): Promise<ProcessInfo | null> {
   try {
     const [status, command] = await Promise.all([readFile(`/proc/${pid}/status`, 'utf8'), readFile(`/proc/${pid}/cmdline`, 'utf8')]);
     const field = (name: string) => new RegExp(`^${name}:\\s+(\\S+)`, 'm').exec(status)?.[1] ?? '';

@@ -6,7 +6,7 @@ import { placeAtFreePorts } from '../../scripts/ports.mjs';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { toWindowsPath, type WindowsProcess, Wine, whyNoWine } from './wine';
 
-const PATIENCE = { timeout: 60_000 };
+const POLL_OPTIONS = { timeout: 60_000 };
 
 skipAllBecause(whyNoWine());
 
@@ -23,7 +23,7 @@ const node = (...args: string[]) => wine.start(['node', ...args]);
 
 /** Waits until a kiosk has started, and returns its Windows process id. */
 async function waitForReady(kiosk: WindowsProcess): Promise<number> {
-  await expect.poll(kiosk.output, PATIENCE).toMatch(/^ready .*\}/m);
+  await expect.poll(kiosk.output, POLL_OPTIONS).toMatch(/^ready .*\}/m);
   return JSON.parse(/^ready (.*)/m.exec(kiosk.output())![1]!).pid;
 }
 
@@ -60,7 +60,7 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   };
   /** Repeats one request until the kiosks have a leader. */
   const expectSale = (id: number, tickets: number[]) =>
-    expect.poll(() => request(id, 'buy', String(tickets.length), '--id', `sale-${tickets[0]}`), PATIENCE).toMatchObject({ tickets });
+    expect.poll(() => request(id, 'buy', String(tickets.length), '--id', `sale-${tickets[0]}`), POLL_OPTIONS).toMatchObject({ tickets });
 
   const site = ['--site', 'wine', '--kiosks', '4', '--members', '3', '--event', 'match=100:1200'];
   expect(await npm('run', 'site', '--', 'create', toWindowsPath(path.dirname(siteFile)), ...site).exited).toMatchObject({ status: 0 });

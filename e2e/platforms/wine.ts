@@ -46,7 +46,7 @@ export class Wine {
     npm_config_update_notifier: 'false',
   };
 
-  /** Creates the installation, as Windows 10. @throws Error with Wine's output */
+  /** Creates the installation, as Windows 10. Throws with Wine's output if that fails. */
   async boot(): Promise<void> {
     const { status, output } = await this.start(['winecfg', '-v', 'win10']).exited;
     if (status !== 0) throw new Error(`Wine did not start: ${output}`);
@@ -64,7 +64,6 @@ export class Wine {
     return { output, exited };
   }
 
-  /** Ends all processes of this installation, and deletes it. */
   async remove(): Promise<void> {
     for (const option of ['--kill', '--wait']) spawnSync('wineserver', [option], { env: this.env, timeout: SHUTDOWN_MS });
     await Promise.all(this.exits);

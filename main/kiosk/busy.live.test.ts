@@ -21,6 +21,6 @@ describe('on a machine with thirty busy processes', () => {
     for (const kiosk of others) await site.sellsAt(kiosk);
     const { ballot } = await site.status(others[0]!);
     expect(Number(ballot!.split('.')[0]), ballot!).toBeLessThanOrEqual(ROUNDS_MAX);
-    await site.checkBooks(others);
+    await site.checkLogs(others);
   });
 });

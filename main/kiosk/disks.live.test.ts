@@ -72,7 +72,7 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   await site.sell(1, 3);
   await site.expectStatus(3, { problem: null });
   await site.sellsAt(3);
-  await site.checkBooks();
+  await site.checkLogs();
 });
 
 it('stop ends a kiosk within 10 s although a file operation never returns', async (context) => {
@@ -109,7 +109,7 @@ it.for(['leader', 'follower'] as const)(
     await site.thawDisk();
     await site.expectStatus(victim, { problem: null });
     await site.sellsAt(victim);
-    await site.checkBooks();
+    await site.checkLogs();
   },
 );
 
@@ -123,7 +123,7 @@ it('a kiosk that starts on a frozen disk says what it waits for, and sells once 
   await site.thawDisk();
   expect(await started.waitForLine(/^ready/)).not.toBeNull();
   await site.sellsAt(3);
-  await site.checkBooks();
+  await site.checkLogs();
 });
 
 it('a power cut loses no acknowledged sale', async (context) => {
@@ -134,7 +134,7 @@ it('a power cut loses no acknowledged sale', async (context) => {
     await site.cutPower(1);
   });
   await site.start(1);
-  await site.checkBooks([1]);
+  await site.checkLogs([1]);
 });
 
 describe('a disk that fails (S12)', () => {
@@ -175,7 +175,7 @@ describe('a disk that fails (S12)', () => {
       await site.sellsAt(victim);
       await site.sell(victim, 3);
       await site.start(others[0]);
-      const log = await site.checkBooks();
+      const log = await site.checkLogs();
       expect(logAtFailure).toEqual(log.slice(0, logAtFailure.length));
     },
   );
@@ -196,8 +196,8 @@ describe('a disk that fails (S12)', () => {
     await site.repairDisk(victim, failure);
     await site.startAll([victim, offlineKiosk]);
     await site.sellsAt(victim);
-    await site.checkBooks([victim, offlineKiosk]);
+    await site.checkLogs([victim, offlineKiosk]);
     await site.start(partner);
-    await site.checkBooks();
+    await site.checkLogs();
   });
 });

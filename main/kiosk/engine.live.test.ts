@@ -94,7 +94,7 @@ describe('a repeated request', () => {
       await site.start(victim);
     }
     for (const [id, tickets] of [...site.sold]) for (const kiosk of THREE) expect(await site.sellsAt(kiosk, id)).toEqual(tickets);
-    await site.checkBooks();
+    await site.checkLogs();
     expect(await site.event(1)).toMatchObject({ sold: 21 });
   });
 

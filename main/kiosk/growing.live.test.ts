@@ -31,7 +31,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
   await site.end(5);
   await site.sellsAt(4, 'last');
   await site.start(5);
-  await site.checkBooks([3, 4, 5]);
+  await site.checkLogs([3, 4, 5]);
   for (const kiosk of [3, 4, 5]) expect(await site.show(kiosk)).toMatchObject({ firstSlot: 1, state: { members: [3, 4, 5] } });
 });
 

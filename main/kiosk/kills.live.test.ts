@@ -85,11 +85,11 @@ describe('kill -9 at every step (S11)', () => {
       await expectPromiseKept(site, victim, promised, `${point.calls} ${point.on}`);
       activeKiosks = [victim, offlineKiosk];
       await site.startAll(activeKiosks, TRACEABLE);
-      await site.checkBooks(activeKiosks);
+      await site.checkLogs(activeKiosks);
       offlineKiosk = partner;
     }
     await site.start(offlineKiosk);
-    await site.checkBooks();
+    await site.checkLogs();
   });
 
   it('while it creates its data folder: it starts again and sells', async () => {
@@ -104,7 +104,7 @@ describe('kill -9 at every step (S11)', () => {
       if (call === 'fsync') await site.forget(1);
     }
     await site.sell(1, 3);
-    await site.checkBooks([1]);
+    await site.checkLogs([1]);
   });
 
   it('during a restart and a snapshot: no sale is lost', async () => {
@@ -156,7 +156,7 @@ describe('kill -9 at every step (S11)', () => {
       // A repeat of the newest requests gets the same answers.
       for (const [id, tickets] of [...sold].slice(-SALES_BEFORE_SNAPSHOT))
         expect(await site.buy(1, id), name).toMatchObject({ ok: true, tickets });
-      if (step === sampledSteps.at(-1)) await site.checkBooks([1]);
+      if (step === sampledSteps.at(-1)) await site.checkLogs([1]);
       await site.end(1);
     }
   });
@@ -173,6 +173,6 @@ describe('kill -9 at every step (S11)', () => {
     });
     for (const [index, kiosk] of THREE.entries()) await expectPromiseKept(site, kiosk, promised[index]!, `kiosk ${kiosk}`);
     await site.startSelling();
-    await site.checkBooks();
+    await site.checkLogs();
   });
 });

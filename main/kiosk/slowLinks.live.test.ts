@@ -82,7 +82,7 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   // The older history comes last.
   network.set(3, {});
   await expect.poll(async () => (await site.show(3)).firstSlot).toBe(1);
-  expect(await site.checkBooks([1, 3])).toContainEqual(expect.objectContaining({ slot: 1, kind: 'founding' }));
+  expect(await site.checkLogs([1, 3])).toContainEqual(expect.objectContaining({ slot: 1, kind: 'founding' }));
   // After a restart both continue from their snapshots, which still know the oldest requests.
   await site.endAll([1, 3]);
   await site.startAll([1, 3]);

@@ -97,7 +97,7 @@ describe('nothing is sold twice', () => {
     await site.start(1);
     expect(await site.client(1, ['change', 'readmit', '2'])).toMatchObject({ status: 0 });
     for (const kiosk of THREE) await site.sellsAt(kiosk);
-    await site.checkBooks();
+    await site.checkLogs();
   });
 
   it('by a kiosk that was only cut off when it was recovered: it stops, and the majority continues', async (context) => {

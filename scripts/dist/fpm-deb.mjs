@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Replaces fpm for electron-builder: takes the same arguments, and builds the .deb with dpkg-deb. fpm is in neither registry that a build
-// machine may be limited to.
+// A stand-in for fpm that electron-builder can call: it takes the same arguments, and builds the .deb with dpkg-deb. fpm is on
+// neither npm nor apt, which may be all that a build machine can reach.
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -18,34 +18,40 @@ function readArguments(args) {
   const rest = [...args];
   const value = () => rest.shift() ?? '';
   while (rest.length > 0) {
-    const word = value();
-    if (word === '--force' || word === '--debug') continue;
-    if (word === '-d' || word === '--depends') lists.depends.push(value());
-    else if (word === '--deb-recommends') lists.recommends.push(value());
-    else if (word.startsWith('-')) options[word.replace(/^-+/, '')] = value();
-    else lists.sources.push(word);
+    const arg = value();
+    if (arg === '--force' || arg === '--debug') continue;
+    if (arg === '-d' || arg === '--depends') lists.depends.push(value());
+    else if (arg === '--deb-recommends') lists.recommends.push(value());
+    else if (arg.startsWith('-')) options[arg.replace(/^-+/, '')] = value();
+    else lists.sources.push(arg);
   }
   if (options.t !== 'deb' || options.s !== 'dir') throw new Error(`only -s dir -t deb is understood, not -s ${options.s} -t ${options.t}`);
   return { options, ...lists };
 }
 
-/** @param {readonly string[]} sources @param {string} root */
+/**
+ * @param {readonly string[]} sources
+ * @param {string} root
+ */
 function copySources(sources, root) {
   for (const source of sources) {
     const at = source.lastIndexOf('=');
     const from = source.slice(0, at);
     const to = path.join(root, source.slice(at + 1));
-    const folder = from.endsWith('/');
-    mkdirSync(folder ? to : path.dirname(to), { recursive: true });
-    execFileSync('cp', ['-a', '--no-preserve=ownership', folder ? `${from}.` : from, to]);
+    const isFolder = from.endsWith('/');
+    mkdirSync(isFolder ? to : path.dirname(to), { recursive: true });
+    execFileSync('cp', ['-a', '--no-preserve=ownership', isFolder ? `${from}.` : from, to]);
   }
   execFileSync('chmod', ['-R', 'u+rwX,go+rX,go-w', root]);
 }
 
-/** @param {ReturnType<typeof readArguments>} parsed @param {string} root */
-function control({ options, depends, recommends }, root) {
+/**
+ * @param {ReturnType<typeof readArguments>} parsed
+ * @param {string} root
+ */
+function formatControl({ options, depends, recommends }, root) {
   const installedKib = Number(execFileSync('du', ['-sk', root], { encoding: 'utf8' }).split('\t')[0]);
-  const [summary, ...more] = (options.description ?? options.name ?? '').trim().split('\n');
+  const [summary, ...descriptionLines] = (options.description ?? options.name ?? '').trim().split('\n');
   const fields = [
     `Package: ${options.name}`,
     `Version: ${options.version}${options.iteration ? `-${options.iteration}` : ''}`,
@@ -58,7 +64,7 @@ function control({ options, depends, recommends }, root) {
     recommends.length > 0 ? `Recommends: ${recommends.join(', ')}` : null,
     options.url ? `Homepage: ${options.url}` : null,
     `Description: ${summary}`,
-    ...more.map((line) => ` ${line.trim() || '.'}`),
+    ...descriptionLines.map((line) => ` ${line.trim() || '.'}`),
   ];
   return `${fields.filter((field) => field !== null).join('\n')}\n`;
 }
@@ -75,9 +81,11 @@ function checksums(root) {
 
 /**
  * Runs the builder's script only for the actions that it was written for. dpkg also calls it for others.
- * @param {string} target @param {string | undefined} source @param {readonly string[]} reasons
+ * @param {string} target
+ * @param {string | undefined} source
+ * @param {readonly string[]} reasons
  */
-function maintainerScript(target, source, reasons) {
+function writeMaintainerScript(target, source, reasons) {
   if (source === undefined) return;
   const script = readFileSync(source, 'utf8').replace(/^#!.*\n/, '');
   writeFileSync(target, `#!/bin/bash\ncase "$1" in ${reasons.join('|')}) ;; *) exit 0 ;; esac\n${script}`);
@@ -88,16 +96,16 @@ const parsed = readArguments(process.argv.slice(2));
 const root = mkdtempSync(path.join(os.tmpdir(), 'qk-deb-'));
 try {
   copySources(parsed.sources, root);
-  const text = control(parsed, root);
+  const text = formatControl(parsed, root);
   const debian = path.join(root, 'DEBIAN');
   mkdirSync(debian, { mode: 0o755 });
   writeFileSync(path.join(debian, 'control'), text);
   writeFileSync(path.join(debian, 'md5sums'), checksums(root));
-  maintainerScript(path.join(debian, 'postinst'), parsed.options['after-install'], ['configure', 'abort-upgrade', 'abort-remove']);
+  writeMaintainerScript(path.join(debian, 'postinst'), parsed.options['after-install'], ['configure', 'abort-upgrade', 'abort-remove']);
   // The builder's script enables the sandbox helper only if root has no user namespaces, but a system may deny them to other users alone.
   appendFileSync(path.join(debian, 'postinst'), `\nchmod 4755 /opt/${parsed.options.name}/chrome-sandbox\n`);
   // Not after an upgrade: the postinst of the new version has already made the link.
-  maintainerScript(path.join(debian, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
+  writeMaintainerScript(path.join(debian, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
   const compression = COMPRESSIONS[parsed.options['deb-compression'] ?? 'xz'] ?? 'xz';
   execFileSync('dpkg-deb', ['--root-owner-group', `-Z${compression}`, '--build', root, String(parsed.options.package)], {
     stdio: 'inherit',

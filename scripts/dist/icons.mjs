@@ -64,7 +64,10 @@ export function encodeIco(images) {
 /** Apple's icon file: each image after its type and length. @param {{ type: string, png: Buffer }[]} images */
 export function encodeIcns(images) {
   const HEADER = 8;
-  /** @param {string} type @param {Buffer} body */
+  /**
+   * @param {string} type
+   * @param {Buffer} body
+   */
   const block = (type, body) => {
     const head = Buffer.alloc(HEADER);
     head.write(type, 0, 'ascii');

@@ -6,17 +6,18 @@ import { makeIcons } from './icons.mjs';
 
 /**
  * Makes the other files of a package: icons, man page, copyright, and the licences of the bundled libraries.
- * @param {string} folder @param {string} version
+ * @param {string} folder
+ * @param {string} version
  */
-export async function makePapers(folder, version) {
+export async function makePackageFiles(folder, version) {
   mkdirSync(folder, { recursive: true });
   await makeIcons(path.join(folder, 'icons'));
   const page = readFileSync(path.join(import.meta.dirname, 'resources', 'quorum-kiosk.1'), 'utf8').replaceAll('@VERSION@', version);
   // Without a timestamp, so that the same sources give the same file.
   writeFileSync(path.join(folder, 'quorum-kiosk.1.gz'), gzipSync(page, { level: 9 }));
-  const bundled = mergeLicences(['main', 'renderer'].map((part) => readFileSync(path.join(ROOT, 'out', part, 'licences.md'), 'utf8')));
-  writeFileSync(path.join(folder, 'licences.md'), `# Libraries in Quorum Kiosk\n\n${bundled.map(({ text }) => text).join('\n')}`);
-  const names = bundled.map(({ name }) => name);
+  const libraries = mergeLicences(['main', 'renderer'].map((part) => readFileSync(path.join(ROOT, 'out', part, 'licences.md'), 'utf8')));
+  writeFileSync(path.join(folder, 'licences.md'), `# Libraries in Quorum Kiosk\n\n${libraries.map(({ text }) => text).join('\n')}`);
+  const names = libraries.map(({ name }) => name);
   writeFileSync(path.join(folder, 'copyright'), copyright(readFileSync(path.join(ROOT, 'LICENSE'), 'utf8'), names));
 }
 
@@ -25,13 +26,16 @@ export async function makePapers(folder, version) {
  * @returns {{ name: string, text: string }[]}
  */
 function mergeLicences(lists) {
-  const all = new Map();
+  const textByName = new Map();
   for (const list of lists)
-    for (const text of list.split(/^(?=## )/m).slice(1)) all.set(text.slice('## '.length, text.indexOf('\n')).trim(), text);
-  return [...all].map(([name, text]) => ({ name, text })).sort((a, b) => (a.name < b.name ? -1 : 1));
+    for (const text of list.split(/^(?=## )/m).slice(1)) textByName.set(text.slice('## '.length, text.indexOf('\n')).trim(), text);
+  return [...textByName].map(([name, text]) => ({ name, text })).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** @param {string} license @param {string[]} libraries */
+/**
+ * @param {string} license
+ * @param {string[]} libraries
+ */
 function copyright(license, libraries) {
   const indented = license
     .trim()

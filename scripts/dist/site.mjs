@@ -12,25 +12,25 @@ import { builtProgram, readJson } from '../setup/paths.mjs';
  */
 export async function prepareSite(folder, release) {
   const publicFiles = path.join(release, '.made', 'site');
-  const staged = path.join(release, '.made', 'provisioning');
-  for (const working of [publicFiles, staged]) rmSync(working, { recursive: true, force: true });
+  const stagingFolder = path.join(release, '.made', 'provisioning');
+  for (const workFolder of [publicFiles, stagingFolder]) rmSync(workFolder, { recursive: true, force: true });
   mkdirSync(publicFiles, { recursive: true });
   // This also checks that the site's id is a plain name, so it must come before the id is used in a path.
-  const list = await run(process.execPath, [builtProgram('cli'), 'site', 'provision', folder, '--to', staged]);
+  const list = await run(process.execPath, [builtProgram('cli'), 'site', 'provision', folder, '--to', stagingFolder]);
   const { site } = readJson(path.join(folder, 'site.json'));
-  // By name, so that nothing else from that folder gets into a package.
+  // Copy only these files, so that no secret from the site's folder gets into a package.
   for (const name of ['site.json', 'tickets.pub'])
     if (existsSync(path.join(folder, name))) copyFileSync(path.join(folder, name), path.join(publicFiles, name));
 
   const output = path.join(release, site);
   const provisioning = path.join(output, 'provisioning');
   const codes = path.join(output, 'codes.txt');
-  writeFileSync(path.join(staged, 'codes.txt'), list.split(staged).join(provisioning), { mode: 0o600, flush: true });
+  writeFileSync(path.join(stagingFolder, 'codes.txt'), list.split(stagingFolder).join(provisioning), { mode: 0o600, flush: true });
   const publish = () => {
     mkdirSync(provisioning, { recursive: true, mode: 0o700 });
-    const names = provisioningFiles(staged);
-    for (const name of names) renameSync(path.join(staged, name), path.join(provisioning, name));
-    renameSync(path.join(staged, 'codes.txt'), codes);
+    const names = provisioningFiles(stagingFolder);
+    for (const name of names) renameSync(path.join(stagingFolder, name), path.join(provisioning, name));
+    renameSync(path.join(stagingFolder, 'codes.txt'), codes);
     for (const name of provisioningFiles(provisioning)) if (!names.includes(name)) rmSync(path.join(provisioning, name));
   };
   return { output, publicFiles, provisioning, codes, publish };

@@ -10,18 +10,18 @@ const WAIT_MS = 15 * 60 * 1000;
  * @param {readonly string[]} packages
  */
 export async function installPackages(packages, waitMs = WAIT_MS) {
-  let waited = 0;
-  let reported = '';
+  let waitedMs = 0;
+  let reportedHolder = '';
   for (const args of [
     ['update', '-qq'],
     ['install', '-y', '-qq', '--no-install-recommends', ...packages],
   ]) {
     for (let holder = await aptGet(args); holder !== null; holder = await aptGet(args)) {
-      if (waited >= waitMs) throw new SetupError(`Another package manager is still running: ${holder}. Try again when it has ended.`);
-      if (holder !== reported) process.stderr.write(`\n  Waiting for another package manager: ${holder} ...`);
-      reported = holder;
+      if (waitedMs >= waitMs) throw new SetupError(`Another package manager is still running: ${holder}. Try again when it has ended.`);
+      if (holder !== reportedHolder) process.stderr.write(`\n  Waiting for another package manager: ${holder} ...`);
+      reportedHolder = holder;
       await wait(RETRY_MS);
-      waited += RETRY_MS;
+      waitedMs += RETRY_MS;
     }
   }
 }
@@ -37,9 +37,9 @@ async function aptGet(args) {
     return null;
   } catch (error) {
     // The second message is dpkg's: another program took its lock after apt had released it.
-    const locked = /Could not get lock.*|locked by another process.*/.exec(errorMessage(error))?.[0];
-    if (locked === undefined) throw error;
-    const [, pid, name = 'dpkg'] = /process (?:with pid )?(\d+)(?: \((.+)\))?/.exec(locked) ?? [];
+    const lockMessage = /Could not get lock.*|locked by another process.*/.exec(errorMessage(error))?.[0];
+    if (lockMessage === undefined) throw error;
+    const [, pid, name = 'dpkg'] = /process (?:with pid )?(\d+)(?: \((.+)\))?/.exec(lockMessage) ?? [];
     return pid === undefined ? 'an unknown process' : `${name}, process ${pid}`;
   }
 }

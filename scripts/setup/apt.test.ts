@@ -13,14 +13,13 @@ import { findChromium, installBrowser } from './libraries.mjs';
 
 const PACKAGE = 'Package: qk-tiny\nVersion: 1\nArchitecture: all\nMaintainer: nobody <nobody@example.invalid>\nDescription: empty\n';
 /** Holds a lock like apt and dpkg, until its standard input ends. */
-const HOLD = `use Fcntl; open(F, '>', shift) or die $!; my $lock = pack('s s x4 q q i x4', F_WRLCK, 0, 0, 0, 0);
+const LOCK_SCRIPT = `use Fcntl; open(F, '>', shift) or die $!; my $lock = pack('s s x4 q q i x4', F_WRLCK, 0, 0, 0, 0);
   fcntl(F, F_SETLK, $lock) or die $!; $| = 1; print 'held'; <STDIN>;`;
 
 skipAllBecause(existsSync('/usr/bin/apt-get') && process.getuid?.() === 0 ? null : 'needs root on Debian: it runs apt-get');
 
 let folder: string;
-/** Output of the set-up. */
-let said: string[];
+let stderrLines: string[];
 let holder: ChildProcessByStdio<Writable, Readable, null> | undefined;
 
 /** A real apt-get with its own folders. Its dpkg uses another database, so that each lock can be tested alone. */
@@ -38,11 +37,11 @@ beforeEach(async () => {
     DPkg::Options { "--admindir=${at('database')}"; "--instdir=${at('root')}"; "--log=${at('dpkg.log')}"; };`;
   await writeFile(at('apt.conf'), config);
   vi.stubEnv('APT_CONFIG', at('apt.conf'));
-  said = [];
+  stderrLines = [];
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
-    // Wait until the set-up says that it is waiting.
+    // Release the lock once the set-up reports that it is waiting.
     holder?.stdin.end();
-    return said.push(String(text)) > 0;
+    return stderrLines.push(String(text)) > 0;
   });
 });
 afterEach(async () => {
@@ -52,9 +51,9 @@ afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-async function hold(lock: string): Promise<number | undefined> {
+async function holdLock(lock: string): Promise<number | undefined> {
   await mkdir(path.dirname(path.join(folder, lock)), { recursive: true });
-  holder = spawn('perl', ['-e', HOLD, path.join(folder, lock)], { stdio: ['pipe', 'pipe', 'inherit'] });
+  holder = spawn('perl', ['-e', LOCK_SCRIPT, path.join(folder, lock)], { stdio: ['pipe', 'pipe', 'inherit'] });
   await once(holder.stdout, 'data');
   return holder.pid;
 }
@@ -66,14 +65,14 @@ it.each([
   ['of dpkg', 'dpkg/lock'],
   ['of dpkg, after apt has let go of it', 'database/lock'],
 ])('waits for the lock %s, and says once who holds it', async (_, lock) => {
-  const pid = await hold(lock);
+  const pid = await holdLock(lock);
   await installPackages([path.join(folder, 'tiny.deb')]);
-  expect(said).toEqual([expect.stringMatching(`Waiting for another package manager: (perl|dpkg), process ${pid} ...`)]);
+  expect(stderrLines).toEqual([expect.stringMatching(`Waiting for another package manager: (perl|dpkg), process ${pid} ...`)]);
   expect(await readFile(path.join(folder, 'database/status'), 'utf8')).toContain('Status: install ok installed');
 });
 
 it('gives up in the end, and says who still holds the lock', async () => {
-  const pid = await hold('dpkg/lock-frontend');
+  const pid = await holdLock('dpkg/lock-frontend');
   await expect(installPackages([path.join(folder, 'tiny.deb')], 0)).rejects.toThrow(`still running: perl, process ${pid}.`);
 });
 
@@ -81,7 +80,7 @@ it('continues without a test tool that can’t be installed, and says why', asyn
   await symlink('/usr/bin/apt-get', path.join(folder, 'apt-get'));
   vi.stubEnv('PATH', folder);
   await installBrowser();
-  expect(said.at(-1)).toMatch(/^The page can't be tested in a current browser: .*chromium/);
+  expect(stderrLines.at(-1)).toMatch(/^The page can't be tested in a current browser: .*chromium/);
 });
 
 it('finds a browser by any of its names, and then installs none', async () => {
@@ -91,5 +90,5 @@ it('finds a browser by any of its names, and then installs none', async () => {
   await writeFile(chrome, '', { mode: 0o755 });
   expect(findChromium()).toBe(chrome);
   await installBrowser();
-  expect(said).toEqual([]);
+  expect(stderrLines).toEqual([]);
 });

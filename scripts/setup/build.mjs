@@ -31,15 +31,14 @@ function fingerprint() {
   const hash = createHash('sha256');
   /** @param {string} file */
   const visit = (file) => {
-    const found = statSync(file, { bigint: true });
-    if (found.isDirectory()) for (const name of readdirSync(file).sort()) visit(path.join(file, name));
-    else hash.update(`${path.relative(ROOT, file).replaceAll(path.sep, '/')} ${found.size} ${found.mtimeMs}\n`);
+    const stats = statSync(file, { bigint: true });
+    if (stats.isDirectory()) for (const name of readdirSync(file).sort()) visit(path.join(file, name));
+    else hash.update(`${path.relative(ROOT, file).replaceAll(path.sep, '/')} ${stats.size} ${stats.mtimeMs}\n`);
   };
   for (const source of SOURCES) if (existsSync(path.join(ROOT, source))) visit(path.join(ROOT, source));
   return hash.digest('hex');
 }
 
-/** Whether out/ was built from the current sources. */
 export function isBuildFresh() {
   return [STAMP, ...PARTS].every(existsSync) && readFileSync(STAMP, 'utf8') === fingerprint();
 }

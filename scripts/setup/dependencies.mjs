@@ -28,7 +28,6 @@ function lockHash() {
     .digest('hex');
 }
 
-/** Whether node_modules matches package-lock.json. */
 export function areDependenciesFresh() {
   return existsSync(STAMP) && readFileSync(STAMP, 'utf8') === lockHash() && isComplete();
 }

@@ -46,7 +46,6 @@ const WINE = [
   { name: 'unzip', file: '/usr/bin/unzip' },
 ];
 
-/** Whether there is a display. */
 export function hasDisplay(environment = process.env) {
   return process.platform !== 'linux' || Boolean(environment.DISPLAY || environment.WAYLAND_DISPLAY);
 }
@@ -56,19 +55,20 @@ export function missingPackages(virtualDisplay) {
   return findMissing(virtualDisplay ? [...VIRTUAL_DISPLAY, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
 }
 
-/** @param {readonly Package[]} wanted */
-function findMissing(wanted) {
+/** @param {readonly Package[]} packages */
+function findMissing(packages) {
   if (process.platform !== 'linux') return [];
-  const loaded = loadableLibraries();
-  return wanted
-    .filter(({ file, library }) => (file === undefined ? !loaded.includes(`${library} `) : !existsSync(file)))
+  const libraryList = loadableLibraries();
+  return packages
+    .filter(({ file, library }) => (file === undefined ? !libraryList.includes(`${library} `) : !existsSync(file)))
     .map((entry) => packageName(entry));
 }
 
 /**
  * Returns a package's name on this system. Ubuntu 24.04 and Debian 13 added "t64" to the names of many libraries, and there apt refuses
  * to install "libasound2".
- * @param {Package} entry @param {string} statusFile dpkg's list of installed packages
+ * @param {Package} entry
+ * @param {string} statusFile dpkg's list of installed packages
  */
 export function packageName({ name, t64 }, statusFile = '/var/lib/dpkg/status') {
   return t64 && existsSync(statusFile) && /^Package: lib\S+\dt64$/m.test(readFileSync(statusFile, 'utf8')) ? `${name}t64` : name;
@@ -79,7 +79,7 @@ function loadableLibraries() {
     try {
       return execFileSync(ldconfig, ['-p'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
     } catch {
-      // Try the next folder.
+      // Try the next path.
     }
   }
   return '';
@@ -112,8 +112,8 @@ export async function installLibraries(virtualDisplay) {
     );
   log(`Installing missing system libraries with apt-get: ${missing.join(' ')}`);
   await step('system libraries', () => installPackages(missing));
-  const still = missingPackages(virtualDisplay);
-  if (still.length > 0) throw new SetupError(`These system libraries are still missing: ${still.join(' ')}`);
+  const stillMissing = missingPackages(virtualDisplay);
+  if (stillMissing.length > 0) throw new SetupError(`These system libraries are still missing: ${stillMissing.join(' ')}`);
 }
 
 /** Installs the tools for tests with real faults if this user may do so. Without them, those tests are skipped. */
@@ -121,12 +121,10 @@ export function installFaultTools() {
   return installTools(findMissing(FAULT_TOOLS), 'the tests of faults', "Some faults can't be tested");
 }
 
-/** Installs the tools for tests of printing if this user may do so. */
 export function installPrintTools() {
   return installTools(findMissing(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
 }
 
-/** Installs Wine if this user may do so. */
 export function installWine() {
   return installTools(findMissing(WINE), 'the tests of Windows', "Windows can't be tested");
 }
@@ -156,7 +154,9 @@ export function findProgram(...names) {
 
 /**
  * Installs packages. A failure is not fatal: the tests that need them are skipped with a reason.
- * @param {readonly string[]} missing @param {string} purpose @param {string} consequence
+ * @param {readonly string[]} missing
+ * @param {string} purpose
+ * @param {string} consequence
  */
 async function installTools(missing, purpose, consequence) {
   if (missing.length === 0) return;

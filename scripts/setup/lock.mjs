@@ -22,14 +22,15 @@ export function isAlive(pid) {
 function identify(pid) {
   if (!isAlive(pid)) return null;
   if (process.platform !== 'linux') return String(pid);
-  const afterName = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ');
-  return `${pid} ${afterName?.[19]}`;
+  const statFields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ');
+  return `${pid} ${statFields?.[19]}`;
 }
 
 /**
  * Runs `work` while holding the folder's lock. The lock of a dead process is taken over.
  * @template T
- * @param {string} folder @param {() => Promise<T>} work
+ * @param {string} folder
+ * @param {() => Promise<T>} work
  * @param {() => void} [onWait] called once if it has to wait
  */
 export async function withLock(folder, work, onWait = () => undefined) {
@@ -62,8 +63,8 @@ export async function withLock(folder, work, onWait = () => undefined) {
 /** @param {string} lock */
 function isOrphan(lock) {
   try {
-    const recorded = readFileSync(path.join(lock, 'pid'), 'utf8');
-    return identify(Number.parseInt(recorded, 10)) !== recorded;
+    const owner = readFileSync(path.join(lock, 'pid'), 'utf8');
+    return identify(Number.parseInt(owner, 10)) !== owner;
   } catch {
     try {
       return Date.now() - statSync(lock).mtimeMs > ORPHAN_MS;

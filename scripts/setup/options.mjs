@@ -22,7 +22,12 @@ export function parseOptions(command, help, config) {
   }
 }
 
-/** Prints what is wrong with the arguments, and exits with status 2. @param {string} command @param {string} message @returns {never} */
+/**
+ * Prints what is wrong with the arguments, and exits with status 2.
+ * @param {string} command
+ * @param {string} message
+ * @returns {never}
+ */
 export function exitWithUsage(command, message) {
   log(`${message}; see ${command} -- --help`);
   process.exit(2);

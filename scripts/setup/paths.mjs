@@ -21,7 +21,11 @@ export function readJson(file) {
   return JSON.parse(readFileSync(file, 'utf8').trim());
 }
 
-/** Reports whether this user has access to a file. @param {string} file @param {number} mode for example `constants.W_OK` */
+/**
+ * Reports whether this user has access to a file.
+ * @param {string} file
+ * @param {number} mode for example `constants.W_OK`
+ */
 export function canAccess(file, mode) {
   try {
     accessSync(file, mode);

@@ -3,7 +3,8 @@ import { ROOT } from './paths.mjs';
 
 /**
  * Returns the program and the arguments to pass to spawn or execFile. On Windows npm is a batch file, which only cmd.exe can run.
- * @param {string} command @param {readonly string[]} args
+ * @param {string} command
+ * @param {readonly string[]} args
  * @returns {[string, readonly string[]]}
  */
 export function resolveCommand(command, args) {
@@ -21,7 +22,8 @@ export function killProcess(child) {
 
 /**
  * Reports whether a process ended by killing itself. Windows has no signals, and reports exit status 1 instead.
- * @param {number | null} status @param {string | null} signal
+ * @param {number | null} status
+ * @param {string | null} signal
  */
 export function wasKilled(status, signal) {
   return signal === 'SIGKILL' || (process.platform === 'win32' && status === 1);

@@ -19,17 +19,17 @@ export function log(line) {
  * @returns {Promise<T>}
  */
 export async function step(what, run) {
-  const began = performance.now();
+  const startedAt = performance.now();
   process.stderr.write(`- ${what} ...`);
-  let shown = '';
+  let lastText = '';
   /** @param {string} text */
   const progress = (text) => {
-    if (process.stderr.isTTY && text !== shown) process.stderr.write(`\r- ${what} ... ${text}`);
-    shown = text;
+    if (process.stderr.isTTY && text !== lastText) process.stderr.write(`\r- ${what} ... ${text}`);
+    lastText = text;
   };
   try {
     const result = await run(progress);
-    process.stderr.write(` ${((performance.now() - began) / 1000).toFixed(1)} s\n`);
+    process.stderr.write(` ${((performance.now() - startedAt) / 1000).toFixed(1)} s\n`);
     return result;
   } catch (error) {
     process.stderr.write(' failed\n');
@@ -47,7 +47,11 @@ export function errorCode(error) {
   return /** @type {NodeJS.ErrnoException} */ (error).code;
 }
 
-/** Prints an error and exits with status 1. @param {unknown} error @returns {never} */
+/**
+ * Prints an error and exits with status 1.
+ * @param {unknown} error
+ * @returns {never}
+ */
 export function exitWithError(error) {
   log(error instanceof Error && !(error instanceof SetupError) ? (error.stack ?? error.message) : errorMessage(error));
   process.exit(1);

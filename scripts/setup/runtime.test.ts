@@ -23,14 +23,14 @@ skipAllBecause(process.platform === 'linux' && process.arch === 'x64' ? null : '
 
 let root: string;
 let server: Server;
-let answer: RequestListener;
-let asked: string[];
+let handler: RequestListener;
+let requestedUrls: string[];
 
 const at = (file: string) => path.join(root, 'node_modules/electron', file);
-const cached = (file: string) => path.join(root, 'cache/quorum-kiosk', file);
+const cachePath = (file: string) => path.join(root, 'cache/quorum-kiosk', file);
 const runtime = () => readFile(at('dist/version'), 'utf8');
 
-/** A checkout with runtime 1.0.0 that needs 2.0.0, and a server for the download. */
+/** Creates a checkout that has runtime 1.0.0 but needs 2.0.0, and a download server. */
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-runtime-'));
   await cp(import.meta.dirname, path.join(root, 'scripts/setup'), { recursive: true });
@@ -40,11 +40,11 @@ beforeEach(async () => {
   await writeFile(at('checksums.json'), JSON.stringify({ [RELEASE]: '0'.repeat(64) }));
   await makeRuntime(at('dist'), '1.0.0');
   await writeFile(at('path.txt'), 'electron');
-  await mkdir(cached(''), { recursive: true });
-  asked = [];
+  await mkdir(cachePath(''), { recursive: true });
+  requestedUrls = [];
   server = createServer((request, response) => {
-    asked.push(request.url ?? '');
-    answer(request, response);
+    requestedUrls.push(request.url ?? '');
+    handler(request, response);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
 });
@@ -60,10 +60,9 @@ async function makeRuntime(folder: string, version: string) {
   await writeFile(path.join(folder, 'version'), version);
 }
 
-/** Serves the runtime in this folder as the official release. */
 async function publish(folder: string) {
   const zip = path.join(root, RELEASE);
-  // The package has it without execute permission.
+  // 7zip-bin ships the binary without execute permission.
   const zipper = path.join(root, '7za');
   await cp(path7za, zipper);
   await chmod(zipper, 0o755);
@@ -72,7 +71,7 @@ async function publish(folder: string) {
   await pipeline(createReadStream(zip), hash);
   await writeFile(at('checksums.json'), JSON.stringify({ [RELEASE]: hash.digest('hex') }));
   const { size } = await stat(zip);
-  answer = (_, response) => createReadStream(zip).pipe(response.writeHead(200, { 'content-length': size }));
+  handler = (_, response) => createReadStream(zip).pipe(response.writeHead(200, { 'content-length': size }));
 }
 
 function mirror(): string {
@@ -85,22 +84,21 @@ function start(stallMs: number) {
   return spawn(process.execPath, ['-e', script], { cwd: root, env, stdio: ['ignore', 'inherit', 'pipe'] });
 }
 
-/** @returns the output of the set-up */
 async function setUp(stallMs = 30_000): Promise<string> {
   const child = start(stallMs);
-  let said = '';
+  let stderr = '';
   child.stderr.on('data', (data) => {
-    said += data;
+    stderr += data;
   });
-  expect(await once(child, 'close'), said).toEqual([0, null]);
-  return said;
+  expect(await once(child, 'close'), stderr).toEqual([0, null]);
+  return stderr;
 }
 
 describe('the official runtime', () => {
   it('is installed a day after a failure, and after a kill', async () => {
-    await writeFile(cached(FAILURE), `no network\n${mirror()}\n`);
-    await utimes(cached(FAILURE), 0, 0);
-    answer = (_, response) => {
+    await writeFile(cachePath(FAILURE), `no network\n${mirror()}\n`);
+    await utimes(cachePath(FAILURE), 0, 0);
+    handler = (_, response) => {
       // More than the buffers hold, so the set-up has begun to read.
       response.writeHead(200, { 'content-length': 1e9 }).write(Buffer.alloc(16e6), () => child.kill('SIGKILL'));
     };
@@ -112,13 +110,13 @@ describe('the official runtime', () => {
     await publish(path.join(root, 'new'));
     await setUp();
     expect(await runtime()).toBe('2.0.0');
-    expect(existsSync(cached(FAILURE))).toBe(false);
+    expect(existsSync(cachePath(FAILURE))).toBe(false);
 
     // The state after a kill between the two renames. The runtime is taken from the cache again.
     await rename(at('dist'), at('dist.old'));
     await setUp();
     expect(await runtime()).toBe('2.0.0');
-    expect(asked).toEqual(Array(2).fill(`/v2.0.0/${RELEASE}`));
+    expect(requestedUrls).toEqual(Array(2).fill(`/v2.0.0/${RELEASE}`));
   });
 
   it.each<[string, RequestListener, string, number?]>([
@@ -137,10 +135,10 @@ describe('the official runtime', () => {
     ['no answer', () => undefined, 'nothing arrived from 127.0.0.1:', 300],
     ['half a file', (_, response) => response.writeHead(200).write('half'), 'nothing arrived from 127.0.0.1:', 300],
   ])('is aborted after %s, and the old runtime stays', async (_, listener, reason, stallMs) => {
-    answer = listener;
+    handler = listener;
     expect(await setUp(stallMs)).toContain(reason);
     expect(await runtime()).toBe('1.0.0');
-    expect(await readFile(cached(FAILURE), 'utf8')).toContain(reason);
+    expect(await readFile(cachePath(FAILURE), 'utf8')).toContain(reason);
   });
 });
 
@@ -148,7 +146,7 @@ it('a slow download is not aborted', async () => {
   await makeRuntime(path.join(root, 'new'), '2.0.0');
   await publish(path.join(root, 'new'));
   const zip = await readFile(path.join(root, RELEASE));
-  answer = async (_, response) => {
+  handler = async (_, response) => {
     for (let sent = 0; sent < zip.length; sent += zip.length / 55) {
       response.write(zip.subarray(sent, sent + zip.length / 55));
       await wait(100);
@@ -168,15 +166,15 @@ it('the installed runtime still starts after it was zipped, downloaded and unpac
 });
 
 it('for a day after a failure the download is not tried again, and a new clone gets the fallback', async () => {
-  await writeFile(cached(FAILURE), `no network\n${mirror()}\n`);
+  await writeFile(cachePath(FAILURE), `no network\n${mirror()}\n`);
   expect(await setUp()).toBe('');
   await rm(at('dist'), { recursive: true });
-  await makeRuntime(cached('electron-33.2.1-linux-x64'), '33.2.1');
+  await makeRuntime(cachePath('electron-33.2.1-linux-x64'), '33.2.1');
   expect(await setUp()).toContain("2.0.0 can't be installed: no network.");
   expect(await runtime()).toBe('33.2.1');
-  expect(asked).toEqual([]);
+  expect(requestedUrls).toEqual([]);
 
-  await writeFile(cached(FAILURE), 'no network\nhttps://another.example/\n');
-  answer = (_, response) => response.writeHead(404).end();
+  await writeFile(cachePath(FAILURE), 'no network\nhttps://another.example/\n');
+  handler = (_, response) => response.writeHead(404).end();
   expect(await setUp()).toContain('answered with HTTP status 404');
 });

@@ -67,13 +67,19 @@ export async function installTool(tool) {
   }).catch((error) => log(`${name} can't be installed: ${error.message}`));
 }
 
-/** @param {Tool} tool @param {string} folder */
+/**
+ * @param {Tool} tool
+ * @param {string} folder
+ */
 async function installCondaPackage({ conda, platform }, folder) {
   const args = ['create', '-y', '-p', folder, '--platform', platform, '--override-channels', '-c', 'conda-forge', '--no-deps', conda];
   await run('micromamba', args, { timeoutMs: DOWNLOAD_MS });
 }
 
-/** @param {Tool} tool @param {string} folder */
+/**
+ * @param {Tool} tool
+ * @param {string} folder
+ */
 async function downloadArchive({ archive, checksums }, folder) {
   const name = path.basename(archive);
   const sums = String(await download(new URL(checksums, archive)));

@@ -36,28 +36,21 @@ export function makeDemoSite() {
   // `site create` also adds the signing key to an old demo site.
   if (!existed || !existsSync(path.join(folder, 'tickets.pub'))) {
     mkdirSync(folder, { recursive: true });
-    const options = [
-      '--site',
-      'demo',
-      '--kiosks',
-      String(ALL_KIOSKS.length),
-      '--members',
-      String(DEMO_KIOSKS.length),
-      '--from',
-      seasonFile(),
-    ];
+    const size = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
+    const options = ['--site', 'demo', ...size, '--from', seasonFile()];
     const { status, stderr, error } = spawnSync(process.execPath, [builtProgram('cli'), 'site', 'create', folder, ...options]);
     if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
   // With this flag, the windows start with a signed-in clerk and an open shift.
   const settings = readJson(site);
   if (settings.demo !== true) writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
-  return { site, made: !existed };
+  return { site, isNew: !existed };
 }
 
 /**
  * Sends a command to the first kiosk of the demo site.
- * @param {string} siteFile @param {string[]} command
+ * @param {string} siteFile
+ * @param {string[]} command
  * @returns {Promise<unknown>} the response, or null if it is a refusal
  */
 function sendCommand(siteFile, ...command) {
@@ -73,21 +66,20 @@ export async function fetchMembers(siteFile) {
   return status?.members ?? [];
 }
 
-/** Adds a new season if the sales of all events have ended. @param {string} siteFile @returns whether it did */
+/**
+ * Adds a new season if the sales of all events have ended.
+ * @param {string} siteFile
+ * @returns whether it did
+ */
 export async function renewSeason(siteFile) {
-  const shown = /** @type {import('../../shared/api/responses').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
-  if (shown === null || shown.state.events.some(({ ended }) => !ended)) return false;
+  const response = /** @type {import('../../shared/api/responses').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
+  if (response === null || response.state.events.some(({ ended }) => !ended)) return false;
   for (const { id, name, starts, capacity, categories } of seasonFrom(Date.now())) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
     const options = ['--capacity', String(capacity), '--price', prices, '--starts', starts, '--name', name];
     await sendCommand(siteFile, 'event', 'create', id, ...options);
   }
   return true;
-}
-
-/** Deletes the demo: the data of all kiosks, and the site. */
-export function resetDemo() {
-  rmSync(demoFolder(), { recursive: true, force: true });
 }
 
 /**
@@ -98,7 +90,7 @@ export function lockDemo() {
   const folder = demoFolder();
   mkdirSync(folder, { recursive: true });
   const file = path.join(folder, 'start.pid');
-  // Linked into place when complete: whoever finds the file also finds the process id.
+  // Write a draft and hard-link it into place, so that the lock file is never seen empty.
   const draft = `${file}.${process.pid}`;
   for (let attempt = 0; attempt < 2; attempt += 1) {
     try {
@@ -131,7 +123,11 @@ function isStartScript(pid) {
   }
 }
 
-/** The kiosks in the site file whose port is in use. @param {string} siteFile @param {readonly number[]} kiosks */
+/**
+ * The kiosks in the site file whose port is in use.
+ * @param {string} siteFile
+ * @param {readonly number[]} kiosks
+ */
 export async function busyKiosks(siteFile, kiosks) {
   /** @type {import('../../shared/domain/site').SiteFile} */
   const site = readJson(siteFile);
@@ -140,7 +136,10 @@ export async function busyKiosks(siteFile, kiosks) {
   return busy;
 }
 
-/** @param {string} host @param {number} port */
+/**
+ * @param {string} host
+ * @param {number} port
+ */
 function isFree(host, port) {
   return new Promise((resolve) => {
     const server = net.createServer();

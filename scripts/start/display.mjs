@@ -33,19 +33,19 @@ export async function startDisplay({ endsWithLastWindow = false, size = '1920x10
   const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'], detached: true });
   const pipe = /** @type {import('node:stream').Readable} */ (server.stdio[3]);
   const timer = setTimeout(() => server.kill('SIGKILL'), START_MS);
-  const failed = once(server, 'exit').then(() => {
+  const failure = once(server, 'exit').then(() => {
     throw new SetupError('the virtual display (Xvfb) did not start');
   });
-  failed.catch(() => undefined);
-  const [text] = await Promise.race([once(pipe, 'data'), failed]);
+  failure.catch(() => undefined);
+  const [text] = await Promise.race([once(pipe, 'data'), failure]);
   clearTimeout(timer);
   return {
     name: `:${String(text).trim()}`,
     stop: async () => {
       if (!isRunning(server)) return;
-      const gone = once(server, 'exit');
+      const exit = once(server, 'exit');
       server.kill('SIGTERM');
-      await gone;
+      await exit;
     },
   };
 }

@@ -5,7 +5,6 @@ import { ROOT } from '../setup/paths.mjs';
 import { log } from '../setup/report.mjs';
 import { sandboxArguments } from './sandbox.mjs';
 
-/** How to run the unpacked app. */
 export function electronCommand() {
   const folder = path.join(ROOT, 'node_modules', 'electron');
   const command = path.join(folder, 'dist', readFileSync(path.join(folder, 'path.txt'), 'utf8').trim());
@@ -14,7 +13,8 @@ export function electronCommand() {
 
 /**
  * The file with the current picture of a kiosk's window, if there is no real display.
- * @param {string} siteFile @param {number | string} kiosk
+ * @param {string} siteFile
+ * @param {number | string} kiosk
  */
 export function pictureFile(siteFile, kiosk) {
   return path.join(path.dirname(siteFile), 'pictures', `kiosk-${kiosk}.png`);

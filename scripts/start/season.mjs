@@ -36,7 +36,9 @@ export function seasonFile() {
 
 /**
  * Returns the same local time some days later, even if the clocks change in between.
- * @param {string} starts @param {number} days @param {string} timeZone
+ * @param {string} starts
+ * @param {number} days
+ * @param {string} timeZone
  */
 function addDays(starts, days, timeZone) {
   const local = new Date(Date.parse(`${starts.slice(0, 19)}Z`) + days * DAY_MS).toISOString().slice(0, 19);

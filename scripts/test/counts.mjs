@@ -1,14 +1,14 @@
 /**
  * Converts the runners' JSON reports to common counts.
- * @typedef {{ name: string, reason: string, file?: string | undefined }} Named file: the failed test's file, if known
- * @typedef {{ passed: number, failed: Named[], flaky?: Named[], skipped: Named[] }} Counts
+ * @typedef {{ name: string, reason: string, file?: string | undefined }} TestOutcome file: the failed test's file, if known
+ * @typedef {{ passed: number, failed: TestOutcome[], flaky?: TestOutcome[], skipped: TestOutcome[] }} Counts
  */
 
 const NO_REASON = 'no reason given';
 
 /** The first line of a message, without terminal colours. @param {string | undefined} message */
 function firstLine(message) {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: the colours are what is to go.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: this strips ANSI colour codes.
   const plain = (message ?? '').replace(/\u001b\[[\d;]*m/g, '').trim();
   return plain.split('\n')[0] || NO_REASON;
 }
@@ -72,12 +72,14 @@ export function countNemesis(report) {
   const missing = new Set(report.flatMap((run) => run.missing));
   return {
     passed: report.filter(({ ok }) => ok).length,
-    failed: report.filter(({ ok }) => !ok).map(({ seed, report: why }) => ({ name: `nemesis, seed ${seed}`, reason: firstLine(why) })),
+    failed: report
+      .filter(({ ok }) => !ok)
+      .map(({ seed, report: details }) => ({ name: `nemesis, seed ${seed}`, reason: firstLine(details) })),
     skipped: [...missing].map((reason) => ({ name: 'nemesis', reason })),
   };
 }
 
-/** Most failures that may be due to a slow machine. */
+/** If more tests than this fail, a slow machine is not a likely cause. */
 const RETRIED_MAX = 2;
 
 /**
@@ -95,20 +97,25 @@ export function mayRunAgain({ failed }) {
 
 /**
  * Combines two runs. A test that failed and then passed is flaky. One that failed in the second run has failed.
- * @param {Counts} first @param {Counts} second of the failed tests' files @returns {Counts}
+ * @param {Counts} first
+ * @param {Counts} second of the failed tests' files
+ * @returns {Counts}
  */
 export function mergeRetry(first, second) {
-  const still = new Set(second.failed.map(({ name }) => name));
-  const flaky = first.failed.filter(({ name }) => !still.has(name));
+  const failedAgain = new Set(second.failed.map(({ name }) => name));
+  const flaky = first.failed.filter(({ name }) => !failedAgain.has(name));
   return { passed: first.passed, failed: second.failed, flaky, skipped: first.skipped };
 }
 
-/** @param {Counts[]} all @returns {Required<Counts>} */
-export function sum(all) {
+/**
+ * @param {Counts[]} results
+ * @returns {Required<Counts>}
+ */
+export function sum(results) {
   return {
-    passed: all.reduce((total, { passed }) => total + passed, 0),
-    failed: all.flatMap(({ failed }) => failed),
-    flaky: all.flatMap(({ flaky }) => flaky ?? []),
-    skipped: all.flatMap(({ skipped }) => skipped),
+    passed: results.reduce((total, { passed }) => total + passed, 0),
+    failed: results.flatMap(({ failed }) => failed),
+    flaky: results.flatMap(({ flaky }) => flaky ?? []),
+    skipped: results.flatMap(({ skipped }) => skipped),
   };
 }

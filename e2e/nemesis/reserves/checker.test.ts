@@ -16,16 +16,16 @@ const sale = (name: string, requestId: string, ...tickets: number[]) => ({
 });
 type Sale = ReturnType<typeof sale>;
 
-const GIVEN_UP = sale('2.1', 'a', 4);
-const OFFLINE = sale('1.1001', 'a', 1);
-const REST = sale('5.1', 'b', 2, 3, 4, 5, 6);
+const ABANDONED_SALE = sale('2.1', 'a', 4);
+const OFFLINE_SALE = sale('1.1001', 'a', 1);
+const FINAL_SALE = sale('5.1', 'b', 2, 3, 4, 5, 6);
 
 const command = (op: string, kiosk: number, fields: object, result: object) => ({ op, kiosk, ...fields, result }) as LoggedCommand;
 const lend = (kiosk: number, ...tickets: number[]) =>
   command('lend', kiosk, {}, { ok: true, reserve: `${kiosk}.1`, lent: items(...tickets) });
-const buy = (kiosk: number, made: Sale) => {
-  const payment = { kind: 'cash', given: made.total, change: 0, rounding: 0 };
-  return command('buy', kiosk, made, { ok: true, ...made, tickets: made.items[0]!.tickets, payment, shift: null });
+const buy = (kiosk: number, record: Sale) => {
+  const payment = { kind: 'cash', given: record.total, change: 0, rounding: 0 };
+  return command('buy', kiosk, record, { ok: true, ...record, tickets: record.items[0]!.tickets, payment, shift: null });
 };
 const refuse = (requestId: string, n: number, reason: string) =>
   command('buy', 2, { requestId, items: [{ event, category: 'adult', n }] }, { ok: false, reason });
@@ -34,17 +34,23 @@ const settle = (sales: Sale[], ...freed: number[]) =>
     'settle',
     1,
     { reserve: '1.1' },
-    { ok: true, sales, freed: items(...freed), notes: [{ kind: 'replaced', sale: OFFLINE.sale, other: GIVEN_UP.sale }] },
+    { ok: true, sales, freed: items(...freed), notes: [{ kind: 'replaced', sale: OFFLINE_SALE.sale, other: ABANDONED_SALE.sale }] },
   );
 
 const attempt = (kiosk: number, call: object, outcome: object) =>
   ({ type: 'attempt', client: 'c', kiosk, start: 20, end: 30, call, outcome }) as HistoryLine;
 const ok = (answer: object) => ({ kind: 'ok', answer });
-const sold = (kiosk: number, made: Sale, unreported = false) => attempt(kiosk, { op: 'buy', ...made }, ok({ ...made, unreported }));
-const heard = (requestId: string, reason: string) => attempt(2, { op: 'buy', requestId, items: items(1) }, { kind: 'refused', reason });
-const printed = (requestId: string, made: Sale, copy: number) =>
-  attempt(1, { op: 'print', requestId, sale: made.sale, tickets: [{ event, number: made.items[0]!.tickets[0] }] }, ok({ copies: [copy] }));
-const shown = (hash: string, counts: object = {}) =>
+const saleAttempt = (kiosk: number, record: Sale, unreported = false) =>
+  attempt(kiosk, { op: 'buy', ...record }, ok({ ...record, unreported }));
+const refusedAttempt = (requestId: string, reason: string) =>
+  attempt(2, { op: 'buy', requestId, items: items(1) }, { kind: 'refused', reason });
+const printAttempt = (requestId: string, record: Sale, copy: number) =>
+  attempt(
+    1,
+    { op: 'print', requestId, sale: record.sale, tickets: [{ event, number: record.items[0]!.tickets[0] }] },
+    ok({ copies: [copy] }),
+  );
+const showAttempt = (hash: string, counts: object = {}) =>
   attempt(
     1,
     { op: 'show' },
@@ -55,73 +61,73 @@ const cut = (kiosk: number, start: number, end: number): HistoryLine => ({ type:
 /** Kiosk 1 is cut off with a buy under way, and sells it offline. Then kiosk 2 recalls the reserve and sells the rest. */
 const LOG = {
   lend: lend(1, 1, 2, 3),
-  givenUp: buy(1, GIVEN_UP),
+  givenUp: buy(1, ABANDONED_SALE),
   recall: refuse('b', 5, 'lent'),
-  settle: settle([OFFLINE], 2, 3),
-  rest: buy(2, REST),
+  settle: settle([OFFLINE_SALE], 2, 3),
+  rest: buy(2, FINAL_SALE),
   last: refuse('c', 1, 'sold_out'),
 };
 const HISTORY = [
   cut(1, 10, 40),
-  sold(1, OFFLINE, true),
-  sold(2, GIVEN_UP),
-  printed('p', OFFLINE, 0),
-  printed('p', OFFLINE, 0),
-  printed('q', OFFLINE, 1),
-  sold(2, REST),
-  heard('c', 'sold_out'),
-  shown('h'),
+  saleAttempt(1, OFFLINE_SALE, true),
+  saleAttempt(2, ABANDONED_SALE),
+  printAttempt('p', OFFLINE_SALE, 0),
+  printAttempt('p', OFFLINE_SALE, 0),
+  printAttempt('q', OFFLINE_SALE, 1),
+  saleAttempt(2, FINAL_SALE),
+  refusedAttempt('c', 'sold_out'),
+  showAttempt('h'),
 ];
 
 /** Replaces commands in all logs or only in that of kiosk 2, or adds a line to the history. */
 type Change = Partial<typeof LOG> & { readonly atKiosk2?: Partial<typeof LOG>; readonly line?: HistoryLine };
 
-function checkChanged({ atKiosk2, line, ...everywhere }: Change) {
-  const dumps = [everywhere, { ...everywhere, ...atKiosk2 }].map((changed, index) => ({
+function checkChanged({ atKiosk2, line, ...atAllKiosks }: Change) {
+  const dumps = [atAllKiosks, { ...atAllKiosks, ...atKiosk2 }].map((overrides, index) => ({
     kiosk: index + 1,
     sequence: 1,
     complete: true,
-    entries: Object.values({ ...LOG, ...changed }).map((one, at) => ({
+    entries: Object.values({ ...LOG, ...overrides }).map((logged, at) => ({
       slot: at + 1,
       ballot: '1.1',
       kind: 'batch' as const,
-      commands: [one],
+      commands: [logged],
     })),
   }));
   return check(line === undefined ? HISTORY : [...HISTORY, line], dumps, EVENTS);
 }
 
-const BAD: readonly (readonly [Code | ReserveCode, string, Change])[] = [
+const BAD_HISTORIES: readonly (readonly [Code | ReserveCode, string, Change])[] = [
   ['wrong-result', 'a number sold offline is sold again', { rest: buy(2, sale('5.1', 'b', 1, 2, 3, 4, 5)) }],
   ['wrong-result', 'the log sells a lent number', { givenUp: buy(1, sale('2.1', 'a', 3)) }],
   ['wrong-result', 'a sold number is lent', { last: lend(2, 6) }],
   ['wrong-result', 'a number above the capacity is lent', { last: lend(2, 7) }],
   ['wrong-result', 'a kiosk sells from the reserve of another', { lend: lend(2, 1, 2, 3) }],
-  ['wrong-result', 'a sold number is freed', { settle: settle([OFFLINE], 1, 2, 3) }],
-  ['wrong-result', 'two sales have one name', { rest: buy(2, { ...REST, sale: OFFLINE.sale }) }],
-  ['wrong-result', 'the log sells a request twice', { rest: buy(2, { ...REST, requestId: 'a' }) }],
-  ['sold-offline-twice', 'a kiosk sells a request offline twice', { settle: settle([OFFLINE, sale('1.1002', 'a', 2)], 3) }],
-  ['wrong-result', 'a report has another price', { settle: settle([{ ...OFFLINE, total: 1 }], 2, 3) }],
-  ['phantom', 'nobody asked for a reported sale', { settle: settle([OFFLINE, sale('1.1002', 'x', 2)], 3) }],
-  ['lost-ack', 'a sale made offline is not reported', { line: sold(1, sale('1.1002', 'x', 2), true) }],
-  ['lost-ack', 'a sale through the log is missing', { line: sold(2, sale('9.1', 'x', 2)) }],
-  ['wrong-response', 'other numbers', { line: sold(1, { ...OFFLINE, items: items(2) }, true) }],
-  ['wrong-response', 'another total', { line: sold(1, { ...OFFLINE, total: 1 }, true) }],
-  ['wrong-response', 'another request', { line: sold(1, { ...OFFLINE, requestId: 'x' }, true) }],
-  ['wrong-response', 'another kiosk', { line: sold(2, OFFLINE, true) }],
-  ['wrong-result', 'a report replaces a sale of another kiosk', { givenUp: buy(2, GIVEN_UP) }],
-  ['wrong-result', 'a report replaces a sale of another request', { givenUp: buy(1, { ...GIVEN_UP, requestId: 'x' }) }],
-  ['printed-and-cancelled', 'a printed sale', { line: printed('r', GIVEN_UP, 0) }],
-  ['two-originals', 'a claim is forgotten', { line: printed('r', OFFLINE, 0) }],
+  ['wrong-result', 'a sold number is freed', { settle: settle([OFFLINE_SALE], 1, 2, 3) }],
+  ['wrong-result', 'two sales have one name', { rest: buy(2, { ...FINAL_SALE, sale: OFFLINE_SALE.sale }) }],
+  ['wrong-result', 'the log sells a request twice', { rest: buy(2, { ...FINAL_SALE, requestId: 'a' }) }],
+  ['sold-offline-twice', 'a kiosk sells a request offline twice', { settle: settle([OFFLINE_SALE, sale('1.1002', 'a', 2)], 3) }],
+  ['wrong-result', 'a report has another price', { settle: settle([{ ...OFFLINE_SALE, total: 1 }], 2, 3) }],
+  ['phantom', 'nobody asked for a reported sale', { settle: settle([OFFLINE_SALE, sale('1.1002', 'x', 2)], 3) }],
+  ['lost-ack', 'a sale made offline is not reported', { line: saleAttempt(1, sale('1.1002', 'x', 2), true) }],
+  ['lost-ack', 'a sale through the log is missing', { line: saleAttempt(2, sale('9.1', 'x', 2)) }],
+  ['wrong-response', 'other numbers', { line: saleAttempt(1, { ...OFFLINE_SALE, items: items(2) }, true) }],
+  ['wrong-response', 'another total', { line: saleAttempt(1, { ...OFFLINE_SALE, total: 1 }, true) }],
+  ['wrong-response', 'another request', { line: saleAttempt(1, { ...OFFLINE_SALE, requestId: 'x' }, true) }],
+  ['wrong-response', 'another kiosk', { line: saleAttempt(2, OFFLINE_SALE, true) }],
+  ['wrong-result', 'a report replaces a sale of another kiosk', { givenUp: buy(2, ABANDONED_SALE) }],
+  ['wrong-result', 'a report replaces a sale of another request', { givenUp: buy(1, { ...ABANDONED_SALE, requestId: 'x' }) }],
+  ['printed-and-cancelled', 'a printed sale', { line: printAttempt('r', ABANDONED_SALE, 0) }],
+  ['two-originals', 'a claim is forgotten', { line: printAttempt('r', OFFLINE_SALE, 0) }],
   ['wrong-result', 'not enough, although the reserves have enough', { recall: refuse('b', 5, 'not_enough') }],
   ['wrong-result', 'sold out, although some tickets are left', { recall: refuse('b', 6, 'sold_out') }],
-  ['wrong-response', 'a kiosk says sold out by itself', { line: heard('x', 'sold_out') }],
-  ['wrong-response', 'a client hears of a recall', { line: heard('c', 'lent') }],
-  ['wrong-counts', 'too few are lent', { line: shown('h', { lent: 2 }) }],
-  ['wrong-counts', 'too many are sold', { line: shown('h', { sold: 2, remaining: 4 }) }],
-  ['wrong-counts', 'too few are left', { line: shown('h', { remaining: 2 }) }],
+  ['wrong-response', 'a kiosk says sold out by itself', { line: refusedAttempt('x', 'sold_out') }],
+  ['wrong-response', 'a client hears of a recall', { line: refusedAttempt('c', 'lent') }],
+  ['wrong-counts', 'too few are lent', { line: showAttempt('h', { lent: 2 }) }],
+  ['wrong-counts', 'too many are sold', { line: showAttempt('h', { sold: 2, remaining: 4 }) }],
+  ['wrong-counts', 'too few are left', { line: showAttempt('h', { remaining: 2 }) }],
   ['unsold', 'a number is lost', { rest: buy(2, sale('5.1', 'b', 2, 3, 4, 5)), last: lend(2) }],
-  ['state-diverged', 'hashes differ', { line: shown('other') }],
+  ['state-diverged', 'hashes differ', { line: showAttempt('other') }],
   ['log-diverged', 'reports differ', { atKiosk2: { settle: settle([], 1, 2, 3) } }],
   ['idle-offline', 'a kiosk sells only through the log', { line: cut(2, 10, 40) }],
   ['idle-offline', 'a kiosk sells only before its cut', { line: cut(1, 50, 60) }],
@@ -144,7 +150,7 @@ describe('a history with reserves', () => {
     });
   });
 
-  it.each(BAD)('fails with %s: %s', (code, _, change) => {
+  it.each(BAD_HISTORIES)('fails with %s: %s', (code, _, change) => {
     expect(checkChanged(change).violations.map((violation) => violation.code)).toContain(code);
   });
 });

@@ -8,7 +8,6 @@ import { compareDumps, type Dump, type LoggedCommand } from '../logs';
 import { Replay } from '../replay';
 import { checkPrints, checkShows } from '../responses';
 
-/** The violations that only a run with reserves can have. */
 export type ReserveCode = 'sold-offline-twice' | 'unsold' | 'idle-offline' | 'no-recall';
 
 /**
@@ -25,25 +24,25 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], e
     new Set(executed.flatMap(({ command, result }) => (reasons.includes(result.reason) ? [command.requestId] : [])));
 
   const buys = listAttempts(history, 'buy');
-  const refused = listRefused('sold_out', 'not_enough');
-  for (const buy of buys) checkBuy(buy, model, refused, findings);
+  const refusedIds = listRefused('sold_out', 'not_enough');
+  for (const buy of buys) checkBuy(buy, model, refusedIds, findings);
   checkRequests(buys, model, findings);
   const originals = checkPrints(listAttempts(history, 'print'), replay, findings);
   checkShows(listAttempts(history, 'show'), entries, replay, findings);
   const firstSales = checkCuts(history, findings);
   const { sold } = model.events.get(id)!;
   if (sold.size !== capacity) findings.add('unsold', `${sold.size} of ${capacity} tickets are sold at the end`);
-  const recalling = listRefused('lent');
-  const recalls = buys.filter(({ call }) => recalling.has(call.requestId)).map(({ start, end }) => end - start);
+  const recallIds = listRefused('lent');
+  const recalls = buys.filter(({ call }) => recallIds.has(call.requestId)).map(({ start, end }) => end - start);
   if (recalls.length === 0) findings.add('no-recall', 'no buy recalled a reserve');
 
   const kiosks = [...new Set(dumps.map(({ kiosk }) => kiosk))].sort();
-  const live = [...model.sales.values()].filter(({ status }) => status === 'live');
+  const liveSales = [...model.sales.values()].filter(({ status }) => status === 'live');
   const figures = {
-    sales: live.length,
+    sales: liveSales.length,
     ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, soldOffline(history, kiosk, 0).length])),
-    replaced: model.sales.size - live.length,
-    soldElsewhereToo: live.length - new Set(live.map(({ requestId }) => requestId)).size,
+    replaced: model.sales.size - liveSales.length,
+    soldElsewhereToo: liveSales.length - new Set(liveSales.map(({ requestId }) => requestId)).size,
     originals,
     firstSaleMinMs: Math.min(...firstSales),
     firstSaleMaxMs: Math.max(...firstSales),
@@ -80,10 +79,10 @@ export function soldOffline(history: readonly HistoryLine[], at: KioskId, since:
   return [...times.values()].filter((time) => time > since);
 }
 
-/** @param refused the requests that the log refused for lack of tickets */
-function checkBuy(attempt: BuyAttempt, model: Model, refused: ReadonlySet<string>, findings: Findings<ReserveCode>): void {
+/** @param refusedIds the requests that the log refused for lack of tickets */
+function checkBuy(attempt: BuyAttempt, model: Model, refusedIds: ReadonlySet<string>, findings: Findings<ReserveCode>): void {
   const { kiosk, call, outcome } = attempt;
-  if (outcome.kind === 'refused' && !(refused.has(call.requestId) && ['sold_out', 'not_enough'].includes(outcome.reason)))
+  if (outcome.kind === 'refused' && !(refusedIds.has(call.requestId) && ['sold_out', 'not_enough'].includes(outcome.reason)))
     findings.add('wrong-response', `${call.requestId} was refused as ${outcome.reason}, but not by the log`, attempt);
   if (outcome.kind !== 'ok') return;
   const { sale: id, items, total, unreported } = outcome.answer;
@@ -98,14 +97,15 @@ function checkBuy(attempt: BuyAttempt, model: Model, refused: ReadonlySet<string
 
 /** Checks that every sale was requested at its kiosk, and that no kiosk sold a request offline twice. */
 function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Findings<ReserveCode>): void {
-  const requested = new Set(buys.map(({ kiosk, call }) => `${kiosk} ${call.requestId} ${call.items[0]?.n}`));
-  const offline = new Map<string, ModelSale>();
+  const requestKeys = new Set(buys.map(({ kiosk, call }) => `${kiosk} ${call.requestId} ${call.items[0]?.n}`));
+  const offlineSales = new Map<string, ModelSale>();
   for (const sale of model.sales.values()) {
     const key = `${sale.kiosk} ${sale.requestId} ${sale.tickets.length}`;
-    if (!requested.has(key)) findings.add('phantom', `nobody requested sale ${sale.id}`, sale);
+    if (!requestKeys.has(key)) findings.add('phantom', `nobody requested sale ${sale.id}`, sale);
     if (!sale.offline) continue;
-    if (offline.has(key)) findings.add('sold-offline-twice', `kiosk ${sale.kiosk} sold ${sale.requestId} twice`, offline.get(key), sale);
-    offline.set(key, sale);
+    if (offlineSales.has(key))
+      findings.add('sold-offline-twice', `kiosk ${sale.kiosk} sold ${sale.requestId} twice`, offlineSales.get(key), sale);
+    offlineSales.set(key, sale);
   }
 }
 

@@ -7,21 +7,21 @@ import { type Attempt, type BuyAttempt, type CommandCall, isSettled } from '../h
 import type { Requester } from '../requester';
 
 /** A reserve lasts for several seconds, and the pool for several minutes. */
-export const RESERVED = { event: 'match', category: 'adult', capacity: 30_000, priceCents: 1_200, keep: 200 };
+export const RESERVE_EVENT = { event: 'match', category: 'adult', capacity: 30_000, priceCents: 1_200, keep: 200 };
 
 const THINK_MS = [20, 160] as const;
 /** Some requests time out before their kiosk notices that it is cut off. */
 const TIMEOUT_MS = [300, 2_500] as const;
-const PATIENT_MS = 30_000;
+const LONG_TIMEOUT_MS = 30_000;
 const RETRY_MS = 40;
 const TRIES_MAX = 4;
 const TICKETS_MAX = 3;
-const ELSEWHERE = 0.3;
-/** The client acts as if it had missed the answer. */
-const MISSED = 0.08;
-const PRINTED = 0.8;
-const PRINTED_AGAIN = 0.3;
-const REMEMBERED = 15;
+const OTHER_KIOSK_CHANCE = 0.3;
+/** The chance that the client ignores a response and retries, as if it had been lost. */
+const LOST_RESPONSE_CHANCE = 0.08;
+const PRINT_CHANCE = 0.8;
+const REPRINT_CHANCE = 0.3;
+const RECENT_SALES = 15;
 
 export class Client {
   private counter = 0;
@@ -35,26 +35,25 @@ export class Client {
     private readonly random: Random,
   ) {}
 
-  /** Buys and claims prints until it is stopped. */
   async shop(stop: AbortSignal): Promise<void> {
     const { random, sales } = this;
     while (!stop.aborted) {
       const { kiosk, outcome } = (await this.sendWithRetries(this.home, this.buyCall(random.int(1, TICKETS_MAX)))) as BuyAttempt;
       if (outcome.kind === 'ok') {
         sales.push(outcome.answer);
-        if (random.chance(PRINTED)) await this.sendWithRetries(kiosk, this.printCall(outcome.answer));
-        if (random.chance(PRINTED_AGAIN))
-          await this.sendWithRetries(this.somewhere(), this.printCall(random.pick(sales.slice(-REMEMBERED))));
+        if (random.chance(PRINT_CHANCE)) await this.sendWithRetries(kiosk, this.printCall(outcome.answer));
+        if (random.chance(REPRINT_CHANCE))
+          await this.sendWithRetries(this.pickKiosk(), this.printCall(random.pick(sales.slice(-RECENT_SALES))));
       }
       await pause(random.int(...THINK_MS));
     }
   }
 
-  /** Buys at a connected kiosk. @returns false if it is refused @throws Error if there is no final answer */
+  /** Buys at a connected kiosk, and reports whether it sold. Throws if there is no final response. */
   async buy(n: number): Promise<boolean> {
     const call = this.buyCall(n);
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
-      const attempt = await this.requester.ask(this.name, this.home, call, PATIENT_MS);
+      const attempt = await this.requester.ask(this.name, this.home, call, LONG_TIMEOUT_MS);
       if (isSettled(attempt)) return attempt.outcome.kind === 'ok';
     }
     throw new Error(`kiosk ${this.home} gave no final answer to ${call.requestId}`);
@@ -63,17 +62,17 @@ export class Client {
   /** Repeats a request, sometimes at another kiosk, until it is answered or the client gives up. */
   private async sendWithRetries(kiosk: KioskId, call: CommandCall, tries = TRIES_MAX): Promise<Attempt> {
     const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(...TIMEOUT_MS));
-    if (tries === 1 || (isSettled(attempt) && !this.random.chance(MISSED))) return attempt;
+    if (tries === 1 || (isSettled(attempt) && !this.random.chance(LOST_RESPONSE_CHANCE))) return attempt;
     await pause(RETRY_MS);
-    return this.sendWithRetries(this.somewhere(), call, tries - 1);
+    return this.sendWithRetries(this.pickKiosk(), call, tries - 1);
   }
 
-  private somewhere(): KioskId {
-    return this.random.chance(ELSEWHERE) ? this.random.pick(this.kiosks) : this.home;
+  private pickKiosk(): KioskId {
+    return this.random.chance(OTHER_KIOSK_CHANCE) ? this.random.pick(this.kiosks) : this.home;
   }
 
   private buyCall(n: number): CommandCall {
-    return { op: 'buy', requestId: this.newId(), items: [{ event: RESERVED.event, category: RESERVED.category, n }] };
+    return { op: 'buy', requestId: this.newId(), items: [{ event: RESERVE_EVENT.event, category: RESERVE_EVENT.category, n }] };
   }
 
   private printCall({ sale, items }: BuyResponse): CommandCall {

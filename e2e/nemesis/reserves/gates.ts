@@ -1,11 +1,11 @@
 import { encodeTicket, saleSecret } from '../../../main/kiosk/testing/codes';
 import type { KioskId } from '../../../shared/ballot';
 import { type TestSite, until } from '../scenario';
-import { RESERVED } from './clients';
+import { RESERVE_EVENT } from './clients';
 
 const TIMEOUT_MS = 30_000;
 /** These refusals say nothing about a ticket. */
-const UNDECIDED = ['no_majority', 'timeout', 'unreachable', 'faulty'];
+const TRANSIENT_REASONS = ['no_majority', 'timeout', 'unreachable', 'faulty'];
 
 /** Two tickets that are scanned at one gate while it is cut off. The second is also scanned at another gate. */
 export class GateCheck {
@@ -21,16 +21,12 @@ export class GateCheck {
 
   /** Buys the tickets at the gate, which must be connected. */
   static async prepare(site: TestSite, gate: KioskId, requestId: string): Promise<GateCheck> {
-    const { event, category } = RESERVED;
+    const { event, category } = RESERVE_EVENT;
     const codes: string[] = [];
     let sale = '';
     await until(site, `kiosk ${gate} sells ${requestId}`, async () => {
-      const { outcome } = await site.requester.ask(
-        requestId,
-        gate,
-        { op: 'buy', requestId, items: [{ event, category, n: 2 }] },
-        TIMEOUT_MS,
-      );
+      const items = [{ event, category, n: 2 }];
+      const { outcome } = await site.requester.ask(requestId, gate, { op: 'buy', requestId, items }, TIMEOUT_MS);
       if (outcome.kind !== 'ok' || !('total' in outcome.answer)) return false;
       sale = outcome.answer.sale;
       const secret = await saleSecret(site.kiosks.site, gate, requestId);
@@ -55,21 +51,22 @@ export class GateCheck {
   async checkReported(): Promise<void> {
     const { site, gate, other, sale } = this;
     await until(site, `the scans of sale ${sale} are reported, with one conflict`, async () => {
-      const [own, theirs] = await Promise.all([gate, other].map((kiosk) => site.operator.status(kiosk)));
-      const conflicts = theirs?.warnings.filter((warning) => warning.includes(`(sale ${sale}) was admitted twice`));
-      return own?.reserve?.scans === 0 && theirs?.applied === own.applied && conflicts?.length === 1;
+      const [gateStatus, otherStatus] = await Promise.all([gate, other].map((kiosk) => site.operator.status(kiosk)));
+      const conflicts = otherStatus?.warnings.filter((warning) => warning.includes(`(sale ${sale}) was admitted twice`));
+      return gateStatus?.reserve?.scans === 0 && otherStatus?.applied === gateStatus.applied && conflicts?.length === 1;
     });
     await this.expect(other, this.codes[0]!, 'already_used');
   }
 
-  /** Scans a ticket until the kiosk decides. @throws Error if the verdict is not the expected one */
+  /** Scans a ticket until the kiosk decides. Throws if the verdict is not the expected one. */
   private async expect(kiosk: KioskId, code: string, verdict: string): Promise<void> {
     this.scans += 1;
-    const request = { op: 'admit', code, gate: RESERVED.event, id: `scan-${this.sale}-${this.scans}` } as const;
+    const request = { op: 'admit', code, gate: RESERVE_EVENT.event, id: `scan-${this.sale}-${this.scans}` } as const;
     await until(this.site, `kiosk ${kiosk} decides ${request.id}`, async () => {
       const response = await this.site.connections.ask(kiosk, request);
       const actual = response.ok ? 'admitted' : response.reason;
-      if (actual !== verdict && !UNDECIDED.includes(actual)) throw new Error(`kiosk ${kiosk}: ${request.id} is ${actual}, not ${verdict}`);
+      if (actual !== verdict && !TRANSIENT_REASONS.includes(actual))
+        throw new Error(`kiosk ${kiosk}: ${request.id} is ${actual}, not ${verdict}`);
       return actual === verdict;
     });
   }

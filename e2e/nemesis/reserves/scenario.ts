@@ -9,18 +9,18 @@ import { type Capabilities, describePlannedFault, drawPlan, type PlannedFault } 
 import { now } from '../requester';
 import { type Scenario, type TestSite, until } from '../scenario';
 import { check, soldOffline } from './checker';
-import { Client, RESERVED } from './clients';
+import { Client, RESERVE_EVENT } from './clients';
 import { GateCheck } from './gates';
 
 const CLIENTS_PER_KIOSK = 2;
 /** Sales that a kiosk must make in each cut, and again after a restart. With more than 25, a report takes two entries. */
 const SALES = [3, 20] as const;
-const KILLED = 0.5;
-const DRAINED = 0.3;
+const KILL_CHANCE = 0.5;
+const DRAIN_CHANCE = 0.3;
 const DRAIN_MS = 300;
-const DISTURBED = 0.5;
+const EXTRA_FAULTS_CHANCE = 0.5;
 /** Other faults begin within this time after a cut. It includes the report. */
-const DISTURBED_MS = 3_000;
+const EXTRA_FAULTS_MS = 3_000;
 /** After a cut, the links return for this long and fail again, up to twice. The shortest times interrupt a refill or a report. */
 const FLAP_MS = [50, 700] as const;
 /** Few enough for one buy, and enough for a reserve at every kiosk. */
@@ -31,10 +31,8 @@ const LAST_SLOTS = 100;
 interface Round {
   /** Each of these is cut off from all others. */
   readonly cut: readonly KioskId[];
-  /** These are killed and restarted while they are cut off. */
   readonly killed: readonly KioskId[];
   readonly sales: number;
-  /** The cut lasts until the reserves are empty. */
   readonly drained: boolean;
   /** How long the links are up between further short cuts. */
   readonly flaps: readonly number[];
@@ -44,16 +42,16 @@ interface Round {
 /** Cuts off every kiosk in turn, then all at once, and sells the event out. Each step waits for a condition, so load only delays it. */
 export function reservesScenario(random: Random, kiosks: readonly KioskId[], capabilities: Capabilities): Scenario {
   const first = random.int(0, kiosks.length - 1);
-  const inTurn = [...kiosks.slice(first), ...kiosks.slice(0, first)].map((kiosk) => [kiosk]);
-  // Every isolation must have a sale, and a drawn one may be too short for that. A split of three kiosks makes such short cuts.
-  const otherFaults = () => drawPlan(random, kiosks, capabilities, DISTURBED_MS).filter(({ fault }) => fault.kind !== 'isolate');
-  const rounds = [...inTurn, kiosks].map((cut) => ({
+  const singleCuts = [...kiosks.slice(first), ...kiosks.slice(0, first)].map((kiosk) => [kiosk]);
+  // Random isolations are left out: the checker expects a sale during each, and they may be too short. Splits still cover short cuts.
+  const otherFaults = () => drawPlan(random, kiosks, capabilities, EXTRA_FAULTS_MS).filter(({ fault }) => fault.kind !== 'isolate');
+  const rounds = [...singleCuts, kiosks].map((cut) => ({
     cut,
-    killed: cut.filter(() => random.chance(KILLED)),
+    killed: cut.filter(() => random.chance(KILL_CHANCE)),
     sales: random.int(...SALES),
-    drained: random.chance(DRAINED),
+    drained: random.chance(DRAIN_CHANCE),
     flaps: Array.from({ length: random.int(0, 2) }, () => random.int(...FLAP_MS)),
-    afterwards: random.chance(DISTURBED) ? otherFaults() : [],
+    afterwards: random.chance(EXTRA_FAULTS_CHANCE) ? otherFaults() : [],
   }));
   return {
     plan: rounds.flatMap(({ cut, killed, sales, drained, flaps, afterwards }) => [
@@ -76,10 +74,10 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
 
 async function runRounds(site: TestSite, clients: readonly Client[], rounds: readonly Round[]): Promise<void> {
   const stop = new AbortController();
-  const shopping = Promise.all(clients.map((client) => client.shop(stop.signal)));
+  const clientRuns = Promise.all(clients.map((client) => client.shop(stop.signal)));
   try {
     for (const [index, round] of rounds.entries()) {
-      await waitForReserves(site, round.cut, RESERVED.keep);
+      await waitForReserves(site, round.cut, RESERVE_EVENT.keep);
       const gate = await GateCheck.prepare(site, round.cut[0]!, `gate-${index}`);
       await whileCutOff(site, round.cut, async () => {
         await gate.admit();
@@ -97,7 +95,7 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
     }
   } finally {
     stop.abort();
-    await shopping;
+    await clientRuns;
   }
 }
 
@@ -107,14 +105,14 @@ function whileCutOff(site: TestSite, [kiosk, ...others]: readonly KioskId[], act
 }
 
 async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drained }: Round): Promise<void> {
-  const sells = (when: string) => {
+  const waitForSales = (when: string) => {
     const since = now();
     return until(site, `kiosk ${kiosk} sells offline ${when}`, () => soldOffline(site.history, kiosk, since).length >= sales);
   };
-  await sells('after the cut');
+  await waitForSales('after the cut');
   if (killed.includes(kiosk)) {
     await site.nemesis.during({ kind: 'kill', target: kiosk }, async () => {});
-    await sells('after its restart');
+    await waitForSales('after its restart');
   }
   if (drained) await drain(site, kiosk);
 }
@@ -122,15 +120,15 @@ async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drai
 /** Buys the rest of a reserve, and then asks for one more ticket. */
 function drain(site: TestSite, kiosk: KioskId): Promise<void> {
   return until(site, `kiosk ${kiosk} has sold its whole reserve`, async () => {
-    const left = (await site.operator.status(kiosk))?.reserve?.left[0]?.n;
-    const items = [{ event: RESERVED.event, category: RESERVED.category, n: Math.min(left || 1, MAX_TICKETS_PER_BUY) }];
+    const remaining = (await site.operator.status(kiosk))?.reserve?.left[0]?.n;
+    const items = [{ event: RESERVE_EVENT.event, category: RESERVE_EVENT.category, n: Math.min(remaining || 1, MAX_TICKETS_PER_BUY) }];
     await site.requester.ask(`group-${kiosk}`, kiosk, { op: 'buy', requestId: `group-${kiosk}:${now()}`, items }, DRAIN_MS);
-    return left === 0;
+    return remaining === 0;
   });
 }
 
 async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void> {
-  await waitForReserves(site, site.kiosks.all, RESERVED.keep);
+  await waitForReserves(site, site.kiosks.all, RESERVE_EVENT.keep);
   let surplus = (await showAll(site)) - LAST_TICKETS;
   await Promise.all(
     clients.map(async (client) => {
@@ -154,11 +152,11 @@ async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void
 }
 
 async function wasRecalled({ kiosks, connections }: TestSite): Promise<boolean> {
-  const answer = await connections.ask(kiosks.all[0]!, { op: 'show', last: LAST_SLOTS });
+  const response = await connections.ask(kiosks.all[0]!, { op: 'show', last: LAST_SLOTS });
   return (
-    answer.ok &&
-    answer.op === 'show' &&
-    answer.log.some(({ commands }) => commands.some(({ result }) => !result.ok && result.reason === 'lent'))
+    response.ok &&
+    response.op === 'show' &&
+    response.log.some(({ commands }) => commands.some(({ result }) => !result.ok && result.reason === 'lent'))
   );
 }
 
@@ -170,14 +168,14 @@ function waitForReserves(site: TestSite, kiosks: readonly KioskId[], n: number):
   });
 }
 
-/** Records the state of all kiosks at the same slot. @returns how many tickets are left */
+/** Records the state of all kiosks at the same slot, and returns the number of remaining tickets. */
 async function showAll(site: TestSite): Promise<number> {
-  let left = 0;
+  let remaining = 0;
   await until(site, 'all kiosks show the same slot', async () => {
-    const asked = site.kiosks.all.map((kiosk) => site.requester.ask(`site-${kiosk}`, kiosk, { op: 'show' }, 0));
-    const shown = ((await Promise.all(asked)) as ShowAttempt[]).map(({ outcome }) => (outcome.kind === 'ok' ? outcome.answer : null));
-    left = shown[0]?.events.find(({ id }) => id === RESERVED.event)?.remaining ?? 0;
-    return shown.every((state) => state?.confirmed && state.applied === shown[0]?.applied);
+    const attempts = site.kiosks.all.map((kiosk) => site.requester.ask(`site-${kiosk}`, kiosk, { op: 'show' }, 0));
+    const states = ((await Promise.all(attempts)) as ShowAttempt[]).map(({ outcome }) => (outcome.kind === 'ok' ? outcome.answer : null));
+    remaining = states[0]?.events.find(({ id }) => id === RESERVE_EVENT.event)?.remaining ?? 0;
+    return states.every((state) => state?.confirmed && state.applied === states[0]?.applied);
   });
-  return left;
+  return remaining;
 }

@@ -26,20 +26,20 @@ export function isLinearizable<T>(reads: readonly Read<T>[], writes: readonly Wr
     })),
   ];
   const deadEnds = new Set<string>();
-  const go = (done: ReadonlySet<Operation>, written: number): boolean => {
+  const search = (done: ReadonlySet<Operation>, written: number): boolean => {
     if (done.size === operations.length) return true;
     const key = operations.map((operation) => (done.has(operation) ? 1 : 0)).join('');
     if (deadEnds.has(key)) return false;
-    const open = operations.filter((operation) => !done.has(operation));
-    const firstEnd = Math.min(...open.map(({ end }) => end));
-    for (const operation of open) {
+    const pending = operations.filter((operation) => !done.has(operation));
+    const firstEnd = Math.min(...pending.map(({ end }) => end));
+    for (const operation of pending) {
       const { start, position, holds } = operation;
       const fits = position === null ? holds(written) : position === written + 1;
       if (start > firstEnd || !fits) continue;
-      if (go(new Set(done).add(operation), position ?? written)) return true;
+      if (search(new Set(done).add(operation), position ?? written)) return true;
     }
     deadEnds.add(key);
     return false;
   };
-  return go(new Set(), 0);
+  return search(new Set(), 0);
 }
