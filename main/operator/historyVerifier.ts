@@ -121,7 +121,7 @@ export class HistoryVerifier {
   }
 
   get totals(): Totals {
-    const { tickets, sales, refundedTickets: returned, revenueCents: taken, refundedCents: givenBack } = this;
+    const { tickets, sales } = this;
     return {
       slots: this.slots,
       hash: this.hash,
@@ -131,9 +131,9 @@ export class HistoryVerifier {
         return { id, name, capacity, sold, remaining: event.remaining + countHeld(event), downward };
       }),
       sales,
-      returned,
-      taken,
-      givenBack,
+      returned: this.refundedTickets,
+      taken: this.revenueCents,
+      givenBack: this.refundedCents,
       currency: this.currency,
     };
   }

@@ -26,7 +26,7 @@ export async function refunds({ event }: RefundsRequest, tickets: Tickets): Prom
 
 async function findDue(cancelledEvents: readonly { readonly id: string }[], tickets: Tickets): Promise<Response> {
   const due: DueRefund[] = [];
-  const balances = new Map<string, { readonly payment: Paid; readonly worth: number; due: number }>();
+  const balances = new Map<string, { readonly payment: Paid; readonly saleValue: number; due: number }>();
   for (const { id } of cancelledEvents) {
     const matcher = new SaleMatcher({ status: 'live', event: tickets.eventIndex(id) });
     for (let next: number | null = tickets.sales.count; next !== null; await setImmediate()) {
@@ -41,22 +41,22 @@ async function findDue(cancelledEvents: readonly { readonly id: string }[], tick
         const used = items.some(({ states }) => states.includes('used'));
         due.push({ sale: sale.sale, event: id, tickets: numbers, used, total, payment: sale.payment.kind });
         const saleValue = sale.items.reduce((sum, { price, states }) => sum + price * states.filter((state) => state !== 'void').length, 0);
-        const before = balances.get(sale.sale)?.due ?? 0;
-        balances.set(sale.sale, { payment: sale.payment, worth: saleValue, due: before + total });
+        const previousDue = balances.get(sale.sale)?.due ?? 0;
+        balances.set(sale.sale, { payment: sale.payment, saleValue, due: previousDue + total });
       }
       next = page.next;
     }
   }
   const sum = (dueRefunds: readonly DueRefund[]) => dueRefunds.reduce((cents, { total }) => cents + total, 0);
-  const cashDue = ({ payment, worth: saleValue, due: dueCents }: NonNullable<ReturnType<typeof balances.get>>) =>
+  const cashDue = ({ payment, saleValue, due: dueCents }: NonNullable<ReturnType<typeof balances.get>>) =>
     computeRefund(payment, saleValue, saleValue - dueCents, tickets.locality!.currency).cash;
   return {
     ok: true,
     op: 'refunds',
     due: due.reverse().slice(0, LISTED_SALES_MAX),
     sales: due.length,
-    tickets: due.reduce((before, refund) => before + refund.tickets.length, 0),
+    tickets: due.reduce((count, refund) => count + refund.tickets.length, 0),
     total: sum(due),
-    cash: [...balances.values()].reduce((before, refund) => before + cashDue(refund), 0),
+    cash: [...balances.values()].reduce((cents, balance) => cents + cashDue(balance), 0),
   };
 }
