@@ -11,14 +11,14 @@ function sortKeys(value: unknown): unknown {
   const object = value as Record<string, unknown>;
   const sorted: Record<string, unknown> = {};
   for (const key of Object.keys(object).sort()) {
-    // An assignment would set the prototype.
+    // Assigning to `__proto__` would change the prototype instead of creating a property.
     if (key === '__proto__') Object.defineProperty(sorted, key, { value: sortKeys(object[key]), enumerable: true });
     else sorted[key] = sortKeys(object[key]);
   }
   return sorted;
 }
 
-/** SHA-256 in hexadecimal. */
+/** Returns the SHA-256 hash of a string in hexadecimal. */
 export function hashText(text: string): string {
   return hash('sha256', text);
 }

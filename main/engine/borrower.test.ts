@@ -79,7 +79,7 @@ it.each<[string, (rig: Rig) => unknown]>([
   ['it is written off', ({ office }) => office.writeOff(10)],
   ['keep is lowered', ({ office }) => office.change({ keep: 9 })],
   ['keep is raised', ({ office }) => office.change({ capacity: 200, keep: 11 })],
-  ['the pool has shrunk', ({ office }) => office.give(order('a', 70))],
+  ['the pool has shrunk', ({ office }) => office.execute(order('a', 70))],
 ])('replaces its reserve when %s', (_, arrange) => {
   const rig = new Rig();
   rig.connect();
@@ -91,7 +91,7 @@ it.each<[string, (rig: Rig) => unknown]>([
 });
 
 it.each<[string, (rig: Rig) => unknown]>([
-  ['it is recalled', ({ office }) => office.give(order('a', 95))],
+  ['it is recalled', ({ office }) => office.execute(order('a', 95))],
   ['the kiosk stops', (rig) => rig.step({ type: 'stopping' })],
   [
     'every category has a quota',

@@ -7,32 +7,32 @@ import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
 
 /** The id prefix and the clerk of the commands that a kiosk issues by itself. */
-const OWN = 'auto:';
-const CLERK = 'kiosk';
+const AUTO_ID_PREFIX = 'auto:';
+const AUTO_CLERK = 'kiosk';
 
 /** Reports whether a kiosk issued this command by itself. Such a command is not resumed after a restart, and no clerk is asked about it. */
 export function isAutomatic(command: Command): boolean {
-  return (command.requestId.startsWith(OWN) && command.clerk === CLERK) || 'offline' in command;
+  return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === AUTO_CLERK) || 'offline' in command;
 }
 
-type Contents<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
+type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
 
 /** How many numbers of each event a kiosk should hold. */
 type Shares = ReadonlyMap<string, number>;
 
 /**
- * Reports this kiosk's ledger, and keeps its reserve at the fair share. It has one rule: if the reserve is too small or too large, it
- * borrows a new one, and only then closes and settles the old one. Each step follows from the applied log and the ledger, so a restart
- * continues where the kiosk was.
+ * Reports this kiosk's ledger to the log, and keeps its reserve at the fair share. If the reserve is too small or too large, it borrows a
+ * new one, and only then closes and settles the old one. Each step follows from the applied log and the ledger, so the work resumes after a
+ * restart.
  */
 export class Borrower {
   reported: OwnReserve['reported'] = null;
-  /** The kiosk is about to stop, so it should hold nothing. */
+  /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
   /** The `lend`, `settle` or other command of its own that is in flight, and the fair shares when it was proposed. */
-  private asked: { readonly command: Command; readonly shares: string } | null = null;
+  private inFlight: { readonly command: Command; readonly shares: string } | null = null;
   /** The last reserve that this run has borrowed, and the fair shares at that time. */
-  private borrowed: { readonly reserve: string | null; readonly shares: string } | null = null;
+  private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
   private counter = 0;
   private readonly ledger: Ledger;
 
@@ -46,52 +46,52 @@ export class Borrower {
   /** Whether the log has everything that the ledger has, and this kiosk holds no reserve that it could return. */
   get hasReturnedAll(): boolean {
     const { ledger } = this;
-    const holds = this.held.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
-    return !holds && ledger.unreported().length === 0 && ledger.nextReports(1).length === 0;
+    const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
+    return !holdsReserve && ledger.unreported().length === 0 && ledger.nextReports(1).length === 0;
   }
 
   onApplied(command: Command, result: CommandResult): void {
-    if (command.requestId !== this.asked?.command.requestId) return;
-    const { shares } = this.asked;
-    this.asked = null;
+    if (command.requestId !== this.inFlight?.command.requestId) return;
+    const { shares } = this.inFlight;
+    this.inFlight = null;
     if (result.ok && result.op === 'lend') {
-      this.borrowed = { reserve: result.reserve, shares };
+      this.lastLoan = { reserve: result.reserve, shares };
       // This run proposed the command, so no earlier run can have seen its slot.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
     for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.ledger.skip(sale);
     const { reserve } = command;
-    const before = this.reported?.reserve === reserve ? this.reported : { sales: 0, notes: [] };
-    this.reported = { reserve, sales: before.sales + result.sales.length, notes: [...before.notes, ...result.notes] };
+    const previous = this.reported?.reserve === reserve ? this.reported : { sales: 0, notes: [] };
+    this.reported = { reserve, sales: previous.sales + result.sales.length, notes: [...previous.notes, ...result.notes] };
   }
 
-  /** A snapshot may have skipped the entry of the command. */
+  /** Abandons the command in flight, because the installed snapshot may have skipped its entry. */
   onInstalled(): void {
-    if (this.asked !== null) this.deps.tell({ type: 'withdraw', requestId: this.asked.command.requestId });
-    this.asked = null;
+    if (this.inFlight !== null) this.deps.enqueueInput({ type: 'withdraw', requestId: this.inFlight.command.requestId });
+    this.inFlight = null;
   }
 
   tick(): void {
-    const { replica, tickets, config, rules, tell } = this.deps;
+    const { replica, tickets, config, rules, enqueueInput } = this.deps;
     if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.ledger.length, this.writer.durable)) return;
     for (const command of this.isUpgraded ? this.ledger.nextReports(REPORTED_MAX) : [])
-      if (!replica.isSending(command.requestId)) tell({ type: 'propose', command });
-    if (this.asked !== null) return;
+      if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
+    if (this.inFlight !== null) return;
     const { shares } = this;
-    const contents = this.fromSiteFile() ?? this.next(shares);
-    if (contents === null) return;
+    const body = this.fromSiteFile() ?? this.next(shares);
+    if (body === null) return;
     this.counter += 1;
     const { kiosk } = config.self;
-    const requestId = `${OWN}k${kiosk}-${config.firstRound.toString(36)}:${this.counter}`;
-    const command = { ...contents, requestId, kiosk, clerk: CLERK, issued: tickets().applied, at: replica.clusterTime };
-    this.asked = { command, shares: [...shares].join() };
-    tell({ type: 'propose', command });
+    const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${this.counter}`;
+    const command = { ...body, requestId, kiosk, clerk: AUTO_CLERK, issued: tickets().applied, at: replica.clusterTime };
+    this.inFlight = { command, shares: [...shares].join() };
+    enqueueInput({ type: 'propose', command });
   }
 
-  /** What the site file says and the log does not know yet. */
-  private fromSiteFile(): Contents | null {
+  /** Returns a command that copies a revoked certificate or a `keep` setting from the site file into the log, or null. */
+  private fromSiteFile(): CommandBody | null {
     const { config, tickets, replica, now } = this.deps;
     const { reserves, inventory } = tickets();
     const stolen = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
@@ -102,55 +102,55 @@ export class Borrower {
   }
 
   /** Returns the next command; null for none, or if a record has to be durable first. */
-  private next(shares: Shares): Contents | null {
-    const { ledger, held } = this;
-    const newest = held.at(-1);
+  private next(shares: Shares): CommandBody | null {
+    const { ledger, heldReserves } = this;
+    const newest = heldReserves.at(-1);
     const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
-    const size = current === null ? 'small' : this.judgeSize(current, shares);
+    const size = current === null ? 'small' : this.classifySize(current, shares);
     // The old reserve is settled before another is borrowed, so a kiosk holds at most two. A lost one waits for the operator.
-    const old = held.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
-    if (old === undefined && size !== 'right' && this.isUpgraded) {
-      const wanted = [...shares].map(([event, n]) => ({ event, n: this.obtainable(event, n) })).filter(({ n }) => n > 0);
-      // After a loss the kiosk needs a `lend` of its own in the log, even an empty one.
-      if (wanted.length > 0 || ledger.mustResume) return this.lend(wanted);
+    const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
+    if (oldReserve === undefined && size !== 'right' && this.isUpgraded) {
+      const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
+      // After losing ledger records, the kiosk can resume only from a new `lend`, even an empty one.
+      if (requested.length > 0 || ledger.mustResume) return this.lend(requested);
     }
-    const unwanted = old ?? (size === 'large' ? current : null);
-    if (unwanted !== null && !ledger.isClosed(unwanted.id)) {
-      this.writer.write({ t: 'closed', reserve: unwanted.id });
+    const reserveToClose = oldReserve ?? (size === 'large' ? current : null);
+    if (reserveToClose !== null && !ledger.isClosed(reserveToClose.id)) {
+      this.writer.write({ t: 'closed', reserve: reserveToClose.id });
       return null;
     }
-    if (ledger.inUse && held.length === 0 && shares.size === 0 && this.hasReturnedAll) this.writer.write({ t: 'ended' });
+    if (ledger.inUse && heldReserves.length === 0 && shares.size === 0 && this.hasReturnedAll) this.writer.write({ t: 'ended' });
     return this.settle();
   }
 
-  private lend(wanted: { event: string; n: number }[]): Contents | null {
+  private lend(requested: { event: string; n: number }[]): CommandBody | null {
     const { config, tickets } = this.deps;
     const { kiosk, incarnation } = config.self;
     if (this.ledger.inUse)
-      return { op: 'lend', incarnation, certificate: config.certificate(), after: tickets().reserves.findNewest(kiosk), wanted };
+      return { op: 'lend', incarnation, certificate: config.certificate(), after: tickets().reserves.findNewest(kiosk), wanted: requested };
     this.writer.write({ t: 'begun', uid: config.uid });
     return null;
   }
 
   /** Returns the command that reports the oldest unreported sales or ends a closed reserve; null if there is nothing to do. */
-  private settle(): Contents | null {
-    const { ledger, held } = this;
-    // A sale needs the number of its shift.
+  private settle(): CommandBody | null {
+    const { ledger, heldReserves } = this;
+    // Shifts must be reported before their sales, because the log assigns the shift numbers.
     if (ledger.hasUnreportedOpening) return null;
     const unreported = ledger.unreported();
-    // The log may not show the reserve of an unreported sale: after a restart, or a recovery.
-    const reserve = unreported[0] === undefined ? held.find((one) => this.mayEnd(one))?.id : reserveOfSale(unreported[0].sale);
+    // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
+    const reserve = unreported[0] === undefined ? heldReserves.find((item) => this.mayEnd(item))?.id : reserveOfSale(unreported[0].sale);
     if (reserve === undefined) return null;
-    const all = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
-    const sales = all.slice(0, REPORTED_MAX).map((sale) => (sale.own ? sale : ledger.standalone(sale)));
-    const last = sales.length === all.length && held.some((one) => one.id === reserve && this.mayEnd(one));
+    const reserveSales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
+    const sales = reserveSales.slice(0, REPORTED_MAX).map((sale) => (sale.own ? sale : ledger.standalone(sale)));
+    const last = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayEnd(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last };
   }
 
   /** Reports whether the unsold numbers of a reserve may be returned. */
   private mayEnd({ id, state, certificate, items }: Reserve): boolean {
     const { config, rules } = this.deps;
-    // The next reserve under this certificate would be written off too, and so on until the pool is empty. So this one is not ended.
+    // Keep a stolen reserve while its certificate is in use. Otherwise each new one would be written off too, draining the pool.
     if (!this.ledger.isClosed(id) || (state === 'stolen' && certificate === config.certificate())) return false;
     return !this.ledger.isLost(id) || rules.mayEndLost(items.every(({ tickets }) => tickets.length === 0));
   }
@@ -159,18 +159,18 @@ export class Borrower {
    * A reserve is large if it has more than `keep` or than twice the fair share of an event. It is small if it has less than half of that
    * share, or less than `keep` although there is enough for all kiosks. See "An idle site writes nothing" in docs/reserves.md.
    */
-  private judgeSize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
-    const { ledger, borrowed } = this;
+  private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
+    const { ledger, lastLoan } = this;
     const unsold = (event: string) => ledger.unsold(reserve, event).length;
     const keep = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
     if (reserve.items.some(({ event }) => unsold(event) > Math.min(keep(event), 2 * (shares.get(event) ?? 0)))) return 'large';
     // The pool could not lend more when this was borrowed, and nothing has changed since.
-    if (borrowed?.reserve === reserve.id && borrowed.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
-    return [...shares].some(([event, n]) => unsold(event) < this.obtainable(event, n === keep(event) ? n : n / 2)) ? 'small' : 'right';
+    if (lastLoan?.reserve === reserve.id && lastLoan.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
+    return [...shares].some(([event, n]) => unsold(event) < this.countLendable(event, n === keep(event) ? n : n / 2)) ? 'small' : 'right';
   }
 
   /** Returns how many of `n` numbers the pool of an event can lend now. */
-  private obtainable(event: string, n: number): number {
+  private countLendable(event: string, n: number): number {
     return Math.min(n, this.deps.tickets().inventory.get(event)!.available);
   }
 
@@ -183,7 +183,7 @@ export class Borrower {
     return shares.size === 0 || mayHold() ? shares : new Map();
   }
 
-  private get held(): readonly Reserve[] {
+  private get heldReserves(): readonly Reserve[] {
     return this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
   }
 

@@ -1,4 +1,4 @@
-/** The adapter between Paxos and the shop: what the replica has to know about commands, and the shop's words for what it reports. */
+/** The adapter between Paxos and the ticket shop. It tells the replica how to treat commands, and translates its status for display. */
 
 import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
@@ -15,7 +15,7 @@ export const COMMAND_TRAITS = {
   cancels: cancelledBy,
   // Every kiosk has to learn of a cancel or a void at once, because a client may repeat the sale at any of them.
   notifiesOriginOnly: ({ op }) => op === 'buy',
-  // If the majority is alive after all, it has given those tickets to others.
+  // If the majority has survived after all, it may have sold the same tickets to other customers.
   discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
 } satisfies Partial<ReplicaConfig<Shop>>;
 

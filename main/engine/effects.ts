@@ -18,7 +18,7 @@ import type { EngineRules } from './rules';
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
     Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
-  /** From the site file. These count only until the site is bootstrapped. */
+  /** The events and the locality from the site file. They are ignored once the site is bootstrapped. */
   readonly events: readonly EventSpec[];
   readonly locality: Locality;
   /** A snapshot is taken after this many slots or commands, which bounds the work of a restart. */
@@ -56,7 +56,6 @@ export interface ReadEvent {
 /** The inputs that only the engine gives to the replica. */
 type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'withdraw-read' | 'suspend';
 
-/** Inputs of the engine. */
 export type Event =
   | Exclude<Input<Shop>, { readonly type: InternalInput | 'message' }>
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
@@ -95,14 +94,12 @@ export type Effect =
   /** Replace the fences on the disk after all earlier such writes, and report `fences-saved` once they are durable. */
   | { readonly type: 'save-fences'; readonly fences: FencesByKind }
   | { readonly type: 'send'; readonly to: KioskId; readonly message: Message }
-  /** The application has applied an entry. */
   | { readonly type: 'applied'; readonly entry: AppliedEntry }
-  /** The application was replaced by a snapshot from another kiosk. */
+  /** The application's state was replaced by a snapshot from another kiosk. */
   | { readonly type: 'installed'; readonly snapshot: Snapshot }
   | { readonly type: 'response'; readonly handle: number; readonly outcome: Outcome }
   /** If `confirmed`, the application has every entry that was chosen before the read began. */
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
-  /** Write a line to the log file. */
   | { readonly type: 'log'; readonly line: string }
   /** The engine has stopped by itself and will send nothing more. Clients wait until the event `halt`. */
   | { readonly type: 'stop'; readonly why: Stop };
@@ -132,18 +129,17 @@ export type Stop =
   /** The log holds commands that this version does not know. */
   | { readonly kind: 'too_old'; readonly version: number };
 
-/** What the engine shares with all of its parts. */
+/** The dependencies that the engine passes to each of its components. */
 export interface EngineDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
   readonly replica: Pick<Replica<Shop>, 'canPropose' | 'electing' | 'clusterTime' | 'view' | 'isSending' | 'fencedFrom'>;
   /** Returns the application. Installing a snapshot replaces that object, so do not keep it. */
   readonly tickets: () => Tickets;
-  /** Returns the time of the current step. */
   readonly now: () => Millis;
   /** Gives an input to the replica before the current step ends. */
-  readonly tell: (input: Input<Shop>) => void;
-  /** Like `tell`, for a client's command. The escrow sees it first, and may keep it from the replica. */
+  readonly enqueueInput: (input: Input<Shop>) => void;
+  /** Like `enqueueInput`, but for a client's command. The escrow sees it first and may intercept it. */
   readonly submit: (input: Extract<Input<Shop>, { type: 'propose' | 'withdraw' }>) => void;
   readonly emit: (effect: Effect) => void;
 }

@@ -26,10 +26,10 @@ import { ENGINE_RULES, type EngineRules } from './rules';
 import { SplitBrainGuard } from './splitBrainGuard';
 
 /** Records that are appended together. */
-interface Group {
+interface WriteBatch {
   readonly writes: Lsn[];
   readonly records: Extract<Effect, { type: 'append' }>['records'][number][];
-  /** They repeat what is still needed of the journal that the newest snapshot replaces. */
+  /** True if the records restate everything that is still needed from the journal below the newest snapshot. */
   readonly checkpoint: boolean;
 }
 
@@ -46,23 +46,22 @@ export class Engine {
   readonly guard: SplitBrainGuard;
   readonly escrow: Escrow;
   private readonly replica: Replica<Shop>;
-  /** The inputs for the replica's next step. */
   private readonly inputs: Input<Shop>[] = [];
   private application: Tickets;
   private effects: Effect[] = [];
   private started = false;
-  /** The replica and the escrow get no more events. */
+  /** Once this is set, the replica and the escrow get no more events. */
   private stopped = false;
-  /** Clients no longer wait. This implies `stopped`. */
+  /** Once this is set, all requests and reads fail at once. It implies `stopped`. */
   private halted = false;
   private now: Millis = 0;
   /** The append in progress, and those that wait for it. */
-  private appending: Group | null = null;
-  private waiting: Group[] = [];
-  /** Messages that wait for the disk. */
-  private held: Envelope<Shop>[] = [];
-  private durable: Lsn = 0;
-  /** The snapshot being saved. `installs`: it comes from another kiosk and will replace the application. */
+  private activeBatch: WriteBatch | null = null;
+  private queuedBatches: WriteBatch[] = [];
+  /** Messages that may be sent only once their journal records are durable. */
+  private heldMessages: Envelope<Shop>[] = [];
+  private durableLsn: Lsn = 0;
+  /** The snapshot being saved. If `installs` is true, it comes from another kiosk and will replace the application. */
   private saving: { readonly snapshot: Snapshot; readonly installs: boolean } | null = null;
   private toInstall: Snapshot | null = null;
   private snapshotSlot: Slot;
@@ -99,8 +98,8 @@ export class Engine {
       replica: this.replica,
       tickets: () => this.application,
       now: () => this.now,
-      tell: (input) => this.tell(input),
-      submit: (input) => this.stopped || this.escrow.intercepts(input) || this.tell(input),
+      enqueueInput: (input) => this.enqueueInput(input),
+      submit: (input) => this.stopped || this.escrow.intercepts(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
     this.requests = new PendingRequests(deps, this);
@@ -137,7 +136,7 @@ export class Engine {
     return effects;
   }
 
-  /** A sale in this kiosk's ledger or in the log; null for none. */
+  /** Returns a sale from this kiosk's ledger or from the log, or null if neither has it. */
   sale(id: string): SaleView | null {
     return this.escrow.ledger.view(id) ?? this.application.sale(id);
   }
@@ -149,7 +148,7 @@ export class Engine {
     return toShiftView(newShift(0, this.application.applied, opening, opening.action.float));
   }
 
-  /** The secret in the codes of such a sale's tickets; null if there is no such sale. */
+  /** Returns the secret in the ticket codes of a sale in the ledger or the log, or null if neither has the sale. */
   saleSecret(id: string): number | null {
     return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
   }
@@ -159,7 +158,6 @@ export class Engine {
     return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
   }
 
-  /** Reports whether the ledger has served this request. */
   wasServedOffline(id: RequestId): boolean {
     return this.escrow.ledger.has(id);
   }
@@ -174,12 +172,12 @@ export class Engine {
     return this.replica.clusterTime;
   }
 
-  /** Commands of this kiosk reach a serving leader. The view says so too, but this is cheap. */
+  /** Whether this kiosk reaches a serving leader. It equals `view().canPropose`, but is cheaper. */
   get selling(): boolean {
     return this.replica.canPropose;
   }
 
-  /** Why this kiosk sells nothing, apart from the network; null if it may sell. */
+  /** The reason, other than the network, why this kiosk must not sell; null if there is none. */
   get problem(): LocalizedMessage | null {
     return this.guard.problem;
   }
@@ -199,7 +197,6 @@ export class Engine {
     return this.replica.responseMs(kiosk);
   }
 
-  /** Reports whether a linked kiosk has stopped responding. */
   isSilent(kiosk: KioskId): boolean {
     return this.replica.isSilent(kiosk);
   }
@@ -209,7 +206,7 @@ export class Engine {
     return { ...view, pending: this.escrow.pending(view.pending) };
   }
 
-  /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
+  /** Returns the votes observed from a peer. The handshake sends them to that peer, so that it can detect data loss on its disk. */
   remembers(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
     return this.replica.observedVotes(kiosk);
   }
@@ -219,7 +216,7 @@ export class Engine {
     return this.replica.fencedFrom(identity);
   }
 
-  /** Handles the events that concern clients, who get a response even from a stopped engine, and passes on the others. */
+  /** Handles client events, which get a response even from a stopped engine, and dispatches all other events. */
   private handle(event: Event): void {
     if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.complete(event.command) });
     else if (event.type === 'read') this.reads.start(event);
@@ -233,10 +230,10 @@ export class Engine {
       case 'stopping':
         return;
       case 'appended':
-        this.tell(this.appended());
+        this.enqueueInput(this.onAppended());
         return;
       case 'saved':
-        this.inputs.push(...this.saved());
+        this.inputs.push(...this.onSnapshotSaved());
         return;
       case 'fence':
         this.fences.raise(event.kind, event.cause);
@@ -256,7 +253,7 @@ export class Engine {
         const { type, from, message } = event;
         this.compareVersions(message);
         if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer' && message.t !== 'addresses')
-          this.tell({ type, from, message });
+          this.enqueueInput({ type, from, message });
         return;
       }
       case 'slept':
@@ -267,14 +264,14 @@ export class Engine {
         this.guard.onLeave();
         break;
     }
-    this.tell(event);
+    this.enqueueInput(event);
   }
 
-  private tell(input: Input<Shop>): void {
+  private enqueueInput(input: Input<Shop>): void {
     if (!this.stopped) this.inputs.push(input);
   }
 
-  /** Lets the replica and the escrow take turns until neither has anything left to do. @param checkpoint see `drain` */
+  /** Steps the replica and the escrow alternately until both are idle. See `drain` for `checkpoint`. */
   private advance(checkpoint: boolean): void {
     this.replica.step(this.now, ...this.inputs.splice(0));
     this.drain(checkpoint);
@@ -314,18 +311,18 @@ export class Engine {
     this.guard.problem = failure ?? this.guard.problem;
   }
 
-  private appended(): Input<Shop> {
-    const { appending } = this;
-    invariant(appending !== null, 'an append ended that was never started');
-    this.appending = null;
-    this.durable = appending.writes.at(-1) ?? this.durable;
-    const held = this.held;
-    this.held = [];
-    for (const envelope of held) this.send(envelope);
-    return { type: 'durable', lsn: this.durable };
+  private onAppended(): Input<Shop> {
+    const { activeBatch } = this;
+    invariant(activeBatch !== null, 'an append ended that was never started');
+    this.activeBatch = null;
+    this.durableLsn = activeBatch.writes.at(-1) ?? this.durableLsn;
+    const envelopes = this.heldMessages;
+    this.heldMessages = [];
+    for (const envelope of envelopes) this.send(envelope);
+    return { type: 'durable', lsn: this.durableLsn };
   }
 
-  private saved(): readonly Input<Shop>[] {
+  private onSnapshotSaved(): readonly Input<Shop>[] {
     const { saving } = this;
     invariant(saving !== null, 'a snapshot was saved that was never started');
     this.saving = null;
@@ -370,7 +367,7 @@ export class Engine {
     this.save();
   }
 
-  /** A peer's log may already hold commands that this kiosk can't read. It would ignore the messages with them, and never catch up. */
+  /** Stops this kiosk if a peer's log needs a newer version. It would otherwise drop messages that it can't parse, and never catch up. */
   private compareVersions(message: Message): void {
     if (message.t !== 'ping' && message.t !== 'pong') return;
     const { version } = message.status;
@@ -396,27 +393,27 @@ export class Engine {
 
   private write(writes: Ready<Shop>['writes'], checkpoint: boolean): void {
     if (writes.length === 0 && !checkpoint) return;
-    let group = this.waiting.at(-1);
-    if (checkpoint || group === undefined || group.checkpoint) {
-      group = { writes: [], records: [], checkpoint };
-      this.waiting.push(group);
+    let batch = this.queuedBatches.at(-1);
+    if (checkpoint || batch === undefined || batch.checkpoint) {
+      batch = { writes: [], records: [], checkpoint };
+      this.queuedBatches.push(batch);
     }
     for (const { lsn, record } of writes) {
-      group.writes.push(lsn);
-      group.records.push(record);
+      batch.writes.push(lsn);
+      batch.records.push(record);
     }
   }
 
   private append(): void {
-    if (this.appending !== null) return;
-    const group = this.waiting.shift();
-    if (group === undefined) return;
-    this.appending = group;
-    this.effects.push({ type: 'append', records: group.records, checkpoint: group.checkpoint });
+    if (this.activeBatch !== null) return;
+    const batch = this.queuedBatches.shift();
+    if (batch === undefined) return;
+    this.activeBatch = batch;
+    this.effects.push({ type: 'append', records: batch.records, checkpoint: batch.checkpoint });
   }
 
   private send(envelope: Envelope<Shop>): void {
-    if (!this.rules.mayLeave(envelope.after, this.durable)) this.held.push(envelope);
+    if (!this.rules.mayLeave(envelope.after, this.durableLsn)) this.heldMessages.push(envelope);
     else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
   }
 
@@ -429,7 +426,7 @@ export class Engine {
     }
     const results = this.application.apply(slot, value);
     this.commandsSinceSnapshot += commandsIn(value).length;
-    const entry = new Applied(slot, ballot, value, results, this.application.lazyHash());
+    const entry = new LazyAppliedEntry(slot, ballot, value, results, this.application.lazyHash());
     this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     this.requests.onEntry(entry);
@@ -446,18 +443,18 @@ export class Engine {
     if (toInstall === null && (!due || application.applied === this.snapshotSlot)) return;
     this.commandsSinceSnapshot = 0;
     const snapshot = toInstall ?? application.snapshot();
-    // Never true, except in a test that breaks this rule.
-    const early = toInstall !== null && this.rules.mayInstall(false);
-    this.saving = { snapshot, installs: toInstall !== null && !early };
+    // This is true only in a mutation test that breaks the `mayInstall` rule.
+    const installsEarly = toInstall !== null && this.rules.mayInstall(false);
+    this.saving = { snapshot, installs: toInstall !== null && !installsEarly };
     this.effects.push({ type: 'save', snapshot });
-    if (!early) return;
+    if (!installsEarly) return;
     this.replica.step(this.now, this.install(snapshot));
     this.drain(false);
   }
 }
 
 /** An applied entry. Its hash is computed on first use. */
-class Applied implements AppliedEntry {
+class LazyAppliedEntry implements AppliedEntry {
   constructor(
     readonly slot: Slot,
     readonly ballot: Ballot,

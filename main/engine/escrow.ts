@@ -14,7 +14,7 @@ import { Recalls } from './recalls';
 import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
-/** What a kiosk has to know after a power cut to sell offline: its reserve and its membership, the prices, the clerks and their drawers. */
+/** The commands whose effects a kiosk needs for offline sales. Their commit index is journaled, so that they survive a power cut. */
 const NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
 
 /** This kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and each applied command. */
@@ -41,63 +41,57 @@ export class Escrow {
     this.borrower = new Borrower(deps, this.writer);
   }
 
-  /** Whether buys are sold from the reserve. */
   get offline(): boolean {
     return this.seller.offline;
   }
 
-  /** The log shows a reserve of this incarnation, which asks for none before it has a ledger. */
+  /** Whether the ledger has been lost: it is empty although the log shows a reserve, which is borrowed only after a ledger exists. */
   get lostLedger(): boolean {
     return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
 
   /** The reserve of this kiosk that waits for a write-off, because the ledger may lack some of its sales; null for none. */
   get lostReserve(): Reserve | null {
-    const held = this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
-    return held.find(({ id, state }) => state === 'open' && this.ledger.isLost(id)) ?? null;
+    const reserves = this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
+    return reserves.find(({ id, state }) => state === 'open' && this.ledger.isLost(id)) ?? null;
   }
 
-  /** Null if this kiosk has never asked for a reserve or worked offline. */
+  /** Returns the state of offline sales for display, or null if this kiosk has never borrowed a reserve or worked offline. */
   view(): OwnReserve | null {
     const { ledger, offline } = this;
     if (ledger.length === 0) return null;
     const unreported = ledger.unreported().map(({ sale }) => sale);
     const scans = ledger.unreportedCommands().filter(({ op }) => op === 'admit').length;
-    return { alone: offline, left: this.seller.left, unreported, scans, reported: this.borrower.reported };
+    return { alone: offline, left: this.seller.remainingByEvent, unreported, scans, reported: this.borrower.reported };
   }
 
-  /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
     return this.seller.findRefusal(command);
   }
 
-  /** Adds to a client's command what depends on the ledger. */
   complete(command: Command): Command {
     return this.seller.complete(command);
   }
 
-  /** Reports whether this kiosk owns a sale, and so can print it without the network. */
   owns(sale: string): boolean {
     return this.seller.owns(sale);
   }
 
-  /** Whether the log has everything that the ledger has, and this kiosk holds no reserve that it could return. */
   get hasReturnedAll(): boolean {
     return this.borrower.hasReturnedAll;
   }
 
-  /** Whether the holder of a reserve is known to run. */
   reaches(reserve: Reserve): boolean {
     return this.recalls.reaches(reserve);
   }
 
-  /** The clients' commands whose outcome is unknown. @param sent those that the replica knows of */
-  pending(sent: readonly Command[]): readonly Command[] {
-    const byId = new Map([...sent, ...this.recalls.pending].map((command) => [command.requestId, command]));
+  /** Returns the client commands with an unknown outcome: those pending at the replica, and those waiting for a recall. */
+  pending(replicaPending: readonly Command[]): readonly Command[] {
+    const byId = new Map([...replicaPending, ...this.recalls.pending].map((command) => [command.requestId, command]));
     return [...byId.values()].filter((command) => !isAutomatic(command) && !this.ledger.has(command.requestId));
   }
 
-  /** @returns true if the replica must not get this event */
+  /** Handles an event before the replica does. Returns true if the event must not be passed on. */
   intercepts(event: Event): boolean {
     if (event.type === 'propose') return this.seller.intercepts(event.command) || this.recalls.intercepts(event.command);
     if (event.type === 'withdraw') {
@@ -118,7 +112,7 @@ export class Escrow {
     if (result.ok || result.reason !== 'lent') this.seller.onResult(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    if (this.ledger.length > 0 && NEEDED_OFFLINE.has(command.op)) this.deps.tell({ type: 'save-commit-index' });
+    if (this.ledger.length > 0 && NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index' });
     this.isDue ||= !result.ok || result.op !== 'buy';
   }
 

@@ -68,7 +68,7 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
     expect(fences.isFenced).toBe(true);
   }
   log.commitIndex = 42;
-  // A kiosk that has missed the addition repeats the old news.
+  // A peer that has not yet seen the re-addition reports the old removal again.
   fences.raise('removed', { removedFrom: 30 });
   await flush();
   expect(fences.isFenced).toBe(false);

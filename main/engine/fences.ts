@@ -47,7 +47,6 @@ export class Fences {
     return fence?.liftedAt === undefined ? (fence?.reason ?? null) : null;
   }
 
-  /** These fences have reached the disk. */
   onSaved(fences: FencesByKind): void {
     this.durable = fences;
   }
@@ -56,9 +55,9 @@ export class Fences {
   raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
     if (this.wasAddedAgain(fence)) return;
     this.raisedAt.set(kind, this.deps.now());
-    const old = this.current[kind];
-    const isKnown = 'reason' in fence ? fence.reason.code === old?.reason?.code : fence.removedFrom <= (old?.removedFrom ?? -1);
-    if (!isKnown || old?.liftedAt !== undefined) this.save(kind, fence);
+    const previous = this.current[kind];
+    const isKnown = 'reason' in fence ? fence.reason.code === previous?.reason?.code : fence.removedFrom <= (previous?.removedFrom ?? -1);
+    if (!isKnown || previous?.liftedAt !== undefined) this.save(kind, fence);
   }
 
   /** Lifts the fences whose cause is gone. Call it while this kiosk reaches a serving leader. */
@@ -67,18 +66,18 @@ export class Fences {
       if (fence.liftedAt !== undefined || !this.isMember) continue;
       const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MS;
       if (isRecent && !this.wasAddedAgain(fence)) continue;
-      const { commitIndex, peers } = this.replica;
+      const { commitIndex, peers } = this.replicaView;
       this.save(kind, { ...fence, liftedAt: Math.max(commitIndex, ...peers.map((peer) => peer.commitIndex)) });
     }
   }
 
   /** A lifted fence still applies while the log is older than the lifting: during catch-up, or after a power cut. */
   private applies({ liftedAt }: Fence): boolean {
-    return liftedAt === undefined || this.replica.commitIndex < liftedAt;
+    return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
   }
 
   private wasAddedAgain({ removedFrom }: Fence): boolean {
-    return removedFrom !== undefined && this.replica.commitIndex >= removedFrom && this.isMember;
+    return removedFrom !== undefined && this.replicaView.commitIndex >= removedFrom && this.isMember;
   }
 
   private save(kind: FenceKind, fence: Fence): void {
@@ -86,7 +85,7 @@ export class Fences {
     this.deps.emit({ type: 'save-fences', fences: this.current });
   }
 
-  private get replica() {
+  private get replicaView() {
     return this.deps.replica.view(this.deps.now());
   }
 

@@ -7,10 +7,10 @@ import type { PendingRequests } from './pendingRequests';
 
 /** The one writer of the ledger. It holds back every response until the records before it are durable. One write runs at a time. */
 export class LedgerWriter {
-  /** Number of durable records. */
+  /** The number of ledger records that are on disk. */
   durable: number;
-  private writing = 0;
-  private waiting: LedgerRecord[] = [];
+  private writingCount = 0;
+  private queuedRecords: LedgerRecord[] = [];
   private responses: { readonly command: Command; readonly result: CommandResult; readonly after: number }[] = [];
 
   constructor(
@@ -24,31 +24,31 @@ export class LedgerWriter {
   write(record: LedgerRecord): void {
     if (this.ledger.length === 0 && record.t !== 'begun') this.write({ t: 'begun', uid: this.deps.config.uid });
     this.ledger.add(record);
-    this.waiting.push(record);
+    this.queuedRecords.push(record);
   }
 
   /** Responds to a command once everything written so far is durable. */
   respond(command: Command, result: CommandResult): void {
-    // If the disk hangs, the client must not hear "not sold".
+    // Mark it as in flight, so that a hanging disk leads to `timeout` and not to a false "not sold".
     this.requests.onInFlight(command.requestId);
     this.responses.push({ command, result: result.ok ? result : { ...result, offline: true }, after: this.ledger.length });
   }
 
   onRecorded(): void {
-    this.durable += this.writing;
-    this.writing = 0;
+    this.durable += this.writingCount;
+    this.writingCount = 0;
   }
 
-  /** Gives the responses that are due, and starts the next write. */
+  /** Sends the responses whose records are durable, and starts the next write. */
   flush(): void {
     const { rules, emit } = this.deps;
     while (this.responses.length > 0 && rules.mayAnswer(this.responses[0]!.after, this.durable)) {
       const { command, result } = this.responses.shift()!;
       this.requests.onLedgerResult(command, result);
     }
-    if (this.writing > 0 || this.waiting.length === 0) return;
-    emit({ type: 'record', records: this.waiting });
-    this.writing = this.waiting.length;
-    this.waiting = [];
+    if (this.writingCount > 0 || this.queuedRecords.length === 0) return;
+    emit({ type: 'record', records: this.queuedRecords });
+    this.writingCount = this.queuedRecords.length;
+    this.queuedRecords = [];
   }
 }

@@ -9,41 +9,39 @@ export const HELD_BACK_MS = 15_000;
 export const JUST_OPENED_MS = 10_000;
 
 /** When a log was in use, by the monotonic clock. */
-interface Use {
-  /** Since when the site sells from it; null if it does not yet. */
+interface LogUsage {
+  /** When the site started selling from this log; null if it has not started. */
   readonly openSince: number | null;
   /** When the site last sold from it before this run; null for never. */
   readonly soldAt: number | null;
 }
 
-interface Recovered {
+interface RecoveryInfo {
   readonly incarnation: Incarnation;
   readonly at: number;
 }
 
-/** Which log this kiosk has. */
-export interface OwnLog extends Use {
+export interface OwnLog extends LogUsage {
   readonly kiosk: KioskId;
   /** Oldest first, each with the previous members, including the recovered kiosk. */
-  readonly recoveries: readonly (Recovered & { readonly before: readonly KioskId[] })[];
+  readonly recoveries: readonly (RecoveryInfo & { readonly before: readonly KioskId[] })[];
 }
 
-interface OtherLog extends Use {
-  readonly recoveries: readonly Recovered[];
+interface OtherLog extends LogUsage {
+  readonly recoveries: readonly RecoveryInfo[];
   readonly heardAt: number;
 }
 
 /**
- * After a recovery a site may have two logs, if the majority was not lost after all. Kiosks with different logs refuse to link, and
- * so hear of each other. One side holds back until the other is gone. Both compare their recoveries and judge by the first one that
- * only one side has: a majority that has sold since then continues; one that has just returned holds back.
+ * Detects a split brain after a forced recovery. If the majority was not lost after all, the site has two logs. Kiosks with different logs
+ * refuse to link, but learn of each other in the handshake, and one side stops selling until the other is gone. The first recovery that
+ * only one side has decides which: a majority that has sold since then continues, and one that has only just returned stops.
  */
 export class OtherLogs {
-  private readonly heard = new Map<KioskId, OtherLog>();
+  private readonly peerLogs = new Map<KioskId, OtherLog>();
 
-  /** Records what a kiosk has just said about its log. */
-  hear(kiosk: KioskId, { openMs, soldMs, recoveries }: LogStatus, now: Millis): void {
-    this.heard.set(kiosk, {
+  record(kiosk: KioskId, { openMs, soldMs, recoveries }: LogStatus, now: Millis): void {
+    this.peerLogs.set(kiosk, {
       openSince: openMs === null ? null : now - openMs,
       soldAt: soldMs === null ? null : now - soldMs,
       recoveries: recoveries.map(({ incarnation, ms }) => ({ incarnation, at: now - ms })),
@@ -51,40 +49,41 @@ export class OtherLogs {
     });
   }
 
-  /** Returns why this kiosk has to hold back; null if it may sell. */
-  holdsBack(own: OwnLog, now: Millis): LocalizedMessage | null {
-    const stillAlive = own.recoveries.map((): KioskId[] => []);
+  /** Returns why this kiosk must stop selling, or null if it may sell. */
+  holdsBack(localLog: OwnLog, now: Millis): LocalizedMessage | null {
+    const survivors = localLog.recoveries.map((): KioskId[] => []);
     let reason: LocalizedMessage | null = null;
-    for (const { kiosk, other, fork, mine, theirs } of this.others(own, now)) {
-      if (mine !== undefined && theirs !== undefined) {
-        if (theirs.at < mine.at) reason = localized('recovered_twice', kiosk, own.kiosk);
-      } else if (mine !== undefined) {
-        if (mine.before.includes(kiosk) && usedSince(other, mine.at, other.heardAt)) stillAlive[fork]!.push(kiosk);
-      } else if (theirs !== undefined && !usedSince(own, theirs.at, now)) {
-        reason = localized('older_generation', kiosk, other.recoveries.length + 1, own.kiosk);
+    for (const { kiosk, other, fork, localRecovery, peerRecovery } of this.listForks(localLog, now)) {
+      if (localRecovery !== undefined && peerRecovery !== undefined) {
+        if (peerRecovery.at < localRecovery.at) reason = localized('recovered_twice', kiosk, localLog.kiosk);
+      } else if (localRecovery !== undefined) {
+        if (localRecovery.before.includes(kiosk) && usedSince(other, localRecovery.at, other.heardAt)) survivors[fork]!.push(kiosk);
+      } else if (peerRecovery !== undefined && !usedSince(localLog, peerRecovery.at, now)) {
+        reason = localized('older_generation', kiosk, other.recoveries.length + 1, localLog.kiosk);
       }
     }
-    const needless = own.recoveries.findIndex(({ before }, index) => 2 * stillAlive[index]!.length > before.length);
-    if (needless === -1) return reason;
-    return localized(
-      'recovery_was_needless',
-      stillAlive[needless]!.sort((a, b) => a - b),
-      own.kiosk,
-    );
+    const needlessIndex = localLog.recoveries.findIndex(({ before }, index) => 2 * survivors[index]!.length > before.length);
+    if (needlessIndex === -1) return reason;
+    const kiosks = survivors[needlessIndex]!.sort((a, b) => a - b);
+    return localized('recovery_was_needless', kiosks, localLog.kiosk);
   }
 
   /** Returns a message that names a kiosk at which the site continues in a newer generation; null if none is heard. */
-  successor(own: OwnLog, now: Millis): LocalizedMessage | null {
-    const found = this.others(own, now).find(({ mine, theirs }) => mine === undefined && theirs !== undefined);
-    return found === undefined ? null : localized('older_generation', found.kiosk, found.other.recoveries.length + 1, own.kiosk);
+  findSuccessor(localLog: OwnLog, now: Millis): LocalizedMessage | null {
+    const newerLog = this.listForks(localLog, now).find(
+      ({ localRecovery, peerRecovery }) => localRecovery === undefined && peerRecovery !== undefined,
+    );
+    return newerLog === undefined
+      ? null
+      : localized('older_generation', newerLog.kiosk, newerLog.other.recoveries.length + 1, localLog.kiosk);
   }
 
   /** The kiosks with another log, each with the first recovery that differs. */
-  private others(own: OwnLog, now: Millis) {
-    for (const [kiosk, { heardAt }] of this.heard) if (now - heardAt > HELD_BACK_MS) this.heard.delete(kiosk);
-    return [...this.heard].map(([kiosk, other]) => {
-      const fork = firstDifference(own.recoveries, other.recoveries);
-      return { kiosk, other, fork, mine: own.recoveries[fork], theirs: other.recoveries[fork] };
+  private listForks(localLog: OwnLog, now: Millis) {
+    for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > HELD_BACK_MS) this.peerLogs.delete(kiosk);
+    return [...this.peerLogs].map(([kiosk, other]) => {
+      const fork = firstDifference(localLog.recoveries, other.recoveries);
+      return { kiosk, other, fork, localRecovery: localLog.recoveries[fork], peerRecovery: other.recoveries[fork] };
     });
   }
 }
@@ -94,13 +93,13 @@ export function isOtherLog(a: LogStatus, b: LogStatus): boolean {
   return a.generation > 0 && b.generation > 0 && (a.generation !== b.generation || a.recovery !== b.recovery);
 }
 
-function firstDifference(a: readonly Recovered[], b: readonly Recovered[]): number {
+function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[]): number {
   const at = a.findIndex(({ incarnation }, index) => incarnation !== b[index]?.incarnation);
   return at === -1 ? a.length : at;
 }
 
 /** Whether a log was still in use after a recovery. One that was only just opened again does not count. */
-function usedSince({ openSince, soldAt }: Use, recovery: number, now: number): boolean {
+function usedSince({ openSince, soldAt }: LogUsage, recovery: number, now: number): boolean {
   if (soldAt !== null && soldAt > recovery) return true;
   return openSince !== null && (openSince < recovery || now - openSince >= JUST_OPENED_MS);
 }

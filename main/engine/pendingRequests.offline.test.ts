@@ -9,10 +9,10 @@ const BUY = buy('a', '1 match');
 function inFlight(soldOffline: boolean) {
   const office = new Office();
   office.sellOffline('a', '1 match');
-  const { world, requests, start } = makeRequests({ soldOffline });
+  const { fakeEngine, requests, start } = makeRequests({ soldOffline });
   const outcome = start(BUY, 5_000);
   requests.onInFlight('a');
-  return { requests, outcome, world, start, fromLedger: office.ledger.knownResult(BUY)!, fromLog: office.give(BUY)! };
+  return { requests, outcome, fakeEngine, start, fromLedger: office.ledger.knownResult(BUY)!, fromLog: office.execute(BUY)! };
 }
 
 it('an offline sale is answered by the ledger, even if the try that was given up is applied first', async () => {
@@ -30,17 +30,17 @@ it('an offline sale has an unknown outcome if the disk fails after that try was 
 });
 
 it("another request with the same id does not get the ledger's answer to the first", async () => {
-  const { requests, world, start, fromLedger } = inFlight(true);
+  const { requests, fakeEngine, start, fromLedger } = inFlight(true);
   const other = start(buy('a', '2 match'), 5_000);
   requests.onLedgerResult(BUY, fromLedger);
-  expect(world.proposed).toHaveLength(3);
+  expect(fakeEngine.proposed).toHaveLength(3);
   requests.fail();
   expect(await other).toEqual({ kind: 'timeout' });
 });
 
 it('a request that has recalled reserves stays in flight', async () => {
   const { requests, outcome } = inFlight(false);
-  requests.onBatch([BUY], [new Office().give(buy('a', '95 match'))!], 4);
+  requests.onBatch([BUY], [new Office().execute(buy('a', '95 match'))!], 4);
   requests.fail();
   expect(await outcome).toEqual({ kind: 'timeout' });
 });

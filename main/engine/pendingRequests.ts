@@ -13,7 +13,7 @@ export const NO_MAJORITY_MS = 900;
 interface PendingRequest {
   readonly handle: number;
   readonly command: Command;
-  /** No earlier request with this id is known here. */
+  /** True if no earlier request with this id is waiting or in flight at this kiosk. */
   readonly first: boolean;
   readonly startedAt: Millis;
   readonly deadlineAt: Millis;
@@ -93,12 +93,12 @@ export class PendingRequests {
     this.deps.submit({ type: 'propose', command });
   }
 
-  /** The command has left this kiosk, or has entered its journal or ledger. */
+  /** Records that a command has left this kiosk, or has entered its journal or ledger. */
   onInFlight(id: RequestId): void {
     for (const { command } of this.byId.get(id) ?? []) this.inFlight.set(id, command);
   }
 
-  /** The ledger has a durable result for this command. */
+  /** Responds with a result that the ledger has made durable. */
   onLedgerResult(command: Command, result: CommandResult): void {
     this.inFlight.delete(command.requestId);
     for (const request of this.byId.get(command.requestId) ?? []) {
@@ -117,7 +117,6 @@ export class PendingRequests {
     if (value.kind === 'configuration') this.onApplied(value.command, slot, true);
   }
 
-  /** The commands of a slot were applied with these results. */
   onBatch(commands: readonly Command[], results: readonly CommandResult[], slot: Slot): void {
     // In a batch that has only buys, no command can have cancelled another.
     const areCurrent = commands.every(({ op }) => op === 'buy');
@@ -129,9 +128,9 @@ export class PendingRequests {
   }
 
   /**
-   * A command was applied.
+   * Completes the requests that an applied command decides.
    * @param configuration whether its entry is a new configuration
-   * @param current its result, if nothing can have changed that since
+   * @param current its result, if no later command in the batch can have changed it
    */
   onApplied(command: Command, slot: Slot, configuration: boolean, current?: CommandResult): void {
     this.complete(command.requestId, command, slot, configuration, current);
@@ -152,8 +151,8 @@ export class PendingRequests {
    */
   onChanged(inForce: boolean, leader: KioskId | null): void {
     for (const request of this.chosenChanges) {
-      const { slot, leader: wanted } = request.chosen!;
-      const isDone = wanted === null ? inForce : wanted === leader;
+      const { slot, leader: targetLeader } = request.chosen!;
+      const isDone = targetLeader === null ? inForce : targetLeader === leader;
       if (isDone) this.respond(request, { kind: 'applied', result: { ok: true, op: 'change', slot }, slot, own: true });
     }
   }
@@ -227,7 +226,7 @@ export class PendingRequests {
   }
 
   private *all(): Generator<PendingRequest> {
-    for (const same of this.byId.values()) yield* same;
+    for (const requests of this.byId.values()) yield* requests;
   }
 
   private respond(request: PendingRequest, outcome: Outcome): void {
@@ -250,6 +249,6 @@ function wasNotExecuted(result: CommandResult | null): boolean {
 }
 
 /** Reports whether the applied command is this request, and not one with the same id from an earlier run or another kiosk. */
-function isSameAttempt(given: Command, applied: Command): boolean {
-  return given.kiosk === applied.kiosk && given.at === applied.at && given.issued === applied.issued;
+function isSameAttempt(submitted: Command, applied: Command): boolean {
+  return submitted.kiosk === applied.kiosk && submitted.at === applied.at && submitted.issued === applied.issued;
 }

@@ -24,7 +24,7 @@ export class Reads {
 
   start({ id, timeoutMs }: ReadEvent): void {
     this.waiting.set(id, { startedAt: this.deps.now(), timeoutMs, index: null });
-    this.deps.tell({ type: 'read', id });
+    this.deps.enqueueInput({ type: 'read', id });
   }
 
   onReadIndex(id: RequestId, index: Slot): void {
@@ -32,7 +32,6 @@ export class Reads {
     if (read !== undefined) read.index = index;
   }
 
-  /** Confirms the reads whose index is applied. */
   onApplied(applied: Slot): void {
     if (this.waiting.size === 0) return;
     for (const [id, { index }] of this.waiting) {
@@ -42,13 +41,13 @@ export class Reads {
     }
   }
 
-  /** Ends the reads that have waited too long. @param online whether this kiosk may sell and reaches a leader */
+  /** Ends the reads that have timed out. The timeout is shorter while this kiosk is not `online`. */
   tick(online: boolean): void {
     const now = this.deps.now();
     if (online || this.currentAt === null) this.currentAt = now;
     for (const [id, { startedAt, timeoutMs }] of this.waiting) {
       if (now - startedAt < (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) continue;
-      this.deps.tell({ type: 'withdraw-read', id });
+      this.deps.enqueueInput({ type: 'withdraw-read', id });
       this.respond(id, false);
     }
   }

@@ -5,18 +5,18 @@ import { command, order, Rig } from './testing/rig';
 const retries = (rig: Rig) => rig.proposed.filter(({ op }) => op === 'buy');
 
 /** Only the reserve has tickets left, and request `a` has recalled it. */
-function recalling(): Rig {
+function startRecall(): Rig {
   const rig = new Rig();
-  rig.office.give(order('rest', 90));
-  rig.ask(order('a'));
+  rig.office.execute(order('rest', 90));
+  rig.propose(order('a'));
   rig.apply(order('a'));
   return rig;
 }
 
 it('keeps a request in flight, also after its client has left, and tries again when the reserve is back', () => {
-  const rig = recalling();
+  const rig = startRecall();
   expect([rig.inFlight, rig.effects]).toEqual([['a'], []]);
-  expect(rig.ask(order('a'))).toBe(true);
+  expect(rig.propose(order('a'))).toBe(true);
   rig.step({ type: 'withdraw', requestId: 'a' });
   expect(rig.escrow.pending([])).toEqual([order('a')]);
   rig.office.settle();
@@ -25,7 +25,7 @@ it('keeps a request in flight, also after its client has left, and tries again w
 });
 
 it('does not try again what was sold offline meanwhile', () => {
-  const rig = recalling();
+  const rig = startRecall();
   rig.wait(500);
   expect(rig.records).toMatchObject([{ sale: { requestId: 'a', gaveUp: true } }]);
   rig.connect();
@@ -33,14 +33,14 @@ it('does not try again what was sold offline meanwhile', () => {
 });
 
 it('does not try again what was cancelled meanwhile', () => {
-  const rig = recalling();
+  const rig = startRecall();
   rig.apply(command('x', { op: 'cancel', target: 'a' }));
   rig.connect();
   expect(retries(rig)).toEqual([]);
 });
 
 it('gives up the reserve of a running kiosk only after ten seconds with a leader', () => {
-  const rig = recalling();
+  const rig = startRecall();
   rig.guard.maySellOffline = false;
   rig.wait(60_000);
   rig.connect();

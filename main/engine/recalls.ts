@@ -10,7 +10,7 @@ import type { PendingRequests } from './pendingRequests';
 /** A command waits this long for the reserve of a kiosk that is not reached. */
 const RECALL_MS = 1_000;
 /** The longest wait for a kiosk that is reached but does not settle, for example because its disk hangs. */
-const PATIENCE_MS = 10_000;
+const SETTLE_TIMEOUT_MS = 10_000;
 
 interface Recall {
   /** The last attempt. */
@@ -20,13 +20,13 @@ interface Recall {
   awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
 }
 
-/** Tries this kiosk's commands again after the result `lent`, until the log has a final result. */
+/** Retries the commands that were refused as `lent`, meaning that their tickets are in reserves, until the log has a final result. */
 export class Recalls {
   /** The pending commands that may get that result, and whether they have left this kiosk. */
-  private readonly asked = new Map<RequestId, { readonly command: Recalling; inFlight: boolean }>();
+  private readonly tracked = new Map<RequestId, { readonly command: Recalling; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
-  /** Reserves that did not come back within PATIENCE_MS. The next customers do not wait that long again. */
-  private readonly stuck = new Set<string>();
+  /** Reserves that did not come back within SETTLE_TIMEOUT_MS. The next customers do not wait that long again. */
+  private readonly stuckReserves = new Set<string>();
 
   constructor(
     private readonly deps: EngineDeps,
@@ -39,31 +39,30 @@ export class Recalls {
     }
   }
 
-  /** The commands whose outcome depends on a recall. */
   get pending(): readonly Command[] {
     return [...this.recalls.values()].map(({ command }) => command);
   }
 
-  /** Sees a client's command. Returns true if the replica must not get it, because it is already being retried. */
+  /** Tracks a client's command. Returns true if it is already being retried, and so must not be passed to the replica. */
   intercepts(command: Command): boolean {
-    if (mayRecall(command) && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, inFlight: false });
+    if (mayRecall(command) && !this.tracked.has(command.requestId)) this.tracked.set(command.requestId, { command, inFlight: false });
     return this.recalls.has(command.requestId);
   }
 
   isInFlight(id: RequestId): boolean {
-    return this.asked.get(id)?.inFlight === true;
+    return this.tracked.get(id)?.inFlight === true;
   }
 
   onInFlight(id: RequestId): void {
-    const asked = this.asked.get(id);
-    if (asked !== undefined) asked.inFlight = true;
+    const entry = this.tracked.get(id);
+    if (entry !== undefined) entry.inFlight = true;
   }
 
-  /** A command that has left this kiosk may still complete, as its client was told. */
+  /** Forgets a withdrawn command, unless it is in flight. Its client was then told that it may still take effect. */
   onWithdrawn(id: RequestId): void {
     const recall = this.recalls.get(id);
     if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };
-    else if (this.asked.get(id)?.inFlight === false) this.asked.delete(id);
+    else if (this.tracked.get(id)?.inFlight === false) this.tracked.delete(id);
   }
 
   onApplied({ requestId }: Command, result: CommandResult): void {
@@ -71,10 +70,10 @@ export class Recalls {
     else this.forget(requestId);
   }
 
-  /** A snapshot may have skipped any result. */
+  /** Rechecks all tracked commands, because the installed snapshot may have skipped their results. */
   onInstalled(): void {
     const tickets = this.deps.tickets();
-    for (const [id, { command, inFlight }] of this.asked) {
+    for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.knownResult(command) !== null) this.forget(id);
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
@@ -100,42 +99,42 @@ export class Recalls {
     if (!tickets().isMember(incarnation)) return false;
     if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.isLost(id);
     const peers = replica.view(now()).peers.filter(({ reached }) => reached);
-    const direct = peers.find((peer) => peer.kiosk === kiosk);
-    return direct === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : direct.incarnation === incarnation;
+    const directPeer = peers.find((peer) => peer.kiosk === kiosk);
+    return directPeer === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : directPeer.incarnation === incarnation;
   }
 
   private waitFor(id: RequestId, reserves: readonly string[]): void {
-    const command = this.asked.get(id)?.command;
+    const command = this.tracked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // The result may be that of another kiosk's attempt. From here on this one may take effect, too.
+    // The result may belong to another kiosk's attempt. This attempt will now be retried, so it counts as in flight.
     this.onInFlight(id);
     this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
   }
 
   private retryIfDue(recall: Recall): void {
-    const { tickets, now, tell } = this.deps;
+    const { tickets, now, enqueueInput } = this.deps;
     const { awaited, command, startedAt } = recall;
     if (awaited === null) return;
     const missing = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
-    const waited = now() - startedAt;
-    if (waited >= PATIENCE_MS) for (const { id } of missing) this.stuck.add(id);
-    const away = missing.filter((reserve) => this.stuck.has(reserve.id) || !this.reaches(reserve));
+    const waitedMs = now() - startedAt;
+    if (waitedMs >= SETTLE_TIMEOUT_MS) for (const { id } of missing) this.stuckReserves.add(id);
+    const unreachable = missing.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.reaches(reserve));
     const someAreBack = missing.length === 0 || missing.length < awaited.reserves.length;
-    const noMoreWillCome = away.length === missing.length;
+    const noMoreWillCome = unreachable.length === missing.length;
     const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_MS;
     if (!isDue) return;
-    const without = waited >= RECALL_MS ? away : [];
+    const without = waitedMs >= RECALL_MS ? unreachable : [];
     // With the same `at`, the leader would drop it as a copy of the last attempt.
     recall.command = { ...command, at: command.at + 1, without: without.map(({ id }) => id) };
     recall.awaited = null;
-    tell({ type: 'withdraw', requestId: command.requestId });
-    tell({ type: 'propose', command: recall.command });
+    enqueueInput({ type: 'withdraw', requestId: command.requestId });
+    enqueueInput({ type: 'propose', command: recall.command });
   }
 
   private forget(id: RequestId): void {
-    this.asked.delete(id);
+    this.tracked.delete(id);
     this.recalls.delete(id);
   }
 }

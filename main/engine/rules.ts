@@ -6,13 +6,13 @@ import { type Lsn, RULES, type Rules } from '../paxos';
 export interface EngineRules extends Rules {
   /** Whether a message that depends on all records up to `after` may leave: only once they are durable. */
   mayLeave(after: Lsn, durable: Lsn): boolean;
-  /** Whether the application may go on from another kiosk's snapshot: only once that is on the disk. */
+  /** Whether the application may be restored from another kiosk's snapshot: only once that snapshot is on disk. */
   mayInstall(saved: boolean): boolean;
-  /** Whether a client may hear of the ledger's records up to `after`: only once they are durable. */
+  /** Whether a response may reveal the ledger's records up to `after`: only once they are durable. */
   mayAnswer(after: number, durable: number): boolean;
   /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
-  /** Whether a kiosk may end a reserve of which its ledger may lack sales: only if no numbers are left that this would free. */
+  /** Whether a kiosk may settle a reserve although its ledger may have lost sales: only if that frees no numbers. */
   mayEndLost(isEmpty: boolean): boolean;
   /** Whether a kiosk may claim the tickets of a sale in its ledger: only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;

@@ -46,7 +46,7 @@ describe('an offline kiosk', () => {
     ['its client has given up', (rig) => rig.step({ type: 'withdraw', requestId: 'a' })],
   ])('does not sell a request that %s', (_, arrange) => {
     const rig = new Rig();
-    rig.ask(order('a'));
+    rig.propose(order('a'));
     arrange(rig);
     rig.wait(500);
     expect(rig.records).toEqual([]);
@@ -60,7 +60,7 @@ describe('an offline kiosk', () => {
 
   it('records whether the request was already in flight', () => {
     const rig = new Rig();
-    rig.ask(order('a'));
+    rig.propose(order('a'));
     rig.escrow.onInFlight('a');
     rig.sell('b');
     expect(rig.escrow.ledger.unreported().map(({ gaveUp }) => gaveUp)).toEqual([true, undefined]);
@@ -72,24 +72,25 @@ describe('an unreported sale', () => {
     const print = (id: string) => command(id, { op: 'print', sale: '3.1001', tickets: [{ event: 'match', number: 1 }] });
     const rig = new Rig();
     rig.sell('a');
-    rig.ask(print('first'));
+    rig.propose(print('first'));
     rig.sync();
     rig.connect();
     rig.apply();
     rig.sync();
     rig.apply();
-    rig.ask(print('second'));
+    rig.propose(print('second'));
     rig.sync();
     expect(rig.results.slice(1)).toMatchObject([{ copies: [0] }, { copies: [1] }]);
-    for (const offline of ['first', 'second']) rig.apply(rig.proposed.find((one) => 'offline' in one && one.offline === offline)!);
+    for (const offline of ['first', 'second'])
+      rig.apply(rig.proposed.find((candidate) => 'offline' in candidate && candidate.offline === offline)!);
     expect(rig.office.tickets.sale('3.1001')!.items[0]!.printed).toEqual([2]);
-    expect(rig.ask(print('third'))).toBe(false);
+    expect(rig.propose(print('third'))).toBe(false);
   });
 
   it('is not cancelled offline', () => {
     const rig = new Rig();
     rig.sell('a');
-    expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
+    expect(rig.propose(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
     expect(rig.results[1]).toMatchObject({ said: { code: 'sold_alone' } });
   });
 
@@ -101,7 +102,7 @@ describe('an unreported sale', () => {
     const rig = new Rig();
     rig.sell('a');
     rig.connect();
-    expect(rig.ask(command('x', contents))).toBe(true);
+    expect(rig.propose(command('x', contents))).toBe(true);
     rig.apply();
     rig.sync();
     rig.apply();
@@ -112,11 +113,11 @@ describe('an unreported sale', () => {
 it("a cancel of an offline sale does not hit another kiosk's sale with the same request id", () => {
   const rig = new Rig();
   rig.sell('a');
-  rig.office.give({ ...order('a'), kiosk: 2 });
+  rig.office.execute({ ...order('a'), kiosk: 2 });
   rig.connect();
   rig.apply();
   rig.sync();
   rig.apply();
-  expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
+  expect(rig.propose(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
   expect(rig.results[1]).toMatchObject({ said: { code: 'sold_alone' } });
 });

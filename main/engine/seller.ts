@@ -23,8 +23,7 @@ const OFFLINE_MS = 500;
 /** A kiosk that reaches a majority waits this long for the election. */
 const ELECTION_MS = 1_000;
 
-/** A client's command, and when it came. */
-interface Waiting<C = Command> {
+interface TimedCommand<C = Command> {
   readonly command: C;
   readonly since: Millis;
 }
@@ -35,16 +34,16 @@ interface Waiting<C = Command> {
  */
 export class Seller {
   /** The commands that were passed on to the replica, and that the ledger can serve instead. */
-  private readonly proposed = new Map<RequestId, Waiting<BuyCommand | OfflineCommand>>();
+  private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
   /** The commands that the replica has not seen, because they concern the ledger. */
-  private held: Waiting[] = [];
-  /** When a leader was last reached, or this run began. */
-  private ledAt: Millis | null = null;
-  /** If this machine's clock was wrong then: the site's time minus the monotonic clock. */
+  private deferred: TimedCommand[] = [];
+  /** When a leader was last reached, or else when this run began. */
+  private leaderSeenAt: Millis | null = null;
+  /** The site's time minus the monotonic clock at `leaderSeenAt`, or null if the local wall clock was correct. */
   private epoch: number | null = null;
   private readonly ledger: Ledger;
   /** Requests that were open when this run began. An earlier run may have responded to them, so they are never sold offline. */
-  private readonly inherited: ReadonlySet<RequestId>;
+  private readonly inheritedRequests: ReadonlySet<RequestId>;
 
   constructor(
     private readonly deps: EngineDeps,
@@ -55,7 +54,7 @@ export class Seller {
     private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = writer.ledger;
-    this.inherited = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
+    this.inheritedRequests = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
   }
 
   /** The reserve that this kiosk may sell from: its newest, if that is open in its log and not closed in its ledger. */
@@ -73,7 +72,7 @@ export class Seller {
   }
 
   /** How many tickets of each event in the reserve can be sold offline. */
-  get left(): OwnReserve['left'] {
+  get remainingByEvent(): OwnReserve['left'] {
     const { reserve, ledger } = this;
     return (reserve?.items ?? []).map(({ event }) => {
       const { open, sellsOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
@@ -98,7 +97,7 @@ export class Seller {
     return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
   }
 
-  /** Adds to a client's command what depends on the ledger: whether this kiosk owns the sale, and a shift that was opened offline. */
+  /** Fills in the fields of a command that depend on the ledger: the owner of the sale, and a shift that was opened offline. */
   complete(command: Command): Command {
     const { ledger, deps } = this;
     const tickets = deps.tickets();
@@ -120,46 +119,44 @@ export class Seller {
     }
   }
 
-  /** Sees a client's command. Returns true if the replica must not get it now. */
+  /** Tracks a client's command. Returns true if it depends on the ledger, and so must not be passed to the replica yet. */
   intercepts(command: Command): boolean {
     if ('offline' in command) return false;
     const since = this.deps.now();
-    const isHeld = this.ledger.length > 0 && this.concernsLedger(command);
-    if (isHeld) this.held.push({ command, since });
+    const isDeferred = this.ledger.length > 0 && this.concernsLedger(command);
+    if (isDeferred) this.deferred.push({ command, since });
     else if ((command.op === 'buy' || worksOffline(command)) && !this.proposed.has(command.requestId))
       this.proposed.set(command.requestId, { command, since });
-    return isHeld;
+    return isDeferred;
   }
 
-  /** No client waits for this request any more. */
   onWithdrawn(id: RequestId): void {
     this.proposed.delete(id);
-    this.held = this.held.filter(({ command }) => command.requestId !== id);
+    this.deferred = this.deferred.filter(({ command }) => command.requestId !== id);
   }
 
-  /** The log has a final result for this request. */
   onResult(id: RequestId): void {
     this.proposed.delete(id);
   }
 
-  /** A snapshot may hold the result of any request. */
+  /** Forgets the commands whose results are in the installed snapshot. */
   onInstalled(): void {
     for (const [id, { command }] of this.proposed) if (this.deps.tickets().knownResult(command) !== null) this.proposed.delete(id);
   }
 
-  /** Runs after every step. */
+  /** Serves the waiting commands that are due. It runs after every step. */
   tick(): void {
     const { replica, config, now } = this.deps;
     const { canPropose } = replica;
-    this.ledAt ??= now();
+    this.leaderSeenAt ??= now();
     if (canPropose) {
-      this.ledAt = now();
+      this.leaderSeenAt = now();
       this.epoch = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
-      // Nobody would notice the loss of the fence's own file, but the ledger has a counter.
+      // Close the reserve in the ledger too. A lost fence file would go unnoticed, but lost ledger records are detected by their counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
-    for (const waiting of this.held.splice(0)) if (!this.handle(waiting)) this.held.push(waiting);
+    for (const waiting of this.deferred.splice(0)) if (!this.handle(waiting)) this.deferred.push(waiting);
     if (canPropose) return;
     for (const [id, waiting] of this.proposed) if (this.serveIfDue(waiting)) this.proposed.delete(id);
   }
@@ -172,7 +169,7 @@ export class Seller {
   }
 
   private get leaderlessMs(): Millis {
-    return this.ledAt === null ? 0 : this.deps.now() - this.ledAt;
+    return this.leaderSeenAt === null ? 0 : this.deps.now() - this.leaderSeenAt;
   }
 
   /** The site's time in ms since 1970, as well as this kiosk knows it. */
@@ -187,7 +184,7 @@ export class Seller {
     return this.awaitsReport(command) || (command.op === 'cancel' && this.refuseCancel(command) !== null);
   }
 
-  /** Reports whether the log must not get a command until it has what the ledger knows. */
+  /** Reports whether a command must wait until related offline work has been reported to the log. */
   private awaitsReport(command: Command): boolean {
     const { ledger } = this;
     switch (command.op) {
@@ -206,10 +203,10 @@ export class Seller {
   }
 
   /** Serves a held command, or passes it on. Returns false if it has to wait. */
-  private handle(waiting: Waiting): boolean {
+  private handle(waiting: TimedCommand): boolean {
     const { command, since } = waiting;
-    const known = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
-    if (known !== null) this.writer.respond(command, known);
+    const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
+    if (result !== null) this.writer.respond(command, result);
     else if (worksOffline(command) && this.ledger.decides(command)) this.execute(command);
     else if (this.awaitsReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
     else this.deps.submit({ type: 'propose', command: this.complete(command) });
@@ -217,7 +214,7 @@ export class Seller {
   }
 
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
-  private serveIfDue({ command, since }: Waiting<BuyCommand | OfflineCommand>): boolean {
+  private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
     if (Math.max(this.leaderlessMs, now() - since) < OFFLINE_MS || !this.isCutOff) return false;
     // It may have been cancelled.
@@ -231,7 +228,7 @@ export class Seller {
   private sell(command: BuyCommand): boolean {
     const { requestId } = command;
     const { reserve } = this;
-    if (reserve === null || this.inherited.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
+    if (reserve === null || this.inheritedRequests.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
     const record = this.ledger.planSale(command, reserve, this.time);
     if ('ok' in record) return false;
     // If the attempt through the log has left this kiosk and is chosen after all, `settle` cancels it.
@@ -247,15 +244,15 @@ export class Seller {
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
   }
 
-  /** Lets the ledger decide a command. */
+  /** Executes a command against the ledger instead of the log. */
   private execute(command: OfflineCommand): void {
     const { ledger, deps } = this;
-    const sold = command.op === 'print' ? (ledger.unreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
-    if (command.op === 'print' && sold !== null && this.requests.isBeingCancelled(sold.requestId)) {
+    const sale = command.op === 'print' ? (ledger.unreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
+    if (command.op === 'print' && sale !== null && this.requests.isBeingCancelled(sale.requestId)) {
       this.finish(command, refused('print', 'cancelled', messageFields('being_cancelled', command.sale)));
       return;
     }
-    // Two scans of one ticket must not refuse each other, so one whose client still waits does not count. It is served next.
+    // Ignore scans whose clients are still waiting, or two scans of one ticket would refuse each other. They are served next.
     const isEarlier = ({ op, requestId }: Command) => requestId !== command.requestId && (op !== 'admit' || !this.proposed.has(requestId));
     const isOpen = (other: Command) => !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isOpen(other));
@@ -265,20 +262,20 @@ export class Seller {
 
   /** Abandons the attempt through the log, and responds with a refusal, or with the result of a record once that is durable. */
   private finish(command: Command, outcome: LedgerRecord | Refused): void {
-    this.deps.tell({ type: 'withdraw', requestId: command.requestId });
+    this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
     if (!('ok' in outcome)) this.writer.write(outcome);
     this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.knownResult(command)!);
   }
 
-  /** Returns a refusal if the ledger has a claim of the cancelled sale, or if the log would miss that sale. Otherwise it returns null. */
+  /** Refuses a cancel if the ledger has a print claim for the sale, or if the log could not find the sale. Otherwise it returns null. */
   private refuseCancel({ target }: CancelCommand): Refused | null {
     const { ledger, deps } = this;
-    const made = ledger.findByRequest(target);
-    const logged = made === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(made);
+    const offlineSale = ledger.findByRequest(target);
+    const loggedSale = offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(offlineSale);
     // The sale can't be reported now, or is in the log under another request id.
-    if (made !== undefined && (logged === null ? !deps.replica.canPropose : logged.requestId !== target))
-      return refused('cancel', 'not_allowed', messageFields('sold_alone', made.sale));
-    const id = made?.sale ?? (logged === null ? '' : saleId(logged));
+    if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
+      return refused('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
+    const id = offlineSale?.sale ?? (loggedSale === null ? '' : saleId(loggedSale));
     const marks = ledger.findMarks(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
     return deps.rules.mayCancel(isClaimed) ? null : refused('cancel', 'printed', messageFields('printed', id));

@@ -9,22 +9,13 @@ import { ENGINE_RULES } from './rules';
 import { recoveryTime, SplitBrainGuard } from './splitBrainGuard';
 
 const HOUR = 3_600_000;
-/** The wall clock when a test begins. */
 const EPOCH = 1_000 * HOUR;
 
 /** The guard of kiosk 1, which has just started with these fences and reaches nobody. */
-function started(found: FencesByKind, members: readonly number[], memberships: readonly object[] = []) {
+function startGuard(savedFences: FencesByKind, members: readonly number[], memberships: readonly object[] = []) {
   const clock = { now: 0 };
-  const view = {
-    generation: 1,
-    recovery: '',
-    commitIndex: 5,
-    peers: [],
-    members,
-    disputedBy: [] as number[],
-    canPropose: false,
-    diskMs: 0,
-  };
+  const disputedBy: number[] = [];
+  const view = { generation: 1, recovery: '', commitIndex: 5, peers: [], members, disputedBy, canPropose: false, diskMs: 0 };
   const inputs: Input[] = [];
   const effects: Effect[] = [];
   const deps = {
@@ -33,10 +24,10 @@ function started(found: FencesByKind, members: readonly number[], memberships: r
     replica: { view: () => view, fencedFrom: () => null },
     tickets: () => ({ memberships, isMember: () => true }),
     now: () => clock.now,
-    tell: (input: Input) => inputs.push(input),
+    enqueueInput: (input: Input) => inputs.push(input),
     emit: (effect: Effect) => effects.push(effect),
   } as unknown as EngineDeps;
-  const fences = new Fences(deps, found);
+  const fences = new Fences(deps, savedFences);
   const guard = new SplitBrainGuard(deps, fences, []);
   guard.start();
   return { guard, fences, view, clock, inputs, effects };
@@ -47,7 +38,7 @@ it('the age of a recovery is right even if the wall clock was ahead when it was 
     { kind: 'founding', members: [{ kiosk: 1, incarnation: 'zero' }] },
     { kind: 'recovery', members: [{ kiosk: 1, incarnation: 'one' }], at: EPOCH + HOUR },
   ];
-  const { guard, clock } = started({}, [1], memberships);
+  const { guard, clock } = startGuard({}, [1], memberships);
   expect(guard.logStatus(clock.now).recoveries).toEqual([{ incarnation: 'one', ms: 0 }]);
   clock.now += HOUR / 2;
   expect(guard.logStatus(clock.now).recoveries).toEqual([{ incarnation: 'one', ms: HOUR / 2 }]);
@@ -60,7 +51,7 @@ it('a recovery is dated after the last sale, even if the wall clock is behind', 
 });
 
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
-  const { guard, fences, view, effects } = started({}, [1, 2, 3]);
+  const { guard, fences, view, effects } = startGuard({}, [1, 2, 3]);
   view.disputedBy = [2];
   guard.decide();
   expect([guard.problem, guard.maySellOffline]).toEqual([null, false]);
@@ -73,7 +64,7 @@ it('a dispute is reported only when it is durable, and stops offline sales also 
 });
 
 it('a kiosk that was offline during a recovery stops its offline sales as soon as it hears of it', () => {
-  const { guard, fences, clock, inputs } = started({}, [1, 2, 3]);
+  const { guard, fences, clock, inputs } = startGuard({}, [1, 2, 3]);
   guard.onSelling();
   clock.now += 1_000;
   const status = { generation: 2, recovery: 'two', openMs: 0, soldMs: null, recoveries: [{ incarnation: 'two', ms: 0 }] };
@@ -88,7 +79,7 @@ it.each([
   { reason: localized('recovery_was_needless', [2, 3], 1), members: [1], isFinal: true },
   { reason: localized('recovered_twice', 2, 1), members: [1], isFinal: true },
 ])('holding back for $reason.code survives a restart; with members $members it is final: $isFinal', ({ reason, members, isFinal }) => {
-  const { guard, clock, inputs } = started({ other_log: { reason } }, members);
+  const { guard, clock, inputs } = startGuard({ other_log: { reason } }, members);
   expect(guard.problem).toEqual(reason);
   expect(inputs.at(-1)).toEqual({ type: 'suspend', on: true });
   clock.now += HELD_BACK_MS;

@@ -11,7 +11,7 @@ import { HELD_BACK_MS, isOtherLog, JUST_OPENED_MS, OtherLogs, type OwnLog } from
 
 /** If a write takes this long, the kiosk stops selling and says so, until the write has ended. */
 export const DISK_SILENT_MS = 800;
-/** The guard decides at most this often, unless it has news. */
+/** The minimum interval between routine decisions. A new handshake or fence triggers one at once. */
 const DECIDE_MS = 100;
 
 /**
@@ -19,19 +19,19 @@ const DECIDE_MS = 100;
  * its disk does not respond. All times are by the monotonic clock, except `soldAt`.
  */
 export class SplitBrainGuard {
-  /** Why this kiosk sells nothing, apart from the network; null if it may sell. The engine sets this when the kiosk fails. */
+  /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
   problem: LocalizedMessage | null = null;
   /** When the site last sold from this log before this run, in ms since 1970; null if unknown. */
   soldAt: number | null;
   private readonly otherLogs = new OtherLogs();
-  /** The replica takes no part in the protocol, because the site sells from another log. */
-  private holdsBack = false;
-  /** A kiosk that was holding back when its last run ended continues until this time, as if it had just heard of the other log. */
-  private holdsBackUntil: Millis = 0;
+  /** Whether the replica is suspended, because the site sells from another log. */
+  private isSuspended = false;
+  /** If the previous run ended while suspended, this run stays suspended until this time, as if it had just heard of the other log. */
+  private suspendedUntil: Millis = 0;
   private leaderReachedAt: Millis = 0;
   private decidedAt: Millis = 0;
   private isLeaving = false;
-  /** Since when the site sells from this log; null if it has not since the start or the last recovery. */
+  /** When the site started selling from this log; null if it has not sold since this run began or since the last recovery. */
   private openSince: Millis | null = null;
   /** When each recovery was first seen here. It can't be younger than that, whatever the wall clock says. */
   private readonly seenAt = new Map<Incarnation, Millis>();
@@ -53,7 +53,7 @@ export class SplitBrainGuard {
   start(): void {
     const now = this.deps.now();
     this.leaderReachedAt = now;
-    if (this.fences.reasonFor('other_log') !== null) this.holdsBackUntil = now + HELD_BACK_MS;
+    if (this.fences.reasonFor('other_log') !== null) this.suspendedUntil = now + HELD_BACK_MS;
     this.decide();
   }
 
@@ -70,36 +70,35 @@ export class SplitBrainGuard {
     };
   }
 
-  /** The site sells from this log. */
   onSelling(): void {
     this.openSince ??= this.deps.now();
   }
 
-  /** The machine has slept, or a new generation begins. Whether the site sells is unknown until a leader is reached. */
+  /** Forgets that the site was selling, after a sleep or a recovery. That is unknown until a leader is reached again. */
   onInterrupted(): void {
     this.openSince = null;
   }
 
-  /** The kiosk is shutting down, so the last decision stands. */
+  /** Freezes the current decision, because the kiosk is shutting down. */
   onLeave(): void {
     this.isLeaving = true;
   }
 
-  /** A linked kiosk may know better when their common log was in use. */
+  /** Merges a linked kiosk's record of when their common log was in use. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
     const { replica, config, now } = this.deps;
     if (generation !== replica.view(now()).generation) return;
-    if (openMs !== null && this.problem === null && !this.holdsBack)
+    if (openMs !== null && this.problem === null && !this.isSuspended)
       this.openSince = Math.min(this.openSince ?? Number.POSITIVE_INFINITY, now() - openMs);
     if (soldMs !== null) this.soldAt = Math.max(this.soldAt ?? 0, config.clock() - soldMs);
   }
 
-  /** A kiosk that is not linked says which log it has. A removed kiosk is ignored, unless it was a recovery that dropped it. */
+  /** Records the log status from a handshake that did not lead to a link. A removed kiosk is ignored, unless a recovery dropped it. */
   onStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
-    const wasDropped = this.ownLog(now).recoveries.some(({ before }) => before.includes(from.kiosk));
+    const wasDropped = this.ownLog(now).recoveries.some(({ before: previous }) => previous.includes(from.kiosk));
     if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !isOtherLog(status, this.logStatus(now))) return;
-    this.otherLogs.hear(from.kiosk, status, now);
+    this.otherLogs.record(from.kiosk, status, now);
     this.decide();
   }
 
@@ -107,30 +106,30 @@ export class SplitBrainGuard {
     if (this.deps.now() - this.decidedAt >= DECIDE_MS) this.decide();
   }
 
-  /** Updates `problem`, raises the fences that are called for, and tells the replica whether to hold back. */
+  /** Updates `problem`, raises fences as needed, and suspends or resumes the replica. */
   decide(): void {
     if (this.isLeaving) return;
-    const { config, rules, replica, tell, emit } = this.deps;
+    const { config, rules, replica, enqueueInput, emit } = this.deps;
     const { kiosk } = config.self;
     const now = this.deps.now();
-    const before = this.problem;
-    const own = this.ownLog(now);
+    const previous = this.problem;
+    const localLog = this.ownLog(now);
     const { disputedBy, canPropose, diskMs, members } = replica.view(now);
     this.decidedAt = now;
     if (canPropose) this.leaderReachedAt = now;
-    const other = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(own, now);
-    const successor = this.fence('newer_generation', canPropose ? null : this.otherLogs.successor(own, now));
+    const otherLogReason = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(localLog, now);
+    const successor = this.fence('newer_generation', canPropose ? null : this.otherLogs.findSuccessor(localLog, now));
     this.problem =
-      this.fence('other_log', other) ??
+      this.fence('other_log', otherLogReason) ??
       this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
       (diskMs > DISK_SILENT_MS ? localized('disk_silent', config.dataFolder) : null) ??
       (now - this.leaderReachedAt > HELD_BACK_MS ? successor : null);
-    if (other !== null) this.openSince = null;
-    if (this.holdsBack !== (other !== null)) {
-      this.holdsBack = other !== null;
-      tell({ type: 'suspend', on: this.holdsBack });
+    if (otherLogReason !== null) this.openSince = null;
+    if (this.isSuspended !== (otherLogReason !== null)) {
+      this.isSuspended = otherLogReason !== null;
+      enqueueInput({ type: 'suspend', on: this.isSuspended });
     }
-    if ((before === null) === (this.problem === null)) return;
+    if ((previous === null) === (this.problem === null)) return;
     emit({ type: 'log', line: `kiosk ${kiosk} ${this.problem === null ? 'may sell again' : `sells nothing: ${toEnglish(this.problem)}`}` });
   }
 
@@ -142,13 +141,13 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Returns why this kiosk holds back even though it does not hear the other log. A kiosk whose own recovery was a mistake, and which
-   * is a majority by itself, would otherwise sell again whenever its network fails. So it holds back until it rejoins.
+   * Returns why this kiosk stays suspended even while it does not hear the other log. A kiosk that was recovered by mistake, and is a
+   * majority by itself, would otherwise sell again whenever its network fails. It therefore stays suspended until it rejoins.
    */
   private rememberedOtherLog(members: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
     const isFinal = members === 1 && reason?.code !== 'older_generation';
-    return isFinal || this.deps.now() < this.holdsBackUntil ? reason : null;
+    return isFinal || this.deps.now() < this.suspendedUntil ? reason : null;
   }
 
   private ownLog(now: Millis): OwnLog {

@@ -10,7 +10,7 @@ import type { History } from './history';
  * kiosks. Only one page is in flight in each direction, so that sales are not delayed.
  */
 export class HistoryExchange {
-  private asked: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
+  private request: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
   private readonly sizer = new ChunkSizer(PAGE_BYTES);
   private isSending = false;
   private reportedSlot = 0;
@@ -25,12 +25,12 @@ export class HistoryExchange {
   /** Requests the next missing page, or repeats an overdue request. Call it regularly. */
   tick(): void {
     this.reportFirstSlot();
-    const { asked } = this;
-    if (asked !== null) {
-      if (!this.sizer.isLate(this.driver.now() - asked.at, this.driver.engine.responseMs(asked.kiosk))) return;
+    const { request } = this;
+    if (request !== null) {
+      if (!this.sizer.isLate(this.driver.now() - request.at, this.driver.engine.responseMs(request.kiosk))) return;
       this.sizer.onTimeout();
     }
-    this.ask();
+    this.requestPage();
   }
 
   /** Handles a request for history or a page of it. Returns false for any other message. */
@@ -40,18 +40,18 @@ export class HistoryExchange {
       return true;
     }
     if (message.t !== 'history-page') return false;
-    if (this.asked?.kiosk === from && this.asked.to === message.to) void this.take(message);
+    if (this.request?.kiosk === from && this.request.to === message.to) void this.receivePage(message);
     return true;
   }
 
-  private ask(): void {
+  private requestPage(): void {
     const to = this.history.missingTo;
     const kiosk = to === null ? null : this.findSource();
     if (to === null || kiosk === null) {
-      this.asked = null;
+      this.request = null;
       return;
     }
-    this.asked = { kiosk, to, at: this.driver.now() };
+    this.request = { kiosk, to, at: this.driver.now() };
     this.links.send(kiosk, { t: 'history-request', to, bytes: this.sizer.bytes });
   }
 
@@ -69,8 +69,8 @@ export class HistoryExchange {
     }
   }
 
-  private async take(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
-    const { kiosk, at } = this.asked!;
+  private async receivePage(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
+    const { kiosk, at } = this.request!;
     this.sizer.onArrival(this.driver.now() - at, this.driver.engine.responseMs(kiosk));
     try {
       if (!(await this.history.take(message))) return;
@@ -78,12 +78,12 @@ export class HistoryExchange {
       this.driver.fail(error as Error);
       return;
     }
-    this.asked = null;
+    this.request = null;
     this.reportFirstSlot();
-    this.ask();
+    this.requestPage();
   }
 
-  /** Returns a linked kiosk that has the whole history, or null. */
+  /** Returns a connected kiosk that has the whole history, or null. */
   private findSource(): KioskId | null {
     return this.driver.view().peers.find(({ firstSlot, applied }) => firstSlot === 1 && applied > 0)?.kiosk ?? null;
   }

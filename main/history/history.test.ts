@@ -31,7 +31,6 @@ function log(length: number, from = 1, before = FIRST_HASH): AppliedEntry[] {
   });
 }
 
-/** A kiosk's history and its exchange with a peer. */
 class TestKiosk {
   readonly faults: Error[] = [];
   readonly logLines: string[] = [];
@@ -60,8 +59,7 @@ class TestKiosk {
   static async open(name: string, base: { slot: number; hash: string } = { slot: 0, hash: '' }): Promise<TestKiosk> {
     const folder = path.join(root, name);
     const archive = await Archive.open(folder);
-    const faults: Error[] = [];
-    return new TestKiosk(folder, archive, new History(archive, base, (error) => faults.push(error)));
+    return new TestKiosk(folder, archive, new History(archive, base, () => {}));
   }
 
   async add(entries: readonly AppliedEntry[]): Promise<void> {
@@ -81,16 +79,16 @@ class TestKiosk {
   }
 }
 
-/** Exchanges messages until there are none left. */
+/** Exchanges messages until none are left, and returns the number of pages transferred. */
 async function exchange(receiver: TestKiosk, sender: TestKiosk): Promise<number> {
   let pages = 0;
   receiver.now += 10_000;
   receiver.historyExchange.tick();
   for (;;) {
     await new Promise(setImmediate);
-    const asked = receiver.sent.shift();
-    if (asked === undefined) return pages;
-    sender.historyExchange.onMessage(1, asked);
+    const request = receiver.sent.shift();
+    if (request === undefined) return pages;
+    sender.historyExchange.onMessage(1, request);
     await expect.poll(() => sender.sent.length + sender.logLines.length).toBeGreaterThan(0);
     const page = sender.sent.shift();
     if (page === undefined) return pages;
@@ -138,7 +136,7 @@ describe('missing history', () => {
         entries: page.entries.map((entry, index) => (index === 7 ? { ...(entry as AppliedEntry), hash: 'b'.repeat(64) } : entry)),
       },
     ];
-    for (const wrong of forged) expect(await receiver.history.take(wrong)).toBe(false);
+    for (const forgery of forged) expect(await receiver.history.take(forgery)).toBe(false);
     expect(receiver.history.firstSlot).toBe(151);
     expect(await receiver.history.take(page)).toBe(true);
     expect(receiver.history.firstSlot).toBe(1);
@@ -149,12 +147,14 @@ describe('missing history', () => {
     const entries = log(LENGTH);
     const sender = await TestKiosk.open('giver');
     const owner = await TestKiosk.open('keeper');
-    for (const each of [sender, owner]) await each.add(entries);
+    for (const kiosk of [sender, owner]) await kiosk.add(entries);
     const [first = '', second = ''] = await owner.files();
     await owner.damage(second);
-    const shown = await owner.history.range(1, LENGTH);
-    expect(shown[0]!.slot).toBe(owner.history.firstSlot);
-    expect(shown.map(({ slot }) => slot)).toEqual(Array.from({ length: shown.length }, (_, index) => shown[0]!.slot + index));
+    const visibleEntries = await owner.history.range(1, LENGTH);
+    expect(visibleEntries[0]!.slot).toBe(owner.history.firstSlot);
+    expect(visibleEntries.map(({ slot }) => slot)).toEqual(
+      Array.from({ length: visibleEntries.length }, (_, index) => visibleEntries[0]!.slot + index),
+    );
     expect(await owner.files()).toContain(`${second}.damaged`);
     await exchange(owner, sender);
     expect(owner.firstSlot).toBe(1);

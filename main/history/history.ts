@@ -9,16 +9,16 @@ import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
 import { logEntryView } from './logEntryView';
 
-/** Page size for reading, in bytes of JSON. */
+/** The size of a page that is read from the archive, in bytes of JSON. */
 const READ_BYTES = 512 * 1024;
 /** Writes to the archive are delayed by this long, so that they can be batched. The entries are safe in the journal meanwhile. */
 const WRITE_AFTER_MS = 100;
 /** Entries hashed and written per turn of the event loop, so that a sale does not have to wait long. */
-const TURN_ENTRIES = 8;
+const WRITE_BATCH_SIZE = 8;
 /** If this many entries are queued, they are written without further delay. */
-const WAITING_MAX = 512;
+const QUEUE_MAX = 512;
 /** The size of a page for another kiosk. It leaves room for the other fields of the message. */
-const SENT_BYTES = PAGE_BYTES - 4 * 1024;
+const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
 
 /** The slot and state hash of a snapshot. The entries up to that slot may be missing. */
 export interface Base {
@@ -32,8 +32,8 @@ export interface Base {
  */
 export class History {
   private queue: AppliedEntry[] = [];
-  /** Writes to the archive run one after another. */
-  private turn: Promise<void> = Promise.resolve();
+  /** The tail of the promise chain that serializes writes to the archive. */
+  private lastWrite: Promise<void> = Promise.resolve();
   private timer: NodeJS.Timeout | null = null;
   private failed = false;
 
@@ -45,7 +45,7 @@ export class History {
 
   add(entry: AppliedEntry): void {
     this.queue.push(entry);
-    if (this.queue.length === WAITING_MAX) void this.flush();
+    if (this.queue.length === QUEUE_MAX) void this.flush();
     else this.timer ??= setTimeout(() => void this.flush(), WRITE_AFTER_MS);
   }
 
@@ -66,7 +66,7 @@ export class History {
   /** Time of the newest command in the archive, by the wall clock; null for none. */
   async lastSoldAt(): Promise<number | null> {
     for (let to = this.archive.last; to > 0; ) {
-      const entries = await this.archive.readBack(to, SENT_BYTES);
+      const entries = await this.archive.readBack(to, PEER_PAGE_BYTES);
       const command = entries.flatMap(({ value }) => commandsIn(value)).at(-1);
       if (entries.length === 0 || command !== undefined) return command?.at ?? null;
       to = entries[0]!.slot - 1;
@@ -100,7 +100,7 @@ export class History {
   /** Returns the page that another kiosk has requested, or null if this kiosk lacks those entries. */
   async page(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
     await this.flush();
-    const entries = await this.archive.readBack(to, Math.min(bytes, SENT_BYTES));
+    const entries = await this.archive.readBack(to, Math.min(bytes, PEER_PAGE_BYTES));
     const first = entries[0];
     if (first === undefined) return null;
     const before = first.slot === 1 ? FIRST_HASH : (await this.archive.readBack(first.slot - 1, 1)).at(-1)?.hash;
@@ -113,44 +113,44 @@ export class History {
     const entries = appliedEntrySchema.array().safeParse(message.entries).data ?? [];
     if (entries.length === 0 || entries.some(({ slot }, index) => slot !== firstSlot - entries.length + index)) return false;
     let hash = message.before;
-    for (const { slot, value, results, hash: claimed } of entries) {
+    for (const { slot, value, results, hash: expectedHash } of entries) {
       hash = chainHash(hash, slot, value, results);
-      if (hash !== claimed) return false;
+      if (hash !== expectedHash) return false;
     }
-    if (!(await this.joins(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
+    if (!(await this.isHashBefore(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
     await this.serialize(() => this.archive.insert(entries));
     return true;
   }
 
-  /** Whether `hash` is the state hash before slot `next`. */
-  private async joins(hash: string, next: Slot): Promise<boolean> {
+  /** Reports whether `hash` is the state hash before slot `next`. */
+  private async isHashBefore(hash: string, next: Slot): Promise<boolean> {
     if (next === this.base.slot + 1) return hash === this.base.hash;
     const [entry] = await this.archive.read(next, 1);
     return entry !== undefined && chainHash(hash, next, entry.value, entry.results) === entry.hash;
   }
 
   private async entries(from: Slot, to: Slot): Promise<readonly AppliedEntry[]> {
-    const found: AppliedEntry[] = [];
+    const result: AppliedEntry[] = [];
     for (let slot = from; slot <= to; ) {
       const page = await this.archive.read(slot, READ_BYTES);
       if (page.length === 0) {
         if (this.firstSlot <= slot) break;
         // The archive has just discarded a damaged file. Start again after the gap.
-        found.length = 0;
+        result.length = 0;
         slot = this.firstSlot;
         continue;
       }
-      found.push(...page.filter((entry) => entry.slot <= to));
+      result.push(...page.filter((entry) => entry.slot <= to));
       slot = page.at(-1)!.slot + 1;
     }
-    const next = (found.at(-1)?.slot ?? from - 1) + 1;
-    found.push(...this.queue.filter(({ slot }) => slot >= next && slot <= to));
-    return found;
+    const next = (result.at(-1)?.slot ?? from - 1) + 1;
+    result.push(...this.queue.filter(({ slot }) => slot >= next && slot <= to));
+    return result;
   }
 
   private serialize(work: () => Promise<void>): Promise<void> {
-    const done = this.turn.then(work);
-    this.turn = done.catch(() => {});
+    const done = this.lastWrite.then(work);
+    this.lastWrite = done.catch(() => {});
     return done;
   }
 
@@ -159,7 +159,7 @@ export class History {
     this.timer = null;
     try {
       while (this.queue.length > 0 && !this.failed) {
-        const batch = this.queue.slice(0, TURN_ENTRIES);
+        const batch = this.queue.slice(0, WRITE_BATCH_SIZE);
         await this.archive.append(batch);
         this.queue = this.queue.slice(batch.length);
         if (this.queue.length > 0) await new Promise(setImmediate);

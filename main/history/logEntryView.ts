@@ -7,15 +7,10 @@ import { ALPHA } from '../paxos';
 export function logEntryView(entry: AppliedEntry): LogEntryView {
   const { slot, value } = entry;
   const base = { slot, ballot: formatBallot(entry.ballot), kind: value.kind };
+  const members = 'members' in value ? value.members.map(({ kiosk }) => kiosk) : [];
   switch (value.kind) {
     case 'founding':
-      return {
-        ...base,
-        commands: [],
-        members: value.members.map(({ kiosk }) => kiosk),
-        events: value.events.map(({ id, capacity }) => ({ id, capacity })),
-        inForce: slot,
-      };
+      return { ...base, commands: [], members, events: value.events.map(({ id, capacity }) => ({ id, capacity })), inForce: slot };
     case 'no-op':
       return { ...base, commands: [] };
     case 'version':
@@ -24,7 +19,7 @@ export function logEntryView(entry: AppliedEntry): LogEntryView {
       return {
         ...base,
         commands: [],
-        members: value.members.map(({ kiosk }) => kiosk),
+        members,
         generation: value.generation,
         inForce: slot + 1,
         ...(value.heldBack === undefined ? {} : { heldBack: value.heldBack }),
@@ -35,7 +30,7 @@ export function logEntryView(entry: AppliedEntry): LogEntryView {
       return {
         ...base,
         commands: [loggedCommand(value.command, entry.results[0]!)],
-        members: value.members.map(({ kiosk }) => kiosk),
+        members,
         // A configuration that was proposed while another was pending changes nothing.
         ...(entry.results[0]!.ok && !entry.results[0]!.duplicate ? { inForce: slot + ALPHA } : {}),
       };

@@ -15,7 +15,7 @@ export interface AppliedEntry {
   readonly hash: string;
 }
 
-/** Checks only the outline of the results. The caller must check the chain of hashes, which covers them. */
+/** Validates only the shape of the results. The caller must verify the hash chain, which covers their contents. */
 export const appliedEntrySchema = z.strictObject({
   slot: z.int().min(1),
   ballot: ballotSchema,

@@ -38,7 +38,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
 ]);
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 
-/** What a starting kiosk finds of its ledger. */
+/** The ledger as it is found on disk at startup, with the evidence for checking it. */
 export interface FoundLedger {
   readonly records: readonly LedgerRecord[];
   /** The value of the counter outside the data folder, or null if there is none. */
@@ -49,7 +49,7 @@ export interface FoundLedger {
   readonly journalIsCurrent: boolean;
 }
 
-/** Why a ledger may lack sales, and what the kiosk loses by that. */
+/** The reason why a ledger may be missing sales, and what the kiosk must discard as a result. */
 export interface LedgerFault {
   /** A phrase that completes the sentence "the ledger ...". */
   readonly reason: string;

@@ -10,7 +10,7 @@ const HISTORY_ENTRIES_MAX = 1_024;
 /** All messages between kiosks: those of Paxos, and four that share its links. The certificate of the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
-  /** Asks for applied entries that end with a slot, about this many bytes. The archive answers, not the replica. */
+  /** Requests about `bytes` bytes of applied entries, ending at slot `to`. It is served from the archive, not by the replica. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
   /** Consecutive applied entries up to slot `to`, and the state hash before the first. */
   z.object({
@@ -21,7 +21,7 @@ export const messageSchema = z.discriminatedUnion('t', [
   }),
   /** The sender's printer and its state, for the screens. No part of the consensus. */
   z.object({ t: z.literal('printer'), label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }),
-  /** Where the sender has found the kiosks that it is linked with. It helps two of them that can't find each other. */
+  /** The addresses of the sender's linked peers. They let two peers connect that can't discover each other directly. */
   z.object({
     t: z.literal('addresses'),
     addresses: z

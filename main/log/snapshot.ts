@@ -17,7 +17,6 @@ const rowSchema = z.int().min(0);
 const rangesSchema = z.array(z.tuple([z.int().min(1), z.int().min(1)]).readonly()).readonly();
 const sumsSchema = z.strictObject({ sales: z.int(), tickets: z.int(), cents: z.int() });
 const byPaymentSchema = z.strictObject({ cash: sumsSchema, card: sumsSchema, free: sumsSchema });
-/** An open shift. */
 const openShiftSchema = z.strictObject({
   shift: z.int().min(1),
   kiosk: kioskIdSchema,
@@ -61,7 +60,7 @@ const poolSchema = z.strictObject({
 });
 export type PoolState = z.infer<typeof poolSchema>;
 
-/** The head of a snapshot has everything except the tables. */
+/** The head of a snapshot, which holds all state except the row tables. */
 export const snapshotHeadSchema = z.strictObject({
   format: z.int(),
   slot: z.int().min(1),
@@ -85,7 +84,6 @@ export const snapshotHeadSchema = z.strictObject({
     .min(1),
   clerks: z.array(clerkRecordSchema),
   openShifts: z.array(openShiftSchema),
-  /** Number of the newest shift. */
   lastShift: rowSchema,
   /** Both are absent until a site uses reserves. */
   reserves: reservesSchema.optional(),

@@ -8,7 +8,7 @@ import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
 import * as paxos from '../paxos';
 
-/** A kiosk that votes. Its identity is kiosk and incarnation. */
+/** A voting member, identified by its kiosk id and its incarnation. */
 export const memberSchema = z.strictObject({
   kiosk: kioskIdSchema,
   incarnation: incarnationSchema,
@@ -65,10 +65,8 @@ export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
   partKind: z.enum(SNAPSHOT_PART_KINDS),
 };
 
-/** The contents of a slot. */
 export type Value = paxos.Value<Shop>;
 export type ConfigurationEntry = paxos.ConfigurationEntry<Shop>;
 export const valueSchema = paxos.createValueSchema(SHOP_SCHEMAS);
 
-/** Returns the commands in a value, in the order in which they are applied. */
 export const commandsIn = paxos.commandsIn<Shop>;

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { Acceptor } from './acceptor';
+import { BOOTSTRAPPED } from './cluster.fixtures';
 import { withDefaults } from './config';
 import { Core } from './core';
-import { ballot, batch, bootstrap, member } from './fixtures';
+import { ballot, batch, member } from './fixtures';
 import { type JournalRecord, restore } from './journal';
 import { RULES } from './rules';
 
 /** Kiosk 2 sends all messages, in this ballot. */
 const BALLOT = ballot(5, 2);
-const BOOTSTRAPPED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) };
 const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
 
 /** Starts an acceptor from these records and lets it act. Returns what it sends and writes, and its promise now and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
-  const read = (more: readonly JournalRecord[]) => restore([BOOTSTRAPPED, ...records, ...more], null, ZERO_BALLOT);
-  const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, read([]));
+  const replay = (extraRecords: readonly JournalRecord[]) => restore([BOOTSTRAPPED, ...records, ...extraRecords], null, ZERO_BALLOT);
+  const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, replay([]));
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);
   const written = writes.map(({ record }) => record);
-  return { messages, written, promised: core.promised, restored: read(written).promised };
+  return { messages, written, promised: core.promised, restored: replay(written).promised };
 }
 
 const prepare = (acceptor: Acceptor, from = member(2)) => acceptor.onPrepare(from, { t: 'prepare', ballot: BALLOT, from: 2 });

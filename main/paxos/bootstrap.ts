@@ -56,12 +56,12 @@ export class Bootstrapper {
     }
     const [conflict] = this.conflicts.values();
     if (conflict !== undefined) return conflict;
-    const missing = this.others().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
-    const awaited = missing.length > 0 ? missing : this.others().filter((kiosk) => !this.signatures.has(kiosk));
+    const missing = this.otherMembers().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
+    const awaited = missing.length > 0 ? missing : this.otherMembers().filter((kiosk) => !this.signatures.has(kiosk));
     return { kind: 'signing', awaited };
   }
 
-  /** Signs as soon as possible, resends the signature, and commits slot 1 once all have signed. It runs after every step. */
+  /** Signs the entry once it can be built, resends the signature, and commits slot 1 once all have signed. It runs after every step. */
   advance(): void {
     const { core } = this;
     if (core.bootstrapped || !this.isInitialMember) return;
@@ -74,7 +74,7 @@ export class Bootstrapper {
     }
     if (core.now - this.sentAt >= HEARTBEAT_MS) {
       this.sentAt = core.now;
-      for (const kiosk of this.others()) this.sendSignature(kiosk);
+      for (const kiosk of this.otherMembers()) this.sendSignature(kiosk);
     }
     this.commitIfSigned(core.signed);
   }
@@ -83,8 +83,8 @@ export class Bootstrapper {
     const { core } = this;
     if (core.bootstrapped || !bootstrap.members.some((member) => sameIdentity(member, from))) return;
     this.signatures.set(from.kiosk, canonicalJson(bootstrap));
-    const mine = bootstrap.members.find((member) => member.kiosk === core.config.self.kiosk);
-    const conflict = this.findConflict(from.kiosk, bootstrap, mine);
+    const selfEntry = bootstrap.members.find((member) => member.kiosk === core.config.self.kiosk);
+    const conflict = this.findConflict(from.kiosk, bootstrap, selfEntry);
     if (conflict === null) this.conflicts.delete(from.kiosk);
     else this.conflicts.set(from.kiosk, conflict);
   }
@@ -93,20 +93,20 @@ export class Bootstrapper {
     if (!this.core.bootstrapped && this.core.signed !== null) this.sendSignature(kiosk);
   }
 
-  private findConflict(kiosk: KioskId, bootstrap: Bootstrap, mine: Member | undefined): Conflict | null {
+  private findConflict(kiosk: KioskId, bootstrap: Bootstrap, selfEntry: Member | undefined): Conflict | null {
     const { core } = this;
     if (bootstrap.uid !== core.config.uid) return { kind: 'other-cluster', kiosk };
-    if (mine !== undefined && mine.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', kiosk };
+    if (selfEntry !== undefined && selfEntry.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', kiosk };
     if (core.signed === null || canonicalJson(core.signed) === canonicalJson(bootstrap)) return null;
     return { kind: 'other-entry', kiosk, ours: core.signed, theirs: bootstrap };
   }
 
-  private others(): readonly KioskId[] {
+  private otherMembers(): readonly KioskId[] {
     return this.core.config.initialMembers.filter((kiosk) => kiosk !== this.core.config.self.kiosk);
   }
 
   private sendSignature(kiosk: KioskId): void {
-    if (this.core.signed === null || this.election.neighbour(kiosk) === undefined || !this.others().includes(kiosk)) return;
+    if (this.core.signed === null || this.election.neighbour(kiosk) === undefined || !this.otherMembers().includes(kiosk)) return;
     this.core.out.sendAfterWrites(kiosk, { t: 'sign', founding: this.core.signed });
   }
 
@@ -132,7 +132,7 @@ export class Bootstrapper {
   private commitIfSigned(signed: Bootstrap): void {
     const { core } = this;
     const text = canonicalJson(signed);
-    const signatures = this.others().filter((kiosk) => this.signatures.get(kiosk) === text).length + 1;
+    const signatures = this.otherMembers().filter((kiosk) => this.signatures.get(kiosk) === text).length + 1;
     if (!core.rules.isBootstrapped(signatures, core.config.initialMembers.length)) return;
     const ballot = bootstrapBallot(signed);
     core.log.put(1, ballot, signed);

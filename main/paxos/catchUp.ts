@@ -42,10 +42,10 @@ export class CatchUp {
 
   /** Requests the entries above the commit index from a peer, unless a response or a snapshot is still expected. */
   requestPage(kiosk: KioskId): void {
-    const { request: asked, core } = this;
+    const { request, core } = this;
     if (this.snapshots.busy) return;
-    if (asked !== null) {
-      if (!this.sizer.isLate(core.now - asked.at, this.election.responseMs(asked.kiosk))) return;
+    if (request !== null) {
+      if (!this.sizer.isLate(core.now - request.at, this.election.responseMs(request.kiosk))) return;
       this.sizer.onTimeout();
     }
     this.request = { kiosk, at: core.now };
@@ -74,7 +74,7 @@ export class CatchUp {
       this.snapshots.start(from.kiosk);
       return;
     }
-    const before = core.log.commitIndex;
+    const previousCommitIndex = core.log.commitIndex;
     for (const { slot, ballot, value } of message.entries) {
       if (slot !== core.log.commitIndex + 1) continue;
       // This is the log of another cluster. The transport should never have connected the two nodes.
@@ -87,7 +87,7 @@ export class CatchUp {
       core.log.choose(slot);
     }
     // A duplicate or late page must not trigger another request, because one is already in flight.
-    if (core.log.commitIndex === before) return;
+    if (core.log.commitIndex === previousCommitIndex) return;
     this.request = null;
     if (message.chosen > core.log.commitIndex) this.requestPage(from.kiosk);
   }
@@ -126,12 +126,12 @@ export class CatchUp {
     const stalled = core.log.commitIndex === this.commitIndexAtCheck;
     this.commitIndexAtCheck = core.log.commitIndex;
     if (!stalled) return;
-    const ahead = this.election
+    const peersAhead = this.election
       .all()
       .filter(({ status }) => status !== null && status.chosen > core.log.commitIndex)
       .sort((a, b) => b.status!.chosen - a.status!.chosen);
     // Prefer a peer other than the one that has just failed to respond.
-    const best = ahead.find(({ peer }) => peer.kiosk !== this.request?.kiosk) ?? ahead[0];
-    if (best !== undefined) this.requestPage(best.peer.kiosk);
+    const source = peersAhead.find(({ peer }) => peer.kiosk !== this.request?.kiosk) ?? peersAhead[0];
+    if (source !== undefined) this.requestPage(source.peer.kiosk);
   }
 }

@@ -6,7 +6,7 @@ import type { Leadership } from './leadership';
 import { FORWARD_RETRY_MS, JOIN_LAG_SLOTS } from './timing';
 import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, type RequestId } from './values';
 
-/** By this time a new leader has received the additions that other nodes are still resending. */
+/** How long a new leader waits for other nodes to resend their pending `add` commands. */
 const ADDITIONS_ARRIVE_MS = 2 * FORWARD_RETRY_MS;
 
 /** Either a new configuration, or commands with an `outcome`, which leave the members as they are and go into a batch. */
@@ -28,11 +28,11 @@ export function planChange(
   core: Core,
   election: Election,
   leadership: Leadership,
-  waiting: ChangeQueue,
+  queue: ChangeQueue,
   command: ChangeCommand,
 ): Plan | null {
   const newest = core.log.configurations.newest;
-  if (newest === null || waiting.isBeingCancelled(command.requestId)) return null;
+  if (newest === null || queue.isBeingCancelled(command.requestId)) return null;
   const { members } = newest;
   const pending = !core.rules.mayChange(leadership.changePending);
   const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
@@ -45,21 +45,21 @@ export function planChange(
       if (member !== undefined) {
         if (pending) return null;
         const neighbour = election.neighbour(change.kiosk);
-        const lost = neighbour !== undefined && !sameIdentity(neighbour.peer, member);
-        return withOutcome(lost ? 'not_allowed' : 'already');
+        const hasLostData = neighbour !== undefined && !sameIdentity(neighbour.peer, member);
+        return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
       if (members.length >= MEMBERS_MAX) return withOutcome('not_allowed');
       const newcomer = findReadyNode(core, election, change.kiosk);
       return pending || newcomer === null ? null : configuration(command, [...members, newcomer]);
     }
     case 'remove': {
-      if (member === undefined) return planWithdrawal(core, leadership, waiting, command);
+      if (member === undefined) return planWithdrawal(core, leadership, queue, command);
       if (pending) return withOutcome('change_pending');
       if (members.length === 1) return withOutcome('not_allowed');
-      const staying = members.filter((other) => other !== member);
-      if (!keepsHistory(core, election, staying)) return null;
+      const remainingMembers = members.filter((other) => other !== member);
+      if (!keepsHistory(core, election, remainingMembers)) return null;
       const veto = core.config.vetoRemoval(command);
-      return veto === null ? configuration(command, staying) : withOutcome(veto);
+      return veto === null ? configuration(command, remainingMembers) : withOutcome(veto);
     }
     case 'readmit': {
       if (member === undefined) return withOutcome('unknown_kiosk');
@@ -84,8 +84,8 @@ export function planChange(
 }
 
 /** Removing a node that is not a member withdraws its queued additions, whichever nodes they came from. */
-function planWithdrawal(core: Core, leadership: Leadership, waiting: ChangeQueue, command: ChangeCommand): Plan | null {
-  const additions = waiting.pendingAdditions(command.change.kiosk);
+function planWithdrawal(core: Core, leadership: Leadership, queue: ChangeQueue, command: ChangeCommand): Plan | null {
+  const additions = queue.pendingAdditions(command.change.kiosk);
   if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
   const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
   return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' })), { ...command, outcome }];
@@ -95,8 +95,8 @@ function planWithdrawal(core: Core, leadership: Leadership, waiting: ChangeQueue
  * Returns the node as a member if it is reachable and has nearly caught up, and otherwise null. A dead or slow new member would count
  * towards the majority and could stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section 4.2.1).
  */
-function findReadyNode(core: Core, election: Election, wanted: KioskId): Member | null {
-  const neighbour = election.neighbour(wanted);
+function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member | null {
+  const neighbour = election.neighbour(kioskId);
   if (neighbour?.status == null || !election.reaches(neighbour)) return null;
   // A node that is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
@@ -106,12 +106,12 @@ function findReadyNode(core: Core, election: Election, wanted: KioskId): Member 
 }
 
 /** Reports whether a majority of the remaining members has archived the whole history. Until then a removal could lose it. */
-function keepsHistory(core: Core, election: Election, staying: readonly Member[]): boolean {
-  const whole = staying.filter((member) => {
+function keepsHistory(core: Core, election: Election, remainingMembers: readonly Member[]): boolean {
+  const withFullHistory = remainingMembers.filter((member) => {
     if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;
     return election.linked(member)?.status?.firstSlot === 1;
   });
-  return 2 * whole.length > staying.length;
+  return 2 * withFullHistory.length > remainingMembers.length;
 }
 
 function configuration(command: ChangeCommand, members: readonly Member[]): ConfigurationEntry {

@@ -10,7 +10,6 @@ export class ChunkSizer {
 
   constructor(private readonly maxBytes: number) {}
 
-  /** The number of bytes to request next. */
   get bytes(): number {
     return this.size;
   }

@@ -7,7 +7,6 @@ import type { JournalRecord } from './journal';
 import type { Message } from './messages';
 import type { Command, Snapshot, Value } from './values';
 
-/** Simulated time advances in steps of this size. */
 const STEP_MS = 25;
 
 interface Packet {
@@ -16,7 +15,7 @@ interface Packet {
   readonly message: Message;
 }
 
-/** What the replicas of a test share. */
+/** The clock and the message queue that the replicas of a test share. */
 class Network {
   now = 0;
   /** The messages that were sent, and not delivered yet. */
@@ -29,10 +28,9 @@ class Network {
 
 /** The journal record of slot 1, which bootstrapped a cluster of kiosks 1, 2 and 3. */
 export const BOOTSTRAPPED = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
-/** The fields by which a page of the log says that its cluster was never recovered. */
+/** The `LogId` of a cluster that has never been recovered. */
 export const FIRST_LOG = { generation: 1, recovery: '' } as const;
 
-/** Returns a kiosk as the handshake of a link describes it. */
 export function peer(kiosk: number): Peer {
   return { ...member(kiosk), supports: 1, remembers: null };
 }
@@ -45,14 +43,10 @@ export function snapshotPage(hash: string, part: number): Message {
 /** One replica, whose writes are durable at once. It records everything that the replica asks for. */
 export class TestReplica {
   readonly replica: Replica;
-  /** The records that it has written since it started. */
   readonly records: JournalRecord[] = [];
   readonly applied: { slot: number; value: Value }[] = [];
-  /** The ids of the reads that it has confirmed. */
   readonly reads: string[] = [];
-  /** The snapshots that it wants to install. */
   readonly installs: Snapshot[] = [];
-  /** Whether it has noticed that its disk lost data. */
   hasAmnesia = false;
   /** Its state hash, once it has noticed that the majority has another one. */
   divergence: StateHash | null = null;
@@ -118,13 +112,11 @@ export class TestReplica {
     this.step({ type: 'propose', command });
   }
 
-  /** Advances the clock by `ms`, and then ticks once. */
   tick(ms = 0): void {
     this.network.now += ms;
     this.step({ type: 'tick' });
   }
 
-  /** Returns the undelivered messages of one type that it has sent. */
   sent<T extends Message['t']>(type: T) {
     const messages = this.network.queue.flatMap(({ from, message }) => (from === this.kiosk && message.t === type ? [message] : []));
     return messages as Extract<Message, { t: T }>[];
@@ -145,12 +137,12 @@ export class TestReplica {
 
   /** Makes it the leader, with an empty promise from kiosk 2. Returns its ballot. */
   lead(): Ballot {
-    const mine = this.campaign();
-    this.receive(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
-    return mine;
+    const leaderBallot = this.campaign();
+    this.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries: [] });
+    return leaderBallot;
   }
 
-  /** Responds to its pings in the name of these kiosks, or by default of all. */
+  /** Responds to its pings on behalf of the given kiosks, or of all kiosks by default. */
   answerPings(promised: Ballot, kiosks?: readonly number[]): void {
     const status = { ...IDLE_STATUS, promised };
     for (const packet of this.network.queue.splice(0)) {
@@ -180,14 +172,14 @@ export const IDLE_STATUS: PeerStatus = {
 
 /** Makes a replica the leader and proposes slot 2. Then it sends votes from other ballots and from non-members. Returns the ballot. */
 export function sendInvalidVotes(node: TestReplica): Ballot {
-  const mine = node.lead();
+  const leaderBallot = node.lead();
   node.propose(buy('mine'));
-  node.receive(2, { t: 'accepted', ballot: { ...mine, round: mine.round - 1 }, slots: [2] });
-  node.receive(3, { t: 'accepted', ballot: { ...mine, incarnation: 'incarnation0' }, slots: [2] });
+  node.receive(2, { t: 'accepted', ballot: { ...leaderBallot, round: leaderBallot.round - 1 }, slots: [2] });
+  node.receive(3, { t: 'accepted', ballot: { ...leaderBallot, incarnation: 'incarnation0' }, slots: [2] });
   node.step({ type: 'connected', peer: peer(9) });
-  node.receive(9, { t: 'accepted', ballot: mine, slots: [2] });
-  node.step({ type: 'message', from: member(2, 'another0'), message: { t: 'accepted', ballot: mine, slots: [2] } });
-  return mine;
+  node.receive(9, { t: 'accepted', ballot: leaderBallot, slots: [2] });
+  node.step({ type: 'message', from: member(2, 'another0'), message: { t: 'accepted', ballot: leaderBallot, slots: [2] } });
+  return leaderBallot;
 }
 
 /** Several replicas on a network that delivers every message at the next tick, unless the test takes it from `queue` first. */

@@ -18,7 +18,7 @@ interface PeerClock {
  */
 export class ClusterTime {
   /** The `epoch` of each other member that is connected. */
-  private others: readonly number[] = [];
+  private peerEpochs: readonly number[] = [];
 
   constructor(private readonly core: Core) {}
 
@@ -33,17 +33,17 @@ export class ClusterTime {
 
   /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_OFF_MS. */
   get offMs(): Millis {
-    const { core, others } = this;
-    if (others.length === 0) return 0;
-    const own = core.config.clock() - core.now;
-    const epochs = (core.isVoter ? [own, ...others] : [...others]).sort((a, b) => a - b);
-    const off = own - epochs[(epochs.length - 1) >> 1]!;
-    return Math.abs(off) > CLOCK_OFF_MS ? off : 0;
+    const { core, peerEpochs } = this;
+    if (peerEpochs.length === 0) return 0;
+    const localEpoch = core.config.clock() - core.now;
+    const epochs = (core.isVoter ? [localEpoch, ...peerEpochs] : [...peerEpochs]).sort((a, b) => a - b);
+    const offsetMs = localEpoch - epochs[(epochs.length - 1) >> 1]!;
+    return Math.abs(offsetMs) > CLOCK_OFF_MS ? offsetMs : 0;
   }
 
   /** Takes the latest readings of the peers' clocks. Only members count. */
   update(peers: Iterable<PeerClock>): void {
     const voters = new Set(this.core.voters.map(voterKey));
-    this.others = [...peers].flatMap(({ peer, epoch }) => (epoch !== null && voters.has(voterKey(peer)) ? [epoch] : []));
+    this.peerEpochs = [...peers].flatMap(({ peer, epoch }) => (epoch !== null && voters.has(voterKey(peer)) ? [epoch] : []));
   }
 }

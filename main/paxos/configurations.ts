@@ -60,15 +60,15 @@ export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind
 export function toMembershipEntry(
   slot: Slot,
   value: Value,
-  before: { readonly generation: number; readonly from: Slot } | null,
+  previous: { readonly generation: number; readonly from: Slot } | null,
 ): MembershipEntry | null {
   switch (value.kind) {
     case 'founding':
       return { slot, kind: 'founding', members: value.members, generation: 1 };
     case 'configuration':
-      return before === null || slot < before.from
+      return previous === null || slot < previous.from
         ? null
-        : { slot, kind: 'configuration', members: value.members, generation: before.generation };
+        : { slot, kind: 'configuration', members: value.members, generation: previous.generation };
     case 'recovery':
       return { slot, kind: 'recovery', members: value.members, generation: value.generation, at: value.at };
     case 'batch':
@@ -117,7 +117,6 @@ export class Configurations {
     return this.newest?.generation ?? 0;
   }
 
-  /** See `LogId`. */
   get recovery(): string {
     return this.newest?.recovery ?? '';
   }
@@ -133,26 +132,25 @@ export class Configurations {
    * @throws InvariantError if the entry is out of order, or overlaps a pending configuration
    */
   add({ slot, kind, members, generation }: MembershipEntry): void {
-    const before = this.newest;
+    const previous = this.newest;
     const from = governsFrom({ slot, kind });
     if (kind === 'founding') {
-      invariant(slot === 1 && before === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
+      invariant(slot === 1 && previous === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
       this.list.push({ slot, from, members, generation, recovery: '' });
       return;
     }
-    invariant(before !== null && before.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
+    invariant(previous !== null && previous.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
     if (kind === 'recovery') {
-      invariant(generation === before.generation + 1, `slot ${slot} begins generation ${generation} after ${before.generation}`);
+      invariant(generation === previous.generation + 1, `slot ${slot} begins generation ${generation} after ${previous.generation}`);
       // A pending configuration is dropped, because its members are lost.
       this.list = this.list.filter((configuration) => configuration.from <= slot);
       this.list.push({ slot, from, members, generation, recovery: `${slot}.${members.map(voterKey).join()}` });
       return;
     }
-    invariant(before.from <= slot, `a configuration in slot ${slot} while that of slot ${before.slot} is not yet in force`);
-    this.list.push({ slot, from, members, generation, recovery: before.recovery });
+    invariant(previous.from <= slot, `a configuration in slot ${slot} while that of slot ${previous.slot} is not yet in force`);
+    this.list.push({ slot, from, members, generation, recovery: previous.recovery });
   }
 
-  /** Replaces all configurations with those of a snapshot. */
   replace(entries: readonly MembershipEntry[]): void {
     this.list = [];
     for (const entry of entries) this.add(entry);
@@ -163,8 +161,8 @@ export class Configurations {
    * transport can use it to refuse a removed node, which keeps its credentials even if its disk is wiped.
    */
   fencedFrom(kiosk: KioskId): Slot | null {
-    const has = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);
-    const last = this.list.findLastIndex(has);
+    const includesKiosk = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);
+    const last = this.list.findLastIndex(includesKiosk);
     if (last === -1 || last === this.list.length - 1) return null;
     return this.list[last + 1]!.from;
   }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { Outbox } from './core';
+import { Output } from './core';
 import { ballot } from './fixtures';
 import type { Snapshot } from './values';
 
 const SNAPSHOT: Snapshot = { slot: 1, hash: '', parts: [] };
 const AMNESIA = { peer: 2, observed: { ballot: ballot(2), slot: 3 }, stored: { ballot: ballot(1), slot: 2 } };
 
-it.each<[string, (out: Outbox) => void, object]>([
+it.each<[string, (out: Output) => void, object]>([
   ['a record', (out) => out.write({ t: 'chosen', slot: 1 }, 0), { writes: [{ lsn: 1, record: { t: 'chosen', slot: 1 } }] }],
   [
     'a message',
@@ -19,16 +19,14 @@ it.each<[string, (out: Outbox) => void, object]>([
   ['amnesia', (out) => out.reportAmnesia(AMNESIA), { amnesia: AMNESIA }],
   ['a divergence', (out) => out.reportDivergence({ slot: 64, hash: 'own' }), { divergence: { slot: 64, hash: 'own' } }],
 ])('%s is handed out though there is nothing else', (_, fill, expected) => {
-  const nothing = { writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null, amnesia: null, divergence: null };
-  const out = new Outbox();
-  expect(out.take([])).toEqual(nothing);
+  const emptyReady = { writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null, amnesia: null, divergence: null };
+  const out = new Output();
+  expect(out.take([])).toEqual(emptyReady);
   fill(out);
-  expect(out.take([])).toEqual({ ...nothing, ...expected });
+  expect(out.take([])).toEqual({ ...emptyReady, ...expected });
   const { amnesia, divergence, ...rest } = out.take([]);
   // A fault stays set. Everything else is returned once.
   expect(rest).toEqual({ writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null });
-  expect([amnesia, divergence]).toEqual([
-    (expected as { amnesia?: object }).amnesia ?? null,
-    (expected as { divergence?: object }).divergence ?? null,
-  ]);
+  const faults = { ...emptyReady, ...expected };
+  expect([amnesia, divergence]).toEqual([faults.amnesia, faults.divergence]);
 });

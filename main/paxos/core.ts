@@ -15,17 +15,15 @@ import type { Bootstrap, Command, Member, RequestId, Snapshot } from './values';
  * `log.commitIndex`.
  */
 export class Core {
-  readonly out = new Outbox();
+  readonly out = new Output();
   readonly log: Log;
   /** The monotonic time of the current step. */
   now: Millis = 0;
   /** The last slot that the application has reported as applied. */
   applied: Slot = 0;
-  /** The bootstrap entry that this incarnation has signed, if any. */
   signed: Bootstrap | null;
   /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
-  /** Set by the `suspend` input. */
   suspendedByApp = false;
   /** The members whose state differs from this node's, while neither side has a majority. */
   disputedBy: readonly KioskId[] = [];
@@ -44,7 +42,7 @@ export class Core {
   /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
   installing = false;
   /** The log that this node has committed itself to learning; see `follow`. */
-  private followed: LogId | null;
+  private followedLog: LogId | null;
   /** The promise and the last slot that were on disk when this run started. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
   /** The highest slot in which this run has voted. */
@@ -67,7 +65,7 @@ export class Core {
     this.pending = durable.pending;
     this.unacknowledged = new Set(durable.pending.keys());
     this.peers = new PeerMemory(durable.peers);
-    this.followed = durable.followed;
+    this.followedLog = durable.followed;
   }
 
   get promised(): Ballot {
@@ -113,13 +111,13 @@ export class Core {
   /** The log that this node is learning. It may not yet have reached the recovery entry that started it. */
   get learnedLog(): LogId {
     const { generation, recovery } = this.log.configurations;
-    return this.followed !== null && this.followed.generation > generation ? this.followed : { generation, recovery };
+    return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
   }
 
   /** Commits this node to learning only from this log, even after a restart. */
   follow({ generation, recovery }: LogId): void {
-    if (this.followed?.generation === generation && this.followed.recovery === recovery) return;
-    this.followed = { generation, recovery };
+    if (this.followedLog?.generation === generation && this.followedLog.recovery === recovery) return;
+    this.followedLog = { generation, recovery };
     this.write({ t: 'follow', generation, recovery });
   }
 
@@ -165,7 +163,7 @@ export class Core {
 }
 
 /** Collects the output of a replica until the driver takes it, and tracks which journal records are on disk. */
-export class Outbox {
+export class Output {
   private writes: WriteRequest[] = [];
   private deferred: JournalRecord[] = [];
   private messages: Envelope[] = [];
@@ -179,12 +177,11 @@ export class Outbox {
    * LSN.
    */
   private readonly unsynced: { lsn: Lsn; readonly at: Millis }[] = [];
-  private last: Lsn = 0;
+  private newestLsn: Lsn = 0;
   private durableTo: Lsn = 0;
 
-  /** The LSN of the newest record. */
   get lastLsn(): Lsn {
-    return this.last;
+    return this.newestLsn;
   }
 
   isDurable(lsn: Lsn): boolean {
@@ -216,12 +213,12 @@ export class Outbox {
 
   write(record: JournalRecord, now: Millis): Lsn {
     if (this.deferred.length > 0) this.writeDeferred(now);
-    this.last += 1;
+    this.newestLsn += 1;
     const newest = this.unsynced.at(-1);
-    if (newest?.at === now) newest.lsn = this.last;
-    else this.unsynced.push({ lsn: this.last, at: now });
-    this.writes.push({ lsn: this.last, record });
-    return this.last;
+    if (newest?.at === now) newest.lsn = this.newestLsn;
+    else this.unsynced.push({ lsn: this.newestLsn, at: now });
+    this.writes.push({ lsn: this.newestLsn, record });
+    return this.newestLsn;
   }
 
   /** Sends a message without waiting for the disk. It must not be a vote. */
@@ -231,7 +228,7 @@ export class Outbox {
 
   /** Sends a message once all records written so far are on disk. Votes are sent this way. */
   sendAfterWrites(to: KioskId, message: Message): void {
-    this.messages.push({ to, message, after: this.last });
+    this.messages.push({ to, message, after: this.newestLsn });
   }
 
   /** Sends a message once all records up to `lsn` are on disk. */
@@ -255,8 +252,8 @@ export class Outbox {
     this.amnesia ??= evidence;
   }
 
-  reportDivergence(own: StateHash): void {
-    this.divergence ??= own;
+  reportDivergence(localHash: StateHash): void {
+    this.divergence ??= localHash;
   }
 
   /** Returns the collected output and clears it. Faults are not cleared, so that a driver cannot miss one. */

@@ -69,35 +69,35 @@ function settle(): number[] {
 
 test('a counter survives the crash of its leader and a change of members', () => {
   // Three nodes bootstrap a cluster and elect a leader. Any node takes commands, and every node applies them.
-  const [one, two, three] = [new Node(1), new Node(2), new Node(3)];
-  three.add(1);
+  const [node1, node2, node3] = [new Node(1), new Node(2), new Node(3)];
+  node3.add(1);
   expect(settle()).toEqual([1, 1, 1]);
-  expect(three.replica.view(now).leader).toBe(1);
+  expect(node3.replica.view(now).leader).toBe(1);
 
   // The leader crashes just after proposing a command. Only node 2 gets the Accept, so nobody knows whether the command was chosen.
   // The next leader finds it in phase 1 and has to propose it again.
-  one.add(10);
+  node1.add(10);
   network.shift()!();
-  one.crash();
-  expect(two.count).toBe(1);
+  node1.crash();
+  expect(node2.count).toBe(1);
   expect(settle()).toEqual([11, 11]);
-  expect(three.replica.view(now).leader).toBe(2);
+  expect(node3.replica.view(now).leader).toBe(2);
 
   // A new node replaces the dead one. The members are changed by commands in the same log, and the newcomer learns all of that log.
-  const four = new Node(4);
-  three.change('add', 4);
+  const node4 = new Node(4);
+  node3.change('add', 4);
   expect(settle()).toEqual([11, 11, 11]);
-  three.change('remove', 1);
+  node3.change('remove', 1);
   settle();
-  expect(four.replica.view(now).members.map(({ kiosk }) => kiosk)).toEqual([2, 3, 4]);
+  expect(node4.replica.view(now).members.map(({ kiosk }) => kiosk)).toEqual([2, 3, 4]);
 
   // Two of the first three nodes are now gone, but nodes 3 and 4 are a majority of the new members.
-  two.crash();
-  four.add(100);
+  node2.crash();
+  node4.add(100);
   expect(settle()).toEqual([111, 111]);
 
   // One node is not a majority, so it chooses nothing.
-  three.crash();
-  four.add(1_000);
+  node3.crash();
+  node4.add(1_000);
   expect(settle()).toEqual([111]);
 });

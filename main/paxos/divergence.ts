@@ -29,7 +29,7 @@ interface PeerHash {
  * still make the states differ. Heartbeats therefore carry the state hash of the last applied multiple of HASH_INTERVAL.
  */
 export class DivergenceCheck {
-  private readonly own = new Map<Slot, string>();
+  private readonly localHashes = new Map<Slot, string>();
   private readonly peerHashes = new Map<VoterKey, PeerHash>();
   /** Whether any peer's hash differs. It is cached because `verdict` runs after every step. */
   private hasMismatch = false;
@@ -42,17 +42,17 @@ export class DivergenceCheck {
 
   onApplied(slot: Slot, hash: string): void {
     if (slot % HASH_INTERVAL !== 0) return;
-    this.own.set(slot, hash);
+    this.localHashes.set(slot, hash);
     this.election.setHash(slot, hash);
-    if (this.own.size > HASHES_KEPT) this.own.delete(this.own.keys().next().value!);
+    if (this.localHashes.size > HASHES_KEPT) this.localHashes.delete(this.localHashes.keys().next().value!);
   }
 
   onStatus(from: Identity, status: PeerStatus): void {
     if (status.hash === undefined) return;
     const { slot, hash } = status.hash;
-    const mine = this.own.get(slot);
-    if (mine === undefined) return;
-    this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, agrees: mine === hash });
+    const localHash = this.localHashes.get(slot);
+    if (localHash === undefined) return;
+    this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, agrees: localHash === hash });
     this.compare();
   }
 
@@ -83,10 +83,10 @@ export class DivergenceCheck {
     }
     for (const side of differing.values())
       if (rules.quorum(voters, side)) return { kind: 'wrong', own: this.election.hash ?? { slot: 0, hash: 'none' } };
-    const by = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
-    if (rules.quorum(voters, agreeing) || by.length === 0 || !isMember(voters, config.self)) return null;
+    const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
+    if (rules.quorum(voters, agreeing) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
     // Wait a few rounds before suspending, because the remaining members may be about to settle the matter.
-    return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by };
+    return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by: dissenters };
   }
 }

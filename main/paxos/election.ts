@@ -31,7 +31,7 @@ export interface Neighbour {
   readonly connectedAt: Millis;
   /** Its latest status, or null before its first heartbeat. */
   status: PeerStatus | null;
-  /** The start of the newest round that it responded to. The link is known to have worked in both directions since then. */
+  /** The start time of the newest heartbeat round that it answered. The link has worked in both directions since then. */
   reachedAt: Millis;
   /** How often its timeout has been extended since its last response, because this node itself had stalled. */
   extensions: number;
@@ -40,7 +40,7 @@ export interface Neighbour {
   lastRound: number;
   heardAt: Millis;
   /** The estimate of its round-trip time, which is kept when the link is reopened. */
-  readonly trip: RoundTrip;
+  readonly roundTrip: RoundTrip;
   /** Its wall clock minus this node's monotonic clock, or null before its first response. */
   epoch: number | null;
   /** The promise that it reported in its newest response. Reads are confirmed with this. */
@@ -63,7 +63,7 @@ export interface Claim {
  */
 export class Election {
   private readonly neighbours = new Map<KioskId, Neighbour>();
-  private readonly trips = new Map<KioskId, RoundTrip>();
+  private readonly roundTrips = new Map<KioskId, RoundTrip>();
   /** The recent rounds, each with its start time and the value of `stalledMs` at that time. */
   private readonly rounds = new Map<number, { readonly at: Millis; readonly stalledMs: Millis }>();
   private round: number;
@@ -80,9 +80,8 @@ export class Election {
   private leaderlessRound = 0;
   private leaderlessSince: Millis | null = null;
   /** The last result of `reachesMajority`, with the voters and the time until which it is valid. */
-  private cachedMajority: { readonly is: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
+  private cachedMajority: { readonly result: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
   readonly time: ClusterTime;
-  /** The state hash that heartbeats carry. */
   hash: PeerStatus['hash'];
 
   constructor(
@@ -94,8 +93,8 @@ export class Election {
   }
 
   onConnected(peer: Peer): void {
-    const trip = this.trips.get(peer.kiosk) ?? new RoundTrip();
-    this.trips.set(peer.kiosk, trip);
+    const roundTrip = this.roundTrips.get(peer.kiosk) ?? new RoundTrip();
+    this.roundTrips.set(peer.kiosk, roundTrip);
     // Responses over an earlier link say nothing about this one.
     this.neighbours.set(peer.kiosk, {
       peer,
@@ -106,7 +105,7 @@ export class Election {
       pingedAt: Number.NEGATIVE_INFINITY,
       lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
-      trip,
+      roundTrip,
       epoch: null,
       confirmed: null,
     });
@@ -162,7 +161,6 @@ export class Election {
     return this.activeAt !== null && this.core.now - this.activeAt > IDLE_AFTER_MS;
   }
 
-  /** The interval between routine rounds. */
   private get heartbeatMs(): Millis {
     return this.idle ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
   }
@@ -172,7 +170,7 @@ export class Election {
    * delivers nothing until the packet has been resent.
    */
   private heartbeatIntervalMs(neighbour: Neighbour): Millis {
-    return Math.max(this.heartbeatMs, neighbour.trip.timeoutMs / ROUNDS_IN_FLIGHT);
+    return Math.max(this.heartbeatMs, neighbour.roundTrip.timeoutMs / ROUNDS_IN_FLIGHT);
   }
 
   /**
@@ -180,10 +178,10 @@ export class Election {
    * reachable get one normal timeout to respond, instead of failing the shorter timeout at once.
    */
   onActivity(at: Millis = this.core.now): void {
-    const { idle: quiet } = this;
-    const reached = quiet ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
+    const { idle: wasIdle } = this;
+    const reached = wasIdle ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
     this.activeAt = Math.max(this.activeAt ?? at, at);
-    if (!quiet || this.idle) return;
+    if (!wasIdle || this.idle) return;
     this.tickAt = this.core.now;
     for (const neighbour of reached) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
     this.cachedMajority = null;
@@ -196,7 +194,7 @@ export class Election {
   }
 
   private suspectMs(neighbour: Neighbour): Millis {
-    return 2 * neighbour.trip.timeoutMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour);
+    return 2 * neighbour.roundTrip.timeoutMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour);
   }
 
   private reachedUntil(neighbour: Neighbour): Millis {
@@ -204,22 +202,22 @@ export class Election {
   }
 
   private reachMs(neighbour: Neighbour): Millis {
-    return 2 * neighbour.trip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour);
+    return 2 * neighbour.roundTrip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour);
   }
 
   /** Returns the time within which a peer almost always responds. Without an argument, it returns that of the slowest peer. */
   responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longest = 0;
-    for (const neighbour of neighbours) if (neighbour !== undefined) longest = Math.max(longest, neighbour.trip.timeoutMs);
+    for (const neighbour of neighbours) if (neighbour !== undefined) longest = Math.max(longest, neighbour.roundTrip.timeoutMs);
     return longest;
   }
 
   /** Returns the nodes that this one reaches, including itself. */
   reached(): ReadonlySet<VoterKey> {
-    const set = new Set<VoterKey>([voterKey(this.core.config.self)]);
-    for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) set.add(voterKey(neighbour.peer));
-    return set;
+    const voters = new Set<VoterKey>([voterKey(this.core.config.self)]);
+    for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) voters.add(voterKey(neighbour.peer));
+    return voters;
   }
 
   /** Reports whether this node reaches a majority of the members that decide the next slot. */
@@ -227,12 +225,12 @@ export class Election {
     const { core, cachedMajority } = this;
     if (!core.bootstrapped) return false;
     const { voters } = core;
-    if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.is;
-    const is = core.rules.quorum(voters, this.reached());
+    if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.result;
+    const result = core.rules.quorum(voters, this.reached());
     let until = Number.POSITIVE_INFINITY;
     for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) until = Math.min(until, this.reachedUntil(neighbour));
-    this.cachedMajority = { is, voters, until };
-    return is;
+    this.cachedMajority = { result, voters, until };
+    return result;
   }
 
   /**
@@ -312,15 +310,15 @@ export class Election {
   /** Records a response. Returns false if its round is unknown or too old to prove anything. */
   onPong(from: Identity, round: number, status: PeerStatus): boolean {
     const neighbour = this.linked(from);
-    const began = this.rounds.get(round);
-    if (neighbour === undefined || began === undefined) return false;
+    const roundStart = this.rounds.get(round);
+    if (neighbour === undefined || roundStart === undefined) return false;
     this.updateStatus(from, status);
     if (round > neighbour.lastRound) {
       neighbour.lastRound = round;
-      neighbour.reachedAt = began.at;
+      neighbour.reachedAt = roundStart.at;
       this.cachedMajority = null;
       neighbour.extensions = 0;
-      neighbour.trip.onResponse(this.core.now, began.at, this.stalledMs - began.stalledMs, this.reachMs(neighbour));
+      neighbour.roundTrip.onResponse(this.core.now, roundStart.at, this.stalledMs - roundStart.stalledMs, this.reachMs(neighbour));
       neighbour.epoch = status.clock - this.core.now;
       this.time.update(this.neighbours.values());
       neighbour.confirmed = { round, promised: status.promised };
@@ -365,13 +363,13 @@ export class Election {
    */
   private allowForStall(): void {
     const { now } = this.core;
-    const before = this.tickAt;
+    const previous = this.tickAt;
     this.tickAt = now;
     const tickMs = this.idle ? IDLE_TICK_MS : TICK_MS;
-    if (now - before <= STALL_TICKS * tickMs) return;
-    this.stalledMs += now - before - tickMs;
+    if (now - previous <= STALL_TICKS * tickMs) return;
+    this.stalledMs += now - previous - tickMs;
     for (const neighbour of this.neighbours.values()) {
-      if (before - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= EXTENSIONS_MAX) continue;
+      if (previous - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= EXTENSIONS_MAX) continue;
       neighbour.extensions += 1;
       neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.suspectMs(neighbour) + HEARTBEAT_MS);
       this.cachedMajority = null;
@@ -393,26 +391,26 @@ export class Election {
       this.leaderlessRound = this.startRound();
     }
     if (!this.reachesMajority() || (this.core.hasSlowDisk && this.core.voters.length > 1)) return false;
-    const answered: Neighbour[] = [];
-    let waitingFor = 0;
+    const responders: Neighbour[] = [];
+    let awaitedCount = 0;
     for (const neighbour of this.neighbours.values()) {
-      if (neighbour.lastRound >= this.leaderlessRound) answered.push(neighbour);
-      else if (!this.isSuspected(neighbour)) waitingFor += 1;
+      if (neighbour.lastRound >= this.leaderlessRound) responders.push(neighbour);
+      else if (!this.isSuspected(neighbour)) awaitedCount += 1;
     }
     // Earlier responses may predate the loss of the leader. Wait for this round, but not for suspected peers.
-    if (waitingFor > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
-    const heard = answered.filter((neighbour) => this.reaches(neighbour));
-    if (heard.some((neighbour) => neighbour.status?.content === true)) return false;
-    const voters = new Set([voterKey(this.core.config.self), ...heard.map((neighbour) => voterKey(neighbour.peer))]);
+    if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
+    const reachableResponders = responders.filter((neighbour) => this.reaches(neighbour));
+    if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
+    const voters = new Set([voterKey(this.core.config.self), ...reachableResponders.map((neighbour) => voterKey(neighbour.peer))]);
     if (!this.core.rules.quorum(this.core.voters, voters)) return false;
-    return this.core.now - this.leaderlessSince >= this.rank(heard) * Math.max(DEFER_MS, this.responseMs());
+    return this.core.now - this.leaderlessSince >= this.rank(reachableResponders) * Math.max(DEFER_MS, this.responseMs());
   }
 
   /** Counts the peers that should campaign before this node. A correct clock goes first, then a higher priority, then a lower id. */
-  private rank(heard: readonly Neighbour[]): number {
+  private rank(reachableResponders: readonly Neighbour[]): number {
     const { self } = this.core.config;
     const { isWrong } = this.time;
-    return heard.filter(({ peer, status }) => {
+    return reachableResponders.filter(({ peer, status }) => {
       if (status?.connected !== true || status.slow || !this.core.voters.some((member) => sameIdentity(member, peer))) return false;
       if (status.wrongClock !== isWrong) return isWrong;
       return peer.priority > self.priority || (peer.priority === self.priority && peer.kiosk < self.kiosk);
@@ -434,7 +432,7 @@ export class Election {
   }
 
   /** Sends this node's status to all peers now, instead of with the next routine round. */
-  announce(): void {
+  broadcastStatus(): void {
     this.startRound();
   }
 
@@ -446,13 +444,13 @@ export class Election {
     const neighbour = this.linked(from);
     if (neighbour === undefined) return;
     // Messages may be reordered. Neither the promise nor the commit index ever decreases, so a lower one marks an older status.
-    const before = neighbour.status;
-    if (before !== null && (compareBallots(status.promised, before.promised) < 0 || status.chosen < before.chosen)) return;
+    const previous = neighbour.status;
+    if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.chosen < previous.chosen)) return;
     neighbour.status = status;
     neighbour.heardAt = this.core.now;
     // Allow for the time in transit. Otherwise each heartbeat would make the last activity look a little more recent, and the cluster
     // would never become idle.
-    this.onActivity(this.core.now - status.quietMs - neighbour.trip.timeoutMs);
+    this.onActivity(this.core.now - status.quietMs - neighbour.roundTrip.timeoutMs);
     this.core.observeRound(status.promised);
   }
 }

@@ -20,7 +20,6 @@ export function cancel(requestId: string, kiosk: number, target: string): Comman
   return { op: 'cancel', requestId, kiosk, target };
 }
 
-/** A batch with one sale. */
 export function batch(requestId: string): Value {
   return { kind: 'batch', at: 0, commands: [buy(requestId)] };
 }

@@ -81,7 +81,7 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
     followed: null,
   };
   let commitIndex: Slot = start?.slot ?? 0;
-  const raise = (ballot: Ballot) => {
+  const raisePromise = (ballot: Ballot) => {
     if (compareBallots(ballot, state.promised) > 0) state.promised = ballot;
   };
   for (const record of records) {
@@ -90,10 +90,10 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
         state.signed = record.founding;
         break;
       case 'promise':
-        raise(record.ballot);
+        raisePromise(record.ballot);
         break;
       case 'accept':
-        raise(record.ballot);
+        raisePromise(record.ballot);
         state.log.put(record.slot, record.ballot, record.value);
         commitIndex = Math.max(commitIndex, record.chosen);
         break;
@@ -113,8 +113,8 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
         state.followed = { generation: record.generation, recovery: record.recovery };
         break;
       case 'peer': {
-        const { t: _t, ...remembered } = record;
-        state.peers.set(voterKey(record), remembered);
+        const { t: _t, ...vote } = record;
+        state.peers.set(voterKey(record), vote);
         break;
       }
     }

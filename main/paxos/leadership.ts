@@ -61,7 +61,7 @@ export class Leadership {
   private prepareAt: Millis;
   /** The slot of the newest configuration whose members have been sent a Prepare. */
   private preparedConfiguration: Slot;
-  /** The last list of members for which `preparedFor` was true. */
+  /** Caches the last list of members for which `preparedFor` returned true. */
   private preparedMembers: readonly Member[] | null = null;
   /** The barrier: the members whose commit index on disk has reached the slot before `barrierSlot`. See `mayPropose`. */
   private readonly barrierAcks = new Set<VoterKey>();
@@ -71,8 +71,8 @@ export class Leadership {
   /** The last slot that `announceCommits` has examined. */
   private scannedTo: Slot;
   /** The commit index last sent to each node, and the nodes that are due to be sent a newer one. */
-  private readonly announced = new Map<KioskId, Slot>();
-  private readonly awaiting = new Set<KioskId>();
+  private readonly sentCommitIndexes = new Map<KioskId, Slot>();
+  private readonly commitRecipients = new Set<KioskId>();
   private commitIndexAtTick: Slot = 0;
   /** The target of a transfer of leadership, and when it was told to campaign. */
   private successor: { readonly kiosk: KioskId; askedAt: Millis | null } | null = null;
@@ -151,7 +151,6 @@ export class Leadership {
     this.successor = { kiosk, askedAt: null };
   }
 
-  /** Tells a node to campaign now. */
   sendHandOver(kiosk: KioskId): void {
     this.core.out.send(kiosk, { t: 'hand-over', ballot: this.ballot, chosen: this.core.log.commitIndex });
   }
@@ -160,15 +159,15 @@ export class Leadership {
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!sameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
-    const known = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
+    const promise = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
     // This page would leave a gap. It belongs to a promise that `onDisconnected` has discarded.
-    if (message.from > known.coveredTo) return;
-    known.commitIndex = Math.max(known.commitIndex, message.chosen);
-    known.coveredTo = Math.max(known.coveredTo, message.more ?? Number.POSITIVE_INFINITY);
-    known.complete = known.coveredTo === Number.POSITIVE_INFINITY;
-    this.promises.set(voter, known);
+    if (message.from > promise.coveredTo) return;
+    promise.commitIndex = Math.max(promise.commitIndex, message.chosen);
+    promise.coveredTo = Math.max(promise.coveredTo, message.more ?? Number.POSITIVE_INFINITY);
+    promise.complete = promise.coveredTo === Number.POSITIVE_INFINITY;
+    this.promises.set(voter, promise);
     for (const entry of message.entries) this.adopt(entry);
-    if (!known.complete) this.sendPrepare(from.kiosk, known.coveredTo);
+    if (!promise.complete) this.sendPrepare(from.kiosk, promise.coveredTo);
   }
 
   onAccepted(from: Identity, message: MessageOf<'accepted'>): void {
@@ -184,7 +183,7 @@ export class Leadership {
   /** Counts those of this node's own votes that have reached the disk. */
   onDurable(): void {
     const self = voterKey(this.core.config.self);
-    if (this.ownCounts(this.promiseLsn) && !this.promises.has(self)) {
+    if (this.isOwnVoteValid(this.promiseLsn) && !this.promises.has(self)) {
       this.promises.set(self, {
         identity: this.core.config.self,
         voter: self,
@@ -193,7 +192,7 @@ export class Leadership {
         commitIndex: this.from - 1,
       });
     }
-    for (const [slot, { ownLsn }] of this.inFlight) if (this.ownCounts(ownLsn)) this.acknowledge(slot, self);
+    for (const [slot, { ownLsn }] of this.inFlight) if (this.isOwnVoteValid(ownLsn)) this.acknowledge(slot, self);
     if (this.barrierLsn !== null && this.core.out.isDurable(this.barrierLsn)) this.barrierAcks.add(self);
   }
 
@@ -201,7 +200,7 @@ export class Leadership {
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
       if (promise.identity.kiosk !== kiosk || voter === voterKey(this.core.config.self)) continue;
-      if (!this.counts(promise)) this.promises.delete(voter);
+      if (!this.isPromiseValid(promise)) this.promises.delete(voter);
     }
   }
 
@@ -219,13 +218,13 @@ export class Leadership {
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
     // Announce what was already committed at the previous tick. Under load, an Accept has carried that news by now.
     for (const { peer } of this.election.all())
-      if ((this.announced.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.awaiting.add(peer.kiosk);
+      if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
-    for (const [slot, flight] of this.inFlight) {
-      if (now - flight.sentAt < resendMs) continue;
-      flight.sentAt = now;
+    for (const [slot, proposal] of this.inFlight) {
+      if (now - proposal.sentAt < resendMs) continue;
+      proposal.sentAt = now;
       for (const member of this.core.electorate(slot)) {
-        if (!flight.acks.has(voterKey(member))) this.sendAccepts([member.kiosk], [{ slot, value: flight.value }]);
+        if (!proposal.acks.has(voterKey(member))) this.sendAccepts([member.kiosk], [{ slot, value: proposal.value }]);
       }
     }
   }
@@ -268,10 +267,9 @@ export class Leadership {
     for (const { slot } of proposals) for (const member of this.core.electorate(slot)) peers.add(member.kiosk);
     this.sendAccepts([...peers], proposals);
     // An Accept carries the commit index, so these peers need no Commit.
-    for (const kiosk of peers) this.announced.set(kiosk, this.core.log.commitIndex);
+    for (const kiosk of peers) this.sentCommitIndexes.set(kiosk, this.core.log.commitIndex);
   }
 
-  /** Reports whether `test` is true for any value that is proposed but not yet applied. */
   private someProposed(test: (value: Value) => boolean): boolean {
     for (let slot = this.core.applied + 1; slot < this.nextSlot; slot += 1) {
       const value = this.core.log.get(slot)?.value;
@@ -294,17 +292,17 @@ export class Leadership {
 
   private adopt(entry: Entry): void {
     if (this.core.log.isChosen(entry.slot)) return;
-    const before = this.adopted.get(entry.slot);
-    if (before === undefined || this.core.rules.replaces(before, entry)) {
+    const previous = this.adopted.get(entry.slot);
+    if (previous === undefined || this.core.rules.replaces(previous, entry)) {
       this.adopted.set(entry.slot, { ballot: entry.ballot, value: entry.value });
     }
   }
 
-  private ownCounts(lsn: Lsn): boolean {
+  private isOwnVoteValid(lsn: Lsn): boolean {
     return this.core.rules.ownVoteCounts(this.core.out.isDurable(lsn));
   }
 
-  private counts(promise: PromiseState): boolean {
+  private isPromiseValid(promise: PromiseState): boolean {
     return this.core.rules.promiseCounts(promise, this.core.log.commitIndex);
   }
 
@@ -313,7 +311,7 @@ export class Leadership {
     // The result can be cached, because a promise that counts is never discarded and the commit index only grows.
     if (this.preparedMembers === members) return true;
     const voters = new Set<VoterKey>();
-    for (const promise of this.promises.values()) if (this.counts(promise)) voters.add(promise.voter);
+    for (const promise of this.promises.values()) if (this.isPromiseValid(promise)) voters.add(promise.voter);
     if (!this.core.rules.quorum(members, voters)) return false;
     this.preparedMembers = members;
     return true;
@@ -324,17 +322,18 @@ export class Leadership {
    * announces the leader the first time.
    */
   private startServing(slot: Slot): void {
-    for (const found of this.adopted.keys()) if (found >= slot && found > this.lastAdoptedSlot) this.lastAdoptedSlot = found;
+    for (const adoptedSlot of this.adopted.keys())
+      if (adoptedSlot >= slot && adoptedSlot > this.lastAdoptedSlot) this.lastAdoptedSlot = adoptedSlot;
     if (this.serving) return;
     this.serving = true;
-    this.election.announce();
+    this.election.broadcastStatus();
   }
 
   /** Returns the value for a slot: an adopted value or a no-op in its place, else new work, else null. */
   private valueFor(slot: Slot, configuration: Configuration): Value | null {
     if (slot <= this.lastAdoptedSlot) return this.core.rules.valueToRepropose(this.adopted.get(slot)?.value, NO_OP);
-    const fresh = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
-    if (fresh !== null) return fresh;
+    const newValue = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
+    if (newValue !== null) return newValue;
     // A new configuration must come into force even if there are no commands, so no-ops fill the slots up to and including its first.
     const { newest } = this.core.log.configurations;
     const changing = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
@@ -361,10 +360,10 @@ export class Leadership {
 
   /** Counts a vote. The slot is chosen once a majority of its own configuration has voted for it in this ballot. */
   private acknowledge(slot: Slot, voter: VoterKey): void {
-    const flight = this.inFlight.get(slot);
-    if (flight === undefined) return;
-    flight.acks.add(voter);
-    if (!this.core.rules.quorum(this.core.electorate(slot), flight.acks)) return;
+    const proposal = this.inFlight.get(slot);
+    if (proposal === undefined) return;
+    proposal.acks.add(voter);
+    if (!this.core.rules.quorum(this.core.electorate(slot), proposal.acks)) return;
     this.inFlight.delete(slot);
     this.core.log.choose(slot);
   }
@@ -428,11 +427,11 @@ export class Leadership {
 
   private sendPrepares(): void {
     this.prepareAt = this.core.now;
-    const asked = new Set<KioskId>();
+    const recipients = new Set<KioskId>();
     for (const { members } of this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1)) {
       for (const member of members) {
-        if (asked.has(member.kiosk) || !this.wantsPromise(member.kiosk)) continue;
-        asked.add(member.kiosk);
+        if (recipients.has(member.kiosk) || !this.wantsPromise(member.kiosk)) continue;
+        recipients.add(member.kiosk);
         const promise = this.promises.get(voterKey(member));
         this.sendPrepare(member.kiosk, promise === undefined || promise.complete ? this.from : promise.coveredTo);
       }
@@ -443,10 +442,10 @@ export class Leadership {
   private wantsPromise(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
     if (neighbour === undefined) return false;
-    const open = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
-    if (!open.some(({ members }) => isMember(members, neighbour.peer))) return false;
+    const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
+    if (!configurations.some(({ members }) => isMember(members, neighbour.peer))) return false;
     const promise = this.promises.get(voterKey(neighbour.peer));
-    return promise === undefined || !this.counts(promise);
+    return promise === undefined || !this.isPromiseValid(promise);
   }
 
   private sendPrepare(kiosk: KioskId, from: Slot): void {
@@ -479,8 +478,8 @@ export class Leadership {
   /** Sends a node the commit index, unless it has already been sent. */
   announceTo(kiosk: KioskId): void {
     const { commitIndex } = this.core.log;
-    if (!this.serving || (this.announced.get(kiosk) ?? 0) >= commitIndex) return;
-    this.announced.set(kiosk, commitIndex);
+    if (!this.serving || (this.sentCommitIndexes.get(kiosk) ?? 0) >= commitIndex) return;
+    this.sentCommitIndexes.set(kiosk, commitIndex);
     this.core.out.send(kiosk, { t: 'commit', ballot: this.ballot, chosen: commitIndex });
   }
 
@@ -497,18 +496,17 @@ export class Leadership {
         value.kind === 'batch' && value.commands.every(this.core.config.notifiesOriginOnly)
           ? value.commands
           : this.election.all().map(({ peer }) => peer);
-      for (const { kiosk } of recipients) if (kiosk !== this.core.config.self.kiosk) this.awaiting.add(kiosk);
+      for (const { kiosk } of recipients) if (kiosk !== this.core.config.self.kiosk) this.commitRecipients.add(kiosk);
     }
-    if (this.awaiting.size === 0) return;
-    for (const { peer } of this.election.all()) if (this.awaiting.has(peer.kiosk)) this.announceTo(peer.kiosk);
-    this.awaiting.clear();
+    if (this.commitRecipients.size === 0) return;
+    for (const { peer } of this.election.all()) if (this.commitRecipients.has(peer.kiosk)) this.announceTo(peer.kiosk);
+    this.commitRecipients.clear();
   }
 
   private sendToMember(member: Member, message: Message): void {
     if (this.election.linked(member) !== undefined) this.core.out.send(member.kiosk, message);
   }
 
-  /** Reports whether `ballot` is higher than this leader's. */
   isBelow(ballot: Ballot): boolean {
     return compareBallots(this.ballot, ballot) < 0;
   }

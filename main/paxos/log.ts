@@ -27,10 +27,10 @@ export class Log {
   /** The entry of slot s is at index s - base - 1. The array is sparse. */
   private entries: (StoredEntry | undefined)[] = [];
   /** The chosen slots above the commit index. */
-  private readonly chosenBeyond = new Set<Slot>();
-  private compacted: Slot = 0;
-  private committed: Slot = 0;
-  private highest: Slot = 0;
+  private readonly chosenAboveCommit = new Set<Slot>();
+  private baseSlot: Slot = 0;
+  private committedSlot: Slot = 0;
+  private lastSlot: Slot = 0;
 
   constructor(start: LogStart | null = null) {
     if (start !== null) this.install(start);
@@ -38,26 +38,26 @@ export class Log {
 
   /** The last slot that has been compacted into a snapshot. */
   get base(): Slot {
-    return this.compacted;
+    return this.baseSlot;
   }
 
   /** The highest slot such that it and all slots below it are chosen. It never decreases. */
   get commitIndex(): Slot {
-    return this.committed;
+    return this.committedSlot;
   }
 
   /** The highest slot that has an entry or is covered by the snapshot. */
   get last(): Slot {
-    return this.highest;
+    return this.lastSlot;
   }
 
   get(slot: Slot): StoredEntry | undefined {
-    if (slot <= this.compacted) return undefined;
-    return this.entries[slot - this.compacted - 1];
+    if (slot <= this.baseSlot) return undefined;
+    return this.entries[slot - this.baseSlot - 1];
   }
 
   isChosen(slot: Slot): boolean {
-    return slot <= this.committed || this.chosenBeyond.has(slot);
+    return slot <= this.committedSlot || this.chosenAboveCommit.has(slot);
   }
 
   /**
@@ -65,14 +65,14 @@ export class Log {
    * @throws InvariantError if the value differs from the chosen one, or from another one of the same ballot
    */
   put(slot: Slot, ballot: Ballot, value: Value): void {
-    if (slot <= this.compacted) return;
+    if (slot <= this.baseSlot) return;
     const stored = this.get(slot);
     if (stored !== undefined && (this.isChosen(slot) || sameBallot(stored.ballot, ballot))) {
       invariant(sameValue(stored.value, value), `slot ${slot} would change its value, which is chosen or of the same ballot`);
       if (this.isChosen(slot)) return;
     }
-    this.entries[slot - this.compacted - 1] = { ballot, value };
-    if (slot > this.highest) this.highest = slot;
+    this.entries[slot - this.baseSlot - 1] = { ballot, value };
+    if (slot > this.lastSlot) this.lastSlot = slot;
   }
 
   /**
@@ -82,15 +82,15 @@ export class Log {
   choose(slot: Slot): void {
     if (this.isChosen(slot)) return;
     invariant(this.get(slot) !== undefined, `slot ${slot} is called chosen, but nothing is held there`);
-    if (slot > this.committed + 1) {
-      this.chosenBeyond.add(slot);
+    if (slot > this.committedSlot + 1) {
+      this.chosenAboveCommit.add(slot);
       return;
     }
     do {
-      this.committed += 1;
-      const membership = toMembershipEntry(this.committed, this.get(this.committed)!.value, this.configurations.newest);
+      this.committedSlot += 1;
+      const membership = toMembershipEntry(this.committedSlot, this.get(this.committedSlot)!.value, this.configurations.newest);
       if (membership !== null) this.configurations.add(membership);
-    } while (this.chosenBeyond.delete(this.committed + 1));
+    } while (this.chosenAboveCommit.delete(this.committedSlot + 1));
   }
 
   /**
@@ -98,8 +98,8 @@ export class Log {
    * @throws InvariantError if the slot is not committed
    */
   compact(slot: Slot): void {
-    invariant(slot <= this.committed, `slot ${slot} is dropped and not yet chosen`);
-    if (slot > this.compacted) this.drop(slot);
+    invariant(slot <= this.committedSlot, `slot ${slot} is dropped and not yet chosen`);
+    if (slot > this.baseSlot) this.drop(slot);
   }
 
   /**
@@ -107,19 +107,19 @@ export class Log {
    * @throws InvariantError unless the snapshot is above the commit index
    */
   install({ slot, memberships }: LogStart): void {
-    invariant(slot > this.committed, `a snapshot of slot ${slot} is installed over slot ${this.committed}`);
+    invariant(slot > this.committedSlot, `a snapshot of slot ${slot} is installed over slot ${this.committedSlot}`);
     this.drop(slot);
-    this.committed = slot;
-    this.highest = Math.max(this.highest, slot);
+    this.committedSlot = slot;
+    this.lastSlot = Math.max(this.lastSlot, slot);
     this.configurations.replace(memberships);
     const next = slot + 1;
-    if (this.chosenBeyond.delete(next)) this.choose(next);
+    if (this.chosenAboveCommit.delete(next)) this.choose(next);
   }
 
   private drop(slot: Slot): void {
     // `slice` skips holes, which matters because a node that is far behind may have an entry after millions of empty slots.
-    this.entries = this.entries.slice(slot - this.compacted);
-    this.compacted = slot;
+    this.entries = this.entries.slice(slot - this.baseSlot);
+    this.baseSlot = slot;
   }
 
   /** Yields the entries in [from, to], skipping gaps. */

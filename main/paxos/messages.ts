@@ -83,7 +83,6 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     z.object({ t: z.literal('commit'), ballot: ballotSchema, chosen: slotSchema }),
     /** The barrier before a new configuration: it asks a member to write a commit index of at least `slot` to disk. */
     z.object({ t: z.literal('hold'), ballot: ballotSchema, slot: slotSchema }),
-    /** Acknowledges a barrier. */
     z.object({ t: z.literal('held'), ballot: ballotSchema, slot: slotSchema }),
     /** Requests about `bytes` bytes of committed entries, starting at `from`. */
     z.object({ t: z.literal('log-request'), from: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
@@ -133,7 +132,6 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
 }
 export type Message<A extends App = App> = z.infer<ReturnType<typeof createMessageSchema<A>>>;
 
-/** The message of one type, for example `MessageOf<'prepare'>`. */
 export type MessageOf<T extends Message['t']> = Extract<Message, { t: T }>;
 
 /** An allowance for the slot, the ballot and the punctuation around a value. */
@@ -146,12 +144,12 @@ export function entryBytes(value: Value): number {
 
 /** Returns as many entries as fit into `bytesMax`, but at least one. `more` is the first entry that did not fit, or null. */
 export function takePage(entries: Iterable<Entry>, bytesMax: number): { entries: Entry[]; more: Entry | null } {
-  const taken: Entry[] = [];
+  const page: Entry[] = [];
   let bytes = 0;
   for (const entry of entries) {
     bytes += entryBytes(entry.value);
-    if (taken.length > 0 && (bytes > bytesMax || taken.length >= PAGE_ENTRIES_MAX)) return { entries: taken, more: entry };
-    taken.push(entry);
+    if (page.length > 0 && (bytes > bytesMax || page.length >= PAGE_ENTRIES_MAX)) return { entries: page, more: entry };
+    page.push(entry);
   }
-  return { entries: taken, more: null };
+  return { entries: page, more: null };
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
+import { BOOTSTRAPPED } from './cluster.fixtures';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
 import { DivergenceCheck } from './divergence';
@@ -15,11 +16,8 @@ import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 
 function change(...kiosks: number[]): Value {
-  return {
-    kind: 'configuration',
-    command: { op: 'change', requestId: 'c', kiosk: 1, change: { kind: 'add', kiosk: 4 } },
-    members: kiosks.map((kiosk) => member(kiosk)),
-  };
+  const command = { op: 'change', requestId: 'c', kiosk: 1, change: { kind: 'add', kiosk: 4 } } as const;
+  return { kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) };
 }
 
 const ballots = fc.record({ round: fc.nat(3), priority: fc.nat(2), kiosk: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
@@ -60,10 +58,10 @@ describe('a majority', () => {
 
 describe('a voter', () => {
   it('is one incarnation of a kiosk, also when the cache has another', () => {
-    const twins = [1, 2, 1, 2].map((kiosk) => voterKey(member(kiosk, 'twin00000')));
-    expect(new Set(twins).size).toBe(2);
-    expect(twins[2]).toBe(twins[0]);
-    expect(voterKey(member(1, 'other0000'))).not.toBe(twins[0]);
+    const keys = [1, 2, 1, 2].map((kiosk) => voterKey(member(kiosk, 'twin00000')));
+    expect(new Set(keys).size).toBe(2);
+    expect(keys[2]).toBe(keys[0]);
+    expect(voterKey(member(1, 'other0000'))).not.toBe(keys[0]);
   });
 });
 
@@ -74,8 +72,8 @@ describe('the votes heard from a peer', () => {
     expect(memory.of(2)).toHaveLength(0);
     memory.observe(member(2), ballot(3), 0);
     memory.observe(member(2), ballot(3), 5);
-    const told = memory.of(2);
-    expect(told).toEqual([{ kiosk: 2, incarnation: 'incarnation2', ballot: ballot(3), slot: 5 }]);
+    const copy = memory.of(2);
+    expect(copy).toEqual([{ kiosk: 2, incarnation: 'incarnation2', ballot: ballot(3), slot: 5 }]);
     expect(memory.takeUnsaved()).toMatchObject([{ t: 'peer', slot: 5 }]);
     memory.observe(member(2), ballot(2), 4);
     expect(memory.takeUnsaved()).toEqual([]);
@@ -83,7 +81,7 @@ describe('the votes heard from a peer', () => {
     memory.observe(member(2), ballot(4), 1);
     expect(memory.of(2)).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
     expect(memory.takeUnsaved()).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
-    expect(told).toMatchObject([{ ballot: ballot(3), slot: 5 }]);
+    expect(copy).toMatchObject([{ ballot: ballot(3), slot: 5 }]);
     memory.observe(member(3), ballot(1), 0);
     expect(memory.of(2)).toHaveLength(1);
     expect(memory.all()).toHaveLength(2);
@@ -92,18 +90,18 @@ describe('the votes heard from a peer', () => {
 
 describe('a state hash that differs from that of a peer', () => {
   it('blocks a kiosk after a few rounds, unless that peer has gone by then', () => {
-    const [one, two] = [member(1), member(2)] as const;
-    const core = { voters: [one, two], rules: { quorum: isMajority }, config: { self: one }, now: 1_000 };
+    const [self, peer] = [member(1), member(2)] as const;
+    const core = { voters: [self, peer], rules: { quorum: isMajority }, config: { self }, now: 1_000 };
     const election = { setHash: () => {}, hash: { slot: 64, hash: 'mine' } };
-    for (const gone of [true, false]) {
+    for (const disconnects of [true, false]) {
       core.now = 1_000;
       const check = new DivergenceCheck(core as unknown as Core, election as unknown as Election);
       check.onApplied(64, 'mine');
-      check.onStatus(two, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
+      check.onStatus(peer, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
       expect(check.verdict()).toBeNull();
-      if (gone) check.onDisconnected(two);
+      if (disconnects) check.onDisconnected(peer);
       core.now += 10 * HEARTBEAT_MS;
-      expect(check.verdict() === null).toBe(gone);
+      expect(check.verdict() === null).toBe(disconnects);
     }
   });
 });
@@ -136,8 +134,8 @@ describe('configurations', () => {
     learn(configurations, 2, change(1, 2));
     learn(configurations, 1 + ALPHA, change(1));
     expect(configurations.newest).toMatchObject({ slot: 2, from: 2 + ALPHA });
-    const slots = { kind: 'configuration', members: [member(1)], generation: 1 } as const;
-    expect(() => configurations.add({ ...slots, slot: 1 + ALPHA })).toThrow(/not yet in force/);
+    const membership = { kind: 'configuration', members: [member(1)], generation: 1 } as const;
+    expect(() => configurations.add({ ...membership, slot: 1 + ALPHA })).toThrow(/not yet in force/);
     learn(configurations, 2 + ALPHA, change(1));
     expect(configurations.newest).toMatchObject({ slot: 2 + ALPHA, members: [member(1)] });
     expect(() => learn(configurations, 4, bootstrap(1))).toThrow(/only slot 1/);
@@ -187,19 +185,13 @@ describe('the log', () => {
   it('keeps an entry far above a snapshot without visiting the empty slots between', () => {
     const log = new Log();
     /** Visiting every slot up to this one would take longer than the test's timeout. */
-    const far = 1_000_000_000;
-    for (const slot of [far, far + 2]) log.put(slot, ballot(1), NO_OP);
-    log.install({ slot: far - 1, memberships: [] });
-    log.choose(far + 2);
-    log.choose(far);
-    expect([log.base, log.commitIndex, log.last, log.get(far)?.value, log.get(far + 1), log.isChosen(far + 2)]).toEqual([
-      far - 1,
-      far,
-      far + 2,
-      NO_OP,
-      undefined,
-      true,
-    ]);
+    const farSlot = 1_000_000_000;
+    for (const slot of [farSlot, farSlot + 2]) log.put(slot, ballot(1), NO_OP);
+    log.install({ slot: farSlot - 1, memberships: [] });
+    log.choose(farSlot + 2);
+    log.choose(farSlot);
+    expect([log.base, log.commitIndex, log.last]).toEqual([farSlot - 1, farSlot, farSlot + 2]);
+    expect([log.get(farSlot)?.value, log.get(farSlot + 1), log.isChosen(farSlot + 2)]).toEqual([NO_OP, undefined, true]);
   });
 });
 
@@ -210,13 +202,11 @@ describe('the replayed journal', () => {
       { t: 'accept', slot: 2, ballot: ballot(5), value: NO_OP, chosen: 1 },
       { t: 'promise', ballot: ballot(4) },
     ];
-    expect(restore([{ t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1) }, ...records], null, ZERO_BALLOT).promised).toEqual(
-      ballot(5),
-    );
+    expect(restore([BOOTSTRAPPED, ...records], null, ZERO_BALLOT).promised).toEqual(ballot(5));
   });
 
   it('never loses a promise or a chosen entry when records are added', () => {
-    const records: JournalRecord[] = [{ t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1) }];
+    const records: JournalRecord[] = [BOOTSTRAPPED];
     for (let slot = 2; slot < 40; slot += 1) {
       if (slot % 7 === 0) records.push({ t: 'promise', ballot: ballot(slot) });
       records.push(
@@ -225,32 +215,32 @@ describe('the replayed journal', () => {
           : { t: 'accept', slot, ballot: ballot(slot), value: NO_OP, chosen: slot - 1 },
       );
     }
-    let before = restore([], null, ZERO_BALLOT);
+    let previous = restore([], null, ZERO_BALLOT);
     for (let length = 1; length <= records.length; length += 1) {
       const state = restore(records.slice(0, length), null, ZERO_BALLOT);
-      expect(compareBallots(state.promised, before.promised)).toBeGreaterThanOrEqual(0);
-      expect(state.log.commitIndex).toBeGreaterThanOrEqual(before.log.commitIndex);
-      before = state;
+      expect(compareBallots(state.promised, previous.promised)).toBeGreaterThanOrEqual(0);
+      expect(state.log.commitIndex).toBeGreaterThanOrEqual(previous.log.commitIndex);
+      previous = state;
     }
-    expect(before.log.commitIndex).toBe(38);
+    expect(previous.log.commitIndex).toBe(38);
   });
 });
 
 describe('pages', () => {
   it('hold at least one entry, and no more than fit', () => {
-    const entries: Entry[] = Array.from({ length: 3_000 }, (_, index) => ({
-      slot: index + 1,
+    const entries: Entry[] = Array.from({ length: 3_000 }, (_, i) => ({
+      slot: i + 1,
       ballot: ballot(1),
-      value: batch(`${'x'.repeat(50)}${index}`),
+      value: batch(`${'x'.repeat(50)}${i}`),
     }));
     const seen: number[] = [];
     for (let from = 0; from < entries.length; ) {
-      const { entries: taken, more } = takePage(entries.slice(from), PAGE_BYTES);
-      expect(taken.length).toBeGreaterThan(0);
-      expect(taken.reduce((sum, { value }) => sum + entryBytes(value), 0)).toBeLessThanOrEqual(PAGE_BYTES);
-      expect(more?.slot).toBe(entries[from + taken.length]?.slot);
-      seen.push(...taken.map(({ slot }) => slot));
-      from += taken.length;
+      const { entries: page, more } = takePage(entries.slice(from), PAGE_BYTES);
+      expect(page.length).toBeGreaterThan(0);
+      expect(page.reduce((sum, { value }) => sum + entryBytes(value), 0)).toBeLessThanOrEqual(PAGE_BYTES);
+      expect(more?.slot).toBe(entries[from + page.length]?.slot);
+      seen.push(...page.map(({ slot }) => slot));
+      from += page.length;
     }
     expect(seen).toEqual(entries.map(({ slot }) => slot));
     expect(takePage([], PAGE_BYTES).entries).toEqual([]);
@@ -259,17 +249,17 @@ describe('pages', () => {
 
 describe('the pace of a transfer', () => {
   it('grows on a fast network; after lost answers it starts small again and waits longer', () => {
-    const pace = new ChunkSizer(5 * CHUNK_BYTES);
-    const asked = [1, 2, 3].map(() => {
-      pace.onArrival(CHUNK_MS, CHUNK_MS);
-      return pace.bytes / CHUNK_BYTES;
+    const sizer = new ChunkSizer(5 * CHUNK_BYTES);
+    const sizes = [1, 2, 3].map(() => {
+      sizer.onArrival(CHUNK_MS, CHUNK_MS);
+      return sizer.bytes / CHUNK_BYTES;
     });
-    expect(asked).toEqual([2, 4, 5]);
-    const givesUp = () => pace.isLate(2 * CHUNK_MS, 0);
-    expect(givesUp()).toBe(true);
-    pace.onTimeout();
-    expect([pace.bytes, givesUp()]).toEqual([CHUNK_BYTES, false]);
-    pace.onArrival(CHUNK_MS, 0);
-    expect([pace.bytes, givesUp()]).toEqual([CHUNK_BYTES, true]);
+    expect(sizes).toEqual([2, 4, 5]);
+    const isOverdue = () => sizer.isLate(2 * CHUNK_MS, 0);
+    expect(isOverdue()).toBe(true);
+    sizer.onTimeout();
+    expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES, false]);
+    sizer.onArrival(CHUNK_MS, 0);
+    expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES, true]);
   });
 });

@@ -13,30 +13,30 @@ import type { Identity } from './values';
 export class PeerMemory {
   private readonly dirty = new Set<VoterKey>();
 
-  constructor(private readonly known: Map<VoterKey, ObservedVote>) {}
+  constructor(private readonly votes: Map<VoterKey, ObservedVote>) {}
 
   observe(from: Identity, ballot: Ballot, slot: Slot): void {
     const key = voterKey(from);
-    const before = this.known.get(key);
-    const higher = compareBallots(ballot, before?.ballot ?? ZERO_BALLOT) > 0;
-    if (!higher && slot <= (before?.slot ?? 0)) return;
-    if (before !== undefined && !higher) before.slot = slot;
+    const previous = this.votes.get(key);
+    const isHigherBallot = compareBallots(ballot, previous?.ballot ?? ZERO_BALLOT) > 0;
+    if (!isHigherBallot && slot <= (previous?.slot ?? 0)) return;
+    if (previous !== undefined && !isHigherBallot) previous.slot = slot;
     else {
       const { kiosk, incarnation } = from;
-      this.known.set(key, { kiosk, incarnation, ballot: higher ? ballot : ZERO_BALLOT, slot: Math.max(slot, before?.slot ?? 0) });
+      this.votes.set(key, { kiosk, incarnation, ballot: isHigherBallot ? ballot : ZERO_BALLOT, slot: Math.max(slot, previous?.slot ?? 0) });
     }
     this.dirty.add(key);
   }
 
   /** Returns journal records for what has changed since the last call. */
   takeUnsaved(): JournalRecord[] {
-    const records = [...this.dirty].map((key): JournalRecord => ({ t: 'peer', ...this.known.get(key)! }));
+    const records = [...this.dirty].map((key): JournalRecord => ({ t: 'peer', ...this.votes.get(key)! }));
     this.dirty.clear();
     return records;
   }
 
   all(): readonly ObservedVote[] {
-    return [...this.known.values()];
+    return [...this.votes.values()];
   }
 
   of(kiosk: KioskId): readonly ObservedVote[] {

@@ -24,15 +24,8 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
     log.choose(slot);
   };
   const { last } = log;
-  for (let slot = log.commitIndex + 1; slot <= last; slot += 1) {
-    learn(slot, salvage(core, slot));
-  }
-  const recovery: Recovery = {
-    kind: 'recovery',
-    generation: log.configurations.generation + 1,
-    members: [config.self],
-    ...details,
-  };
+  for (let slot = log.commitIndex + 1; slot <= last; slot += 1) learn(slot, salvage(core, slot));
+  const recovery: Recovery = { kind: 'recovery', generation: log.configurations.generation + 1, members: [config.self], ...details };
   learn(last + 1, recovery);
   core.follow(log.configurations);
 }
@@ -56,12 +49,12 @@ function salvage(core: Core, slot: Slot): Value {
  * that the note survives a restart.
  */
 export function noteUnacknowledged(core: Core): void {
-  const { log, config, pending, unacknowledged: unanswered } = core;
+  const { log, config, pending, unacknowledged } = core;
   for (let slot = log.commitIndex + 1; slot <= log.last; slot += 1) {
     const stored = log.get(slot);
     if (stored === undefined || !sameIdentity(stored.ballot, config.self)) continue;
     for (const command of commandsIn(stored.value)) {
-      unanswered.add(command.requestId);
+      unacknowledged.add(command.requestId);
       if (command.kiosk !== config.self.kiosk || pending.has(command.requestId)) continue;
       pending.set(command.requestId, command);
       core.write({ t: 'pending', command });

@@ -139,12 +139,12 @@ describe('a replica', () => {
     const { cluster, leader } = elect([1, 2, 3], [1, 2, 3, 4]);
     const learner = cluster.node(4);
     expect(learner.view.ballot).toEqual(ZERO_BALLOT);
-    const older = leader.view.ballot;
+    const oldBallot = leader.view.ballot;
     const slot = learner.view.commitIndex + 1;
-    const newer = { ...older, round: older.round + 5, kiosk: 2, incarnation: 'incarnation2' };
-    learner.receive(2, { t: 'log-page', ...FIRST_LOG, entries: [{ slot, ballot: newer, value: batch('newer') }], chosen: slot });
+    const newBallot = { ...oldBallot, round: oldBallot.round + 5, kiosk: 2, incarnation: 'incarnation2' };
+    learner.receive(2, { t: 'log-page', ...FIRST_LOG, entries: [{ slot, ballot: newBallot, value: batch('newer') }], chosen: slot });
     // The old leader was cut off when it was replaced, and still proposes its own value.
-    learner.receive(leader.kiosk, { t: 'accept', ballot: older, chosen: slot - 1, entries: [{ slot, value: batch('older') }] });
+    learner.receive(leader.kiosk, { t: 'accept', ballot: oldBallot, chosen: slot - 1, entries: [{ slot, value: batch('older') }] });
     expect([learner.sold, learner.sent('accepted')]).toEqual([['newer'], []]);
   });
 
@@ -155,7 +155,7 @@ describe('a replica', () => {
       leader.propose(command);
       cluster.run(100);
     }
-    // This one reaches only its own journal.
+    // This sale is journaled by the leader, but its Accept is never delivered.
     sell(leader, 'unsent');
     // At a follower, the commands of its clients are journaled before the log has them.
     const pending = ['old', 'undone', 'never answered'].map((id): JournalRecord => ({ t: 'pending', command: buy(id, kiosk) }));
@@ -271,16 +271,16 @@ describe('a replica whose state differs', () => {
 
   it('sells nothing while neither side has a majority', () => {
     const cluster = diverge(1, 3);
-    const two = cluster.node(2);
-    const { length } = two.sold;
+    const node2 = cluster.node(2);
+    const { length } = node2.sold;
     expect(length).toBeGreaterThan(60);
-    sell(two, 'disputed');
+    sell(node2, 'disputed');
     cluster.run(1_000);
-    expect([two.sold.length, listDivergences(cluster)]).toEqual([length, [null, null, null]]);
+    expect([node2.sold.length, listDivergences(cluster)]).toEqual([length, [null, null, null]]);
     cluster.stop(1);
-    const three = cluster.start(3);
+    const node3 = cluster.start(3);
     cluster.run(1_500);
-    expect(three.sold).toEqual(two.sold);
-    expect(three.sold).toContain('disputed');
+    expect(node3.sold).toEqual(node2.sold);
+    expect(node3.sold).toContain('disputed');
   });
 });

@@ -45,7 +45,7 @@ export class Replica<A extends App = App> {
   private readonly snapshots: SnapshotExchange;
   private leadership: Leadership | null = null;
   /** The peers that have connected since this run started. */
-  private readonly met = new Set<KioskId>();
+  private readonly seenPeers = new Set<KioskId>();
   /** The last slot that `take` has returned. */
   private takenTo: Slot = 0;
   private hadHealthyLeader = false;
@@ -159,7 +159,6 @@ export class Replica<A extends App = App> {
     return this.core.bootstrapped && !this.core.suspended && this.catchUp.lag === 0;
   }
 
-  /** Returns the current state, for display and for status requests. */
   view(now: Millis): ReplicaView<A> {
     const { core, election, bootstrapper, catchUp, leadership, canPropose } = this;
     return buildView({ core, election, bootstrapper, catchUp, leadership }, canPropose, now) as ReplicaView<A>;
@@ -256,7 +255,8 @@ export class Replica<A extends App = App> {
         this.leadership?.onAccepted(from, message);
         return;
       case 'reject':
-        this.onReject(from, message);
+        this.core.observeRound(message.promised);
+        this.onHigherPromise(from, message.promised);
         return;
       case 'commit':
         this.catchUp.onCommit(from, message.ballot, message.chosen);
@@ -332,7 +332,7 @@ export class Replica<A extends App = App> {
     if (this.core.suspended) this.stepDown();
     const healthy = this.election.hasHealthyLeader();
     // Peers do not campaign while this node reports a healthy leader, so tell them of the loss at once.
-    if (this.hadHealthyLeader && !healthy) this.election.announce();
+    if (this.hadHealthyLeader && !healthy) this.election.broadcastStatus();
     this.hadHealthyLeader = healthy;
   }
 
@@ -396,11 +396,6 @@ export class Replica<A extends App = App> {
     this.catchUp.onCommit(from, message.ballot, message.chosen);
   }
 
-  private onReject(from: Identity, message: MessageOf<'reject'>): void {
-    this.core.observeRound(message.promised);
-    this.onHigherPromise(from, message.promised);
-  }
-
   /** Steps down if a member has promised a higher ballot. A non-member, such as a removed node, cannot depose the leader. */
   private onHigherPromise(from: Identity, promised: Ballot): void {
     if (this.leadership?.isBelow(promised) === true && this.isVotingMember(from)) this.stepDown();
@@ -408,8 +403,8 @@ export class Replica<A extends App = App> {
 
   /** Reports whether the node is a member for any uncommitted slot. */
   private isVotingMember(from: Identity): boolean {
-    const open = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
-    return open.some(({ members }) => isMember(members, from));
+    const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
+    return configurations.some(({ members }) => isMember(members, from));
   }
 
   private mayLead(): boolean {
@@ -467,10 +462,10 @@ export class Replica<A extends App = App> {
     const { remembers } = peer;
     // At its first connection in this run, a peer can only have seen votes of earlier runs. Compare them with what was on disk at
     // startup, because newer votes could hide a loss.
-    const stored = this.met.has(peer.kiosk)
+    const stored = this.seenPeers.has(peer.kiosk)
       ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVoted) }
       : core.atStartup;
-    this.met.add(peer.kiosk);
+    this.seenPeers.add(peer.kiosk);
     if (remembers !== null && (compareBallots(remembers.ballot, stored.ballot) > 0 || remembers.slot > stored.slot)) {
       core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored });
       return;
@@ -534,22 +529,13 @@ export class Replica<A extends App = App> {
     if (!this.election.reachesMajority()) noteUnacknowledged(this.core);
     this.leadership = null;
     this.work.lead(null);
-    this.election.announce();
+    this.election.broadcastStatus();
   }
 }
 
 /** Reports whether an input keeps the cluster from being idle. Ticks, heartbeats and housekeeping do not. */
 function isActivity(input: Input): boolean {
-  switch (input.type) {
-    case 'message':
-      return input.message.t !== 'ping' && input.message.t !== 'pong' && input.message.t !== 'commit';
-    case 'tick':
-    case 'durable':
-    case 'applied':
-    case 'history':
-    case 'snapshot':
-      return false;
-    default:
-      return true;
-  }
+  const { type } = input;
+  if (type === 'message') return input.message.t !== 'ping' && input.message.t !== 'pong' && input.message.t !== 'commit';
+  return type !== 'tick' && type !== 'durable' && type !== 'applied' && type !== 'history' && type !== 'snapshot';
 }

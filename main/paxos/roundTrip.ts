@@ -16,8 +16,8 @@ export class RoundTrip {
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
   /** When the last gap in the responses ended, and the estimate from before it. */
-  private gapTo: Millis = Number.NEGATIVE_INFINITY;
-  private beforeGap: Estimate | null = null;
+  private gapEndedAt: Millis = Number.NEGATIVE_INFINITY;
+  private estimateBeforeGap: Estimate | null = null;
   /** The number of gaps since the last timely response. */
   private gaps = 0;
 
@@ -32,26 +32,27 @@ export class RoundTrip {
    * @param stalledMs how long this node itself has stalled since then
    * @param gapMs a silence that is longer than this counts as a gap
    */
-  onResponse(now: Millis, began: Millis, stalledMs: Millis, gapMs: Millis): void {
+  onResponse(now: Millis, startedAt: Millis, stalledMs: Millis, gapMs: Millis): void {
     if (now - this.respondedAt > gapMs) {
       this.gaps += 1;
-      this.gapTo = now;
-      this.beforeGap = this.estimate;
+      this.gapEndedAt = now;
+      this.estimateBeforeGap = this.estimate;
     }
     this.respondedAt = now;
-    const ms = Math.max(0, now - began - stalledMs);
-    const waited = this.beforeGap !== null && began <= this.gapTo;
-    const late = waited && ms > gapMs;
-    if (!late) this.gaps = 0;
+    const ms = Math.max(0, now - startedAt - stalledMs);
+    const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
+    const isLate = wasHeldUp && ms > gapMs;
+    if (!isLate) this.gaps = 0;
     // After SLOW_GAPS gaps in a row, the link really has become slow, and late responses count.
     else if (this.gaps < SLOW_GAPS) return;
     // Of the responses that one gap held up, only the newest counts, because it has waited least.
-    this.estimate = smooth(waited ? this.beforeGap : this.estimate, ms);
+    this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);
   }
 }
 
 /** Adds a sample as TCP does: Jacobson and Karels, "Congestion Avoidance and Control" (SIGCOMM 1988), appendix A. */
-function smooth(trip: Estimate | null, ms: Millis): Estimate {
-  if (trip === null) return { ms, deviationMs: ms / 2 };
-  return { ms: trip.ms + (ms - trip.ms) / 8, deviationMs: trip.deviationMs + (Math.abs(ms - trip.ms) - trip.deviationMs) / 4 };
+function smooth(previous: Estimate | null, ms: Millis): Estimate {
+  if (previous === null) return { ms, deviationMs: ms / 2 };
+  const error = ms - previous.ms;
+  return { ms: previous.ms + error / 8, deviationMs: previous.deviationMs + (Math.abs(error) - previous.deviationMs) / 4 };
 }

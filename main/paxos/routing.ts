@@ -25,7 +25,7 @@ const HOPS_MAX = 1;
 /** How many relayed reads a node remembers. Forgetting one is harmless, because its origin sends it again. */
 const RELAYED_READS_MAX = 1_000;
 
-interface Waiting {
+interface QueuedCommand {
   readonly command: Command;
   sentAt: Millis;
   /** How long after `sentAt` it is sent again. */
@@ -40,13 +40,13 @@ interface Waiting {
  * not directly reachable, one other node relays them. Duplicates are harmless, because the application applies each request id once.
  */
 export class Routing {
-  private readonly commands = new Map<RequestId, Waiting>();
+  private readonly commands = new Map<RequestId, QueuedCommand>();
   /** The commands that have not yet been sent to the current target. */
-  private fresh: Waiting[] = [];
+  private unsent: QueuedCommand[] = [];
   private tickedAt: Millis = Number.NEGATIVE_INFINITY;
-  private readonly reads = new Map<RequestId, Pick<Waiting, 'sentAt' | 'retryMs'>>();
+  private readonly reads = new Map<RequestId, Pick<QueuedCommand, 'sentAt' | 'retryMs'>>();
   /** For each read that this node has relayed, the node that is waiting for its index. */
-  private readonly relayed = new Map<RequestId, KioskId>();
+  private readonly relayedReads = new Map<RequestId, KioskId>();
   /** The node to which commands were last sent. When it changes, everything is resent at once. */
   private target: KioskId | null = null;
 
@@ -67,18 +67,18 @@ export class Routing {
    */
   private findPending(): void {
     const { config, log, pending } = this.core;
-    const ended = new Set<RequestId>();
+    const decidedIds = new Set<RequestId>();
     for (const { value } of log.range(log.base + 1, log.commitIndex)) {
       for (const command of commandsIn(value)) {
-        ended.add(command.requestId);
+        decidedIds.add(command.requestId);
         const cancelled = config.cancels(command);
-        if (cancelled !== null) ended.add(cancelled);
+        if (cancelled !== null) decidedIds.add(cancelled);
       }
     }
     for (const { value } of log.range(log.commitIndex + 1, log.last)) {
       for (const command of commandsIn(value)) if (command.kiosk === config.self.kiosk) pending.set(command.requestId, command);
     }
-    for (const [id, command] of pending) if (ended.has(id) || config.hasResult(command)) pending.delete(id);
+    for (const [id, command] of pending) if (decidedIds.has(id) || config.hasResult(command)) pending.delete(id);
   }
 
   propose(command: Command): void {
@@ -89,9 +89,9 @@ export class Routing {
   }
 
   private add(command: Command, inFlight: boolean): void {
-    const waiting: Waiting = { command, ...UNSENT, inFlight };
-    this.commands.set(command.requestId, waiting);
-    this.fresh.push(waiting);
+    const queued: QueuedCommand = { command, ...UNSENT, inFlight };
+    this.commands.set(command.requestId, queued);
+    this.unsent.push(queued);
   }
 
   isSending(id: RequestId): boolean {
@@ -160,16 +160,16 @@ export class Routing {
     }
     const leader = this.servingLeader();
     if (leader === null || message.hops >= HOPS_MAX) return;
-    if (this.relayed.size >= RELAYED_READS_MAX) this.relayed.clear();
-    this.relayed.set(message.id, from.kiosk);
+    if (this.relayedReads.size >= RELAYED_READS_MAX) this.relayedReads.clear();
+    this.relayedReads.set(message.id, from.kiosk);
     this.core.out.send(leader, { ...message, hops: message.hops + 1 });
   }
 
   onReadIndex(id: RequestId, index: Slot): void {
     if (this.reads.delete(id)) this.core.out.readReady(id, index);
-    const origin = this.relayed.get(id);
+    const origin = this.relayedReads.get(id);
     if (origin === undefined) return;
-    this.relayed.delete(id);
+    this.relayedReads.delete(id);
     this.core.out.send(origin, { t: 'read-index', id, index });
   }
 
@@ -180,61 +180,59 @@ export class Routing {
     const target = this.work.accepting ? self : this.nextHop();
     if (target !== this.target) {
       this.target = target;
-      this.fresh = [...this.commands.values()];
-      for (const waiting of [...this.fresh, ...this.reads.values()]) Object.assign(waiting, UNSENT);
+      this.unsent = [...this.commands.values()];
+      for (const queued of [...this.unsent, ...this.reads.values()]) Object.assign(queued, UNSENT);
     }
     if (target === null) return;
     const { now } = this.core;
-    const due = this.due();
+    const due = this.takeDueCommands();
     if (target === self) for (const { command } of due) this.work.enqueue(command);
     else this.forward(target, due);
-    for (const [id, waiting] of this.reads) {
-      if (!isDue(waiting, now)) continue;
+    for (const [id, queued] of this.reads) {
+      if (!isDue(queued, now)) continue;
       if (target === self) this.work.read(id, self);
       else this.core.out.send(target, { t: 'read', id, hops: 0 });
     }
   }
 
   /** Returns the commands that are new or whose retry is due, and marks them as sent. */
-  private due(): readonly Waiting[] {
+  private takeDueCommands(): readonly QueuedCommand[] {
     const { now } = this.core;
     // A node that is far behind would not see a result for a long time. It keeps new commands here, where they can still be withdrawn
     // without effect.
     const isBehind = this.catchUp.lag > 0;
-    const mayLeave = (waiting: Waiting) =>
-      (!isBehind || waiting.inFlight || this.resumesAfterRestart(waiting.command)) && this.ensureJournaled(waiting);
-    const fresh = this.fresh.filter((waiting) => this.commands.get(waiting.command.requestId) === waiting);
-    const due = fresh.filter(mayLeave);
-    this.fresh = fresh.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
-    for (const waiting of due) waiting.sentAt = now;
+    const mayLeave = (queued: QueuedCommand) =>
+      (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
+    const newRequests = this.unsent.filter((queued) => this.commands.get(queued.command.requestId) === queued);
+    const due = newRequests.filter(mayLeave);
+    this.unsent = newRequests.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
+    for (const queued of due) queued.sentAt = now;
     if (now - this.tickedAt < TICK_MS) return due;
     this.tickedAt = now;
-    for (const waiting of this.commands.values()) {
-      if (mayLeave(waiting) && isDue(waiting, now)) due.push(waiting);
-    }
+    for (const queued of this.commands.values()) if (mayLeave(queued) && isDue(queued, now)) due.push(queued);
     return due;
   }
 
   /** Journals a command if the application wants that before it leaves. Returns false until the record is on disk. */
-  private ensureJournaled(waiting: Waiting): boolean {
+  private ensureJournaled(queued: QueuedCommand): boolean {
     const { config, out, now } = this.core;
-    if (waiting.lsn === undefined && config.journalsFirst(waiting.command)) {
-      this.markInFlight(waiting);
+    if (queued.lsn === undefined && config.journalsFirst(queued.command)) {
+      this.markInFlight(queued);
       out.writeDeferred(now);
-      waiting.lsn = out.lastLsn;
+      queued.lsn = out.lastLsn;
     }
-    return waiting.lsn === undefined || out.isDurable(waiting.lsn);
+    return queued.lsn === undefined || out.isDurable(queued.lsn);
   }
 
-  private markInFlight(waiting: Waiting): void {
-    if (waiting.inFlight) return;
-    this.core.out.markInFlight(waiting.command.requestId);
-    this.journalPending(waiting.command);
-    waiting.inFlight = true;
+  private markInFlight(queued: QueuedCommand): void {
+    if (queued.inFlight) return;
+    this.core.out.markInFlight(queued.command.requestId);
+    this.journalPending(queued.command);
+    queued.inFlight = true;
   }
 
-  private forward(target: KioskId, due: readonly Waiting[]): void {
-    for (const waiting of due) this.markInFlight(waiting);
+  private forward(target: KioskId, due: readonly QueuedCommand[]): void {
+    for (const queued of due) this.markInFlight(queued);
     for (let at = 0; at < due.length; at += FORWARD_COMMANDS_MAX) {
       const commands = due.slice(at, at + FORWARD_COMMANDS_MAX).map(({ command }) => command);
       this.core.out.send(target, { t: 'forward', commands, hops: 0 });
@@ -261,15 +259,15 @@ export class Routing {
 
 const UNSENT = { sentAt: Number.NEGATIVE_INFINITY, retryMs: FORWARD_RETRY_MS };
 
-/** Reports whether to send it now, and if so marks it as sent. The interval doubles each time, so as not to flood a slow link. */
-function isDue(waiting: Pick<Waiting, 'sentAt' | 'retryMs'>, now: Millis): boolean {
-  if (now - waiting.sentAt < waiting.retryMs) return false;
-  if (waiting.sentAt !== Number.NEGATIVE_INFINITY) waiting.retryMs = Math.min(FORWARD_RETRY_MAX_MS, 2 * waiting.retryMs);
-  waiting.sentAt = now;
+/** Reports whether a request is due to be sent, and if so marks it as sent. Retries back off exponentially, to spare a slow link. */
+function isDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: Millis): boolean {
+  if (now - queued.sentAt < queued.retryMs) return false;
+  if (queued.sentAt !== Number.NEGATIVE_INFINITY) queued.retryMs = Math.min(FORWARD_RETRY_MAX_MS, 2 * queued.retryMs);
+  queued.sentAt = now;
   return true;
 }
 
-/** The size of each of the two generations of recently committed requests, which keep late duplicates out of the log. */
+/** The capacity of each of the two maps of recently committed requests, which keep late duplicates out of the log. */
 const RECENT_MAX = 5_000;
 
 /** The fields that tell a resent command from a client's new attempt with the same id. */
@@ -279,7 +277,7 @@ interface WaitingRead {
   readonly id: RequestId;
   readonly from: KioskId;
   /** The read index, and the round that a majority has to respond to. It is null until the leader is up to date. */
-  begun: { readonly index: Slot; readonly round: number } | null;
+  confirmation: { readonly index: Slot; readonly round: number } | null;
 }
 
 /**
@@ -362,28 +360,28 @@ export class WorkQueue implements WorkSource, ChangeQueue {
 
   read(id: RequestId, from: KioskId): void {
     if (this.leadership === null) return;
-    this.reads = this.reads.filter((waiting) => waiting.id !== id);
-    this.reads.push({ id, from, begun: null });
+    this.reads = this.reads.filter((queued) => queued.id !== id);
+    this.reads.push({ id, from, confirmation: null });
   }
 
   /** Starts a heartbeat round for new reads, and removes and returns those that a majority has confirmed. */
   takeConfirmedReads(): readonly { readonly id: RequestId; readonly from: KioskId; readonly index: Slot }[] {
     const { core, election, leadership } = this;
     if (leadership === null || this.reads.length === 0) return [];
-    const fresh = leadership.isUpToDate ? this.reads.filter(({ begun }) => begun === null) : [];
-    if (fresh.length > 0) {
+    const newRequests = leadership.isUpToDate ? this.reads.filter(({ confirmation }) => confirmation === null) : [];
+    if (newRequests.length > 0) {
       // The index is taken before the round starts. If a majority then still has no higher promise, no other leader can have committed
       // anything when the read arrived.
-      const begun = { index: core.log.commitIndex, round: election.startRound() };
-      for (const waiting of fresh) waiting.begun = begun;
+      const confirmation = { index: core.log.commitIndex, round: election.startRound() };
+      for (const queued of newRequests) queued.confirmation = confirmation;
     }
-    const done = this.reads.flatMap(({ id, from, begun }) => {
-      if (begun === null) return [];
-      const confirming = election.confirmingVoters(begun.round, leadership.ballot);
-      return core.rules.quorum(core.electorate(begun.index + 1), confirming) ? [{ id, from, index: begun.index }] : [];
+    const confirmedReads = this.reads.flatMap(({ id, from, confirmation }) => {
+      if (confirmation === null) return [];
+      const confirming = election.confirmingVoters(confirmation.round, leadership.ballot);
+      return core.rules.quorum(core.electorate(confirmation.index + 1), confirming) ? [{ id, from, index: confirmation.index }] : [];
     });
-    if (done.length > 0) this.reads = this.reads.filter((waiting) => !done.some(({ id }) => id === waiting.id));
-    return done;
+    if (confirmedReads.length > 0) this.reads = this.reads.filter((queued) => !confirmedReads.some(({ id }) => id === queued.id));
+    return confirmedReads;
   }
 
   pendingAdditions(kiosk: KioskId): readonly ChangeCommand[] {
@@ -398,11 +396,13 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   private nextVersion(): Value | null {
     const { self, supports, logVersion } = this.core.config;
     if (supports <= logVersion() || this.leadership?.changePending === true) return null;
-    const least = this.core.voters.reduce((version, member) => {
-      const understood = sameIdentity(member, self) ? supports : (this.election.linked(member)?.peer.supports ?? 0);
-      return Math.min(version, understood);
+    const commonVersion = this.core.voters.reduce((version, member) => {
+      const supportedVersion = sameIdentity(member, self) ? supports : (this.election.linked(member)?.peer.supports ?? 0);
+      return Math.min(version, supportedVersion);
     }, supports);
-    return least > logVersion() && this.leadership?.isProposingKind('version') !== true ? { kind: 'version', version: least } : null;
+    return commonVersion > logVersion() && this.leadership?.isProposingKind('version') !== true
+      ? { kind: 'version', version: commonVersion }
+      : null;
   }
 
   /** Reports whether the application's deadline has passed, and no batch is in flight that would advance the log's time anyway. */

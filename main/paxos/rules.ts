@@ -21,7 +21,7 @@ export const RULES = {
   /** A leader's own vote counts only once it is on disk, like any other. */
   ownVoteCounts: (durable: boolean): boolean => durable,
   /** A response confirms a read only if its round started after the read arrived. An older one may predate a new leader. */
-  confirms: (answered: number, begun: number): boolean => answered >= begun,
+  confirms: (responseRound: number, readRound: number): boolean => responseRound >= readRound,
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
   isBootstrapped: (signatures: number, initialMembers: number): boolean => signatures === initialMembers,
   /** A configuration is not proposed while an earlier one is pending. */
@@ -29,7 +29,7 @@ export const RULES = {
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose: (installing: boolean): boolean => !installing,
   /** An acceptance counts only in the leader's own ballot. In another ballot it may have been for another value. */
-  acceptanceCounts: (leading: Ballot, accepted: Ballot): boolean => sameBallot(leading, accepted),
+  acceptanceCounts: (leaderBallot: Ballot, accepted: Ballot): boolean => sameBallot(leaderBallot, accepted),
   /**
    * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
    * committed entries, so the candidate would otherwise fill their slots with no-ops.
@@ -44,7 +44,7 @@ export const RULES = {
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
   /** A leader's commit index proves a follower's value to be chosen only if the follower accepted it in that leader's ballot. */
-  commitCounts: (held: Ballot, leading: Ballot): boolean => sameBallot(held, leading),
+  commitCounts: (held: Ballot, leaderBallot: Ballot): boolean => sameBallot(held, leaderBallot),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
   withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,
   /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */

@@ -13,22 +13,28 @@ function change(requestId: string, ...kiosks: number[]): Value {
 }
 
 /** Returns the entries of the Accepts that a kiosk has sent to kiosk 2. */
-function proposed(node: TestReplica): readonly { readonly slot: number; readonly value: Value }[] {
+function listProposals(node: TestReplica): readonly { readonly slot: number; readonly value: Value }[] {
   return node.network.queue.flatMap(({ to, message }) => (to === 2 && message.t === 'accept' ? message.entries : []));
 }
 
+/** Returns a log page with slots 2 to 4, each a sale whose id is `prefix` and the slot. */
+function salesPage(chosenIn: ReturnType<typeof ballot>, prefix: string) {
+  const entries = [2, 3, 4].map((slot) => ({ slot, ballot: chosenIn, value: batch(`${prefix}${slot}`) }));
+  return { t: 'log-page', ...FIRST_LOG, chosen: 4, entries } as const;
+}
+
 describe('what a disk holds', () => {
-  const own: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(3, 2), value: batch('own'), chosen: 1 };
+  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(3, 2), value: batch('own'), chosen: 1 };
 
   it.each<[string, number, number, boolean]>([
     ['a higher ballot', 4, 2, true],
     ['a higher slot', 3, 3, true],
     ['nothing more', 3, 2, false],
-  ])('S13: counts as lost data only if a peer has heard more: %s', (_, round, slot, forgot) => {
-    const node = new TestReplica(1, [BOOTSTRAPPED, own]);
+  ])('S13: counts as lost data only if a peer has heard more: %s', (_, round, slot, hasAmnesia) => {
+    const node = new TestReplica(1, [BOOTSTRAPPED, acceptRecord]);
     const { kiosk, incarnation } = member(1);
     node.step({ type: 'connected', peer: { ...peer(9), remembers: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
-    expect(node.hasAmnesia).toBe(forgot);
+    expect(node.hasAmnesia).toBe(hasAmnesia);
   });
 
   it('S16: does not change while a snapshot is being installed, whatever arrives', () => {
@@ -49,14 +55,14 @@ describe('what a disk holds', () => {
 
   it('S16: repeats open requests and votes heard from peers after a snapshot', () => {
     const node = new TestReplica(1);
-    const mine = node.lead();
+    const myBallot = node.lead();
     node.propose(cancel('x1', 1, 'r1'));
     node.records.splice(0);
     node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [] } });
     const { kiosk, incarnation } = member(2);
     expect(node.records).toMatchObject([
       { t: 'pending', command: { op: 'cancel', requestId: 'x1' } },
-      { t: 'peer', kiosk, incarnation, ballot: mine, slot: 0 },
+      { t: 'peer', kiosk, incarnation, ballot: myBallot, slot: 0 },
     ]);
   });
 });
@@ -64,13 +70,13 @@ describe('what a disk holds', () => {
 describe('choosing values, message by message', () => {
   it('S2: the value of the highest ballot is proposed again, even if only one member accepted it', () => {
     const node = new TestReplica(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
-    const mine = node.campaign(ballot(5, 3));
+    const myBallot = node.campaign(ballot(5, 3));
     const entries = [
       { slot: 2, ballot: ballot(5, 3), value: batch('newer') },
       { slot: 3, ballot: ballot(1, 2), value: batch('alone') },
     ];
-    node.receive(3, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries });
-    expect(proposed(node)).toEqual(entries.map(({ slot, value }) => ({ slot, value })));
+    node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
+    expect(listProposals(node)).toEqual(entries.map(({ slot, value }) => ({ slot, value })));
   });
 
   it('S2: nothing is proposed before a majority has promised', () => {
@@ -81,16 +87,11 @@ describe('choosing values, message by message', () => {
 
   it('S1: a promise that leaves out chosen slots counts only once this kiosk has them', () => {
     const node = new TestReplica(1);
-    const mine = node.campaign();
-    node.receive(2, { t: 'promise', ballot: mine, from: 2, chosen: 4, entries: [] });
+    const myBallot = node.campaign();
+    node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 4, entries: [] });
     expect(node.sent('accept')).toEqual([]);
     expect(node.sent('log-request').at(-1)).toMatchObject({ t: 'log-request', from: 2 });
-    node.receive(2, {
-      t: 'log-page',
-      ...FIRST_LOG,
-      chosen: 4,
-      entries: [2, 3, 4].map((slot) => ({ slot, ballot: ballot(1, 2), value: batch(`s${slot}`) })),
-    });
+    node.receive(2, salesPage(ballot(1, 2), 's'));
     node.propose(buy('mine'));
     expect(node.sent('accept').at(-1)?.entries[0]?.slot).toBe(5);
   });
@@ -101,18 +102,13 @@ describe('choosing values, message by message', () => {
     node.receive(2, { t: 'commit', ballot: ballot(2, 2), chosen: 4 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
     expect(node.sent('log-request')).toMatchObject([{ t: 'log-request', from: 2 }]);
-    node.receive(2, {
-      t: 'log-page',
-      ...FIRST_LOG,
-      chosen: 4,
-      entries: [2, 3, 4].map((slot) => ({ slot, ballot: ballot(2, 2), value: batch(`bob${slot}`) })),
-    });
+    node.receive(2, salesPage(ballot(2, 2), 'bob'));
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([batch('bob2'), batch('bob3'), batch('bob4')]);
   });
 
   it('S6: a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
     const node = new TestReplica(1);
-    const mine = node.lead();
+    const myBallot = node.lead();
     // Kiosk 2 has accepted this sale. Kiosks 3 and 4 have another leader. A learner, which has promised nothing, sends what that leader
     // chose.
     node.propose(buy('overruled'));
@@ -123,9 +119,9 @@ describe('choosing values, message by message', () => {
     node.tick(25);
     expect(node.applied.at(-1)?.value).toEqual(batch('chosen'));
     expect(node.view.role).not.toBe('leader');
-    const marks = [...node.sent('commit'), ...node.sent('accept')].map(({ chosen }) => chosen);
-    const claims = node.sent('ping').filter(({ status }) => status.claims && status.promised.round === mine.round);
-    expect([...marks, ...claims.map(({ status }) => status.chosen)]).not.toContain(2);
+    const commitIndexes = [...node.sent('commit'), ...node.sent('accept')].map(({ chosen }) => chosen);
+    const claims = node.sent('ping').filter(({ status }) => status.claims && status.promised.round === myBallot.round);
+    expect([...commitIndexes, ...claims.map(({ status }) => status.chosen)]).not.toContain(2);
   });
 
   it('S6: a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
@@ -140,9 +136,9 @@ describe('choosing values, message by message', () => {
 
   it('S7: accepts of other ballots, from non-members, or repeated ones do not count', () => {
     const node = new TestReplica(1);
-    const mine = sendInvalidVotes(node);
+    const myBallot = sendInvalidVotes(node);
     expect(node.applied).toHaveLength(1);
-    node.receive(2, { t: 'accepted', ballot: mine, slots: [2] });
+    node.receive(2, { t: 'accepted', ballot: myBallot, slots: [2] });
     expect(node.applied).toHaveLength(2);
   });
 
@@ -174,75 +170,78 @@ describe('choosing values, message by message', () => {
       BOOTSTRAPPED,
       { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 1, 2, 3, 4), chosen: 1 },
     ]);
-    const mine = node.campaign(ballot(2, 2));
+    const myBallot = node.campaign(ballot(2, 2));
     const entries = [{ slot: 3, ballot: ballot(2, 2), value: change('c2', 1, 2, 3, 5) }];
-    node.receive(3, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries });
-    node.receive(3, { t: 'accepted', ballot: mine, slots: [2, 3] });
+    node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
+    node.receive(3, { t: 'accepted', ballot: myBallot, slots: [2, 3] });
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([change('c1', 1, 2, 3, 4), change('c2', 1, 2, 3, 5)]);
     expect(node.view).toMatchObject({ members: [{}, {}, {}, { kiosk: 4 }], inForceFrom: 2 + ALPHA });
   });
 
   it('S3: once new members may have sold, a read needs a majority of them, with promises', () => {
-    const held = Array.from({ length: ALPHA }, (_, index) => ({ slot: index + 2, value: index === 0 ? change('c1', 1, 5, 4) : NO_OP }));
+    const acceptedEntries = Array.from({ length: ALPHA }, (_, index) => ({
+      slot: index + 2,
+      value: index === 0 ? change('c1', 1, 5, 4) : NO_OP,
+    }));
     // Kiosk 3 has led them through the change and sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
-    const tsuccessors = ballot(1, 3);
-    const records = held.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: tsuccessors, chosen: 1 }));
+    const otherBallot = ballot(1, 3);
+    const records = acceptedEntries.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: otherBallot, chosen: 1 }));
     const node = new TestReplica(1, [BOOTSTRAPPED, ...records]);
     node.step({ type: 'disconnected', kiosk: 3 });
-    const mine = node.lead();
+    const myBallot = node.lead();
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
     node.step({ type: 'read', id: 'stale' });
-    node.answerPings(tsuccessors);
-    node.receive(2, { t: 'accepted', ballot: mine, slots: held.map(({ slot }) => slot) });
+    node.answerPings(otherBallot);
+    node.receive(2, { t: 'accepted', ballot: myBallot, slots: acceptedEntries.map(({ slot }) => slot) });
     expect(node.applied.at(-1)?.slot).toBe(ALPHA + 1);
-    node.answerPings(tsuccessors);
+    node.answerPings(otherBallot);
     expect(node.reads).toEqual([]);
-    const entries = [{ slot: ALPHA + 2, ballot: tsuccessors, value: batch('elsewhere') }];
-    node.receive(4, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries });
-    node.receive(4, { t: 'held', ballot: mine, slot: ALPHA + 1 });
-    node.answerPings(mine);
+    const entries = [{ slot: ALPHA + 2, ballot: otherBallot, value: batch('elsewhere') }];
+    node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
+    node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA + 1 });
+    node.answerPings(myBallot);
     expect(node.reads).toEqual([]);
-    node.receive(4, { t: 'accepted', ballot: mine, slots: [ALPHA + 2] });
+    node.receive(4, { t: 'accepted', ballot: myBallot, slots: [ALPHA + 2] });
     expect(node.applied.at(-1)?.value).toEqual(batch('elsewhere'));
-    node.answerPings(mine);
+    node.answerPings(myBallot);
     expect(node.reads).toEqual(['stale']);
   });
 
   it('S3: a read whose index is before the last slot of the old members is confirmed by them', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
-    const mine = node.lead();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: mine, value: change('c1', 1, 4, 5) }] });
+    const myBallot = node.lead();
+    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
     const slots = Array.from({ length: ALPHA - 1 }, (_, index) => index + 3);
-    node.receive(2, { t: 'accepted', ballot: mine, slots: slots.slice(0, -1) });
+    node.receive(2, { t: 'accepted', ballot: myBallot, slots: slots.slice(0, -1) });
     expect(node.applied.at(-1)?.slot).toBe(ALPHA);
     node.step({ type: 'read', id: 'before' });
-    node.receive(2, { t: 'accepted', ballot: mine, slots });
+    node.receive(2, { t: 'accepted', ballot: myBallot, slots });
     expect(node.applied.at(-1)?.slot).toBe(ALPHA + 1);
-    node.answerPings(mine, [4, 5]);
+    node.answerPings(myBallot, [4, 5]);
     expect(node.reads).toEqual([]);
-    node.answerPings(mine);
+    node.answerPings(myBallot);
     expect(node.reads).toEqual(['before']);
   });
 
   it('S29: an answer to a round that this run did not begin confirms nothing', () => {
     const node = new TestReplica(1);
-    const mine = node.lead();
+    const myBallot = node.lead();
     node.step({ type: 'read', id: 'stale' });
     const { status, round } = node.sent('ping').at(-1)!;
     node.receive(2, { t: 'pong', round: round + 1_000, status: { ...status, claims: false, serves: false } });
     expect(node.reads).toEqual([]);
-    node.answerPings(mine);
+    node.answerPings(myBallot);
     expect(node.reads).toEqual(['stale']);
   });
 
   it('S29: an answer to a round from before a sleep confirms nothing', () => {
     const node = new TestReplica(1);
-    const mine = node.lead();
+    const myBallot = node.lead();
     expect(node.view.role).toBe('leader');
     const ping = node.sent('ping').at(-1)!;
     node.network.now += 10_000;
-    node.receive(2, { t: 'pong', round: ping.round, status: { ...IDLE_STATUS, promised: mine, content: true } });
+    node.receive(2, { t: 'pong', round: ping.round, status: { ...IDLE_STATUS, promised: myBallot, content: true } });
     expect(node.view.role).not.toBe('leader');
   });
 });
@@ -250,38 +249,38 @@ describe('choosing values, message by message', () => {
 describe('a candidate', () => {
   it('S7: ignores a promise of another ballot, which lacks what the sender has accepted since', () => {
     const node = new TestReplica(1);
-    const mine = node.campaign();
+    const myBallot = node.campaign();
     node.propose(buy('mine'));
-    for (const other of [ballot(mine.round - 1, 1), ballot(mine.round + 1, 1), ballot(mine.round, 2)])
+    for (const other of [ballot(myBallot.round - 1, 1), ballot(myBallot.round + 1, 1), ballot(myBallot.round, 2)])
       node.receive(2, { t: 'promise', ballot: other, from: 2, chosen: 1, entries: [] });
-    expect(proposed(node)).toEqual([]);
+    expect(listProposals(node)).toEqual([]);
     expect(node.view.role).toBe('candidate');
-    node.receive(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
-    expect(proposed(node)).toEqual([{ slot: 2, value: batch('mine') }]);
+    node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
+    expect(listProposals(node)).toEqual([{ slot: 2, value: batch('mine') }]);
   });
 
   it('S5: ignores a promise with a missing page, which may contain a chosen value', () => {
     const node = new TestReplica(1);
-    const mine = node.campaign();
+    const myBallot = node.campaign();
     const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: batch(`s${slot}`) }));
-    node.receive(2, { t: 'promise', ballot: mine, from: 3, chosen: 1, entries: entries.slice(1) });
-    expect(proposed(node)).toEqual([]);
-    node.receive(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: entries.slice(0, 1), more: 3 });
-    expect(proposed(node)).toEqual([]);
+    node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
+    expect(listProposals(node)).toEqual([]);
+    node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: entries.slice(0, 1), more: 3 });
+    expect(listProposals(node)).toEqual([]);
     expect(node.sent('prepare').at(-1)).toMatchObject({ from: 3 });
-    node.receive(2, { t: 'promise', ballot: mine, from: 3, chosen: 1, entries: entries.slice(1) });
-    expect(proposed(node)).toEqual([2, 3].map((slot) => ({ slot, value: batch(`s${slot}`) })));
+    node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
+    expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: batch(`s${slot}`) })));
   });
 
   it('is never a learner, even if the leader is gone or hands over to it', () => {
     const offline = new TestReplica(9, [BOOTSTRAPPED]);
     expect(() => offline.campaign()).toThrow('no campaign');
     const successor = new TestReplica(9, [BOOTSTRAPPED]);
-    const leading = ballot(3, 2);
-    successor.receive(2, { t: 'prepare', ballot: leading, from: 2 });
-    successor.answerPings(leading);
-    expect(successor.view).toMatchObject({ ballot: leading, majority: true });
-    successor.receive(2, { t: 'hand-over', ballot: leading, chosen: 1 });
+    const leaderBallot = ballot(3, 2);
+    successor.receive(2, { t: 'prepare', ballot: leaderBallot, from: 2 });
+    successor.answerPings(leaderBallot);
+    expect(successor.view).toMatchObject({ ballot: leaderBallot, majority: true });
+    successor.receive(2, { t: 'hand-over', ballot: leaderBallot, chosen: 1 });
     expect(successor.sent('prepare')).toEqual([]);
   });
 });
@@ -289,31 +288,31 @@ describe('a candidate', () => {
 describe('a leader', () => {
   it('S31: gives up when a member has promised a higher ballot, but not when a non-member says so', () => {
     const node = new TestReplica(1);
-    const mine = node.lead();
+    const myBallot = node.lead();
     node.step({ type: 'connected', peer: peer(9) });
     const { round, status } = node.sent('ping').at(-1)!;
-    const above = { ...status, promised: ballot(50, 9), claims: false, serves: false };
-    node.receive(9, { t: 'reject', ballot: mine, promised: ballot(50, 9) });
-    node.receive(9, { t: 'ping', round: 1, status: above });
-    node.receive(9, { t: 'pong', round, status: above });
+    const higherStatus = { ...status, promised: ballot(50, 9), claims: false, serves: false };
+    node.receive(9, { t: 'reject', ballot: myBallot, promised: ballot(50, 9) });
+    node.receive(9, { t: 'ping', round: 1, status: higherStatus });
+    node.receive(9, { t: 'pong', round, status: higherStatus });
     expect(node.view.role).toBe('leader');
-    node.receive(2, { t: 'reject', ballot: mine, promised: ballot(50, 9) });
+    node.receive(2, { t: 'reject', ballot: myBallot, promised: ballot(50, 9) });
     expect(node.view.role).not.toBe('leader');
   });
 
   it('starts a new configuration only by answers that hold all earlier slots and belong to this ballot', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
-    const mine = node.lead();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: mine, value: change('c1', 1, 4, 5) }] });
-    node.receive(2, { t: 'accepted', ballot: mine, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
-    node.receive(4, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
-    expect(node.sent('hold').at(-1)).toEqual({ t: 'hold', ballot: mine, slot: ALPHA + 1 });
+    const myBallot = node.lead();
+    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
+    node.receive(2, { t: 'accepted', ballot: myBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
+    node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
+    expect(node.sent('hold').at(-1)).toEqual({ t: 'hold', ballot: myBallot, slot: ALPHA + 1 });
     const opened = () => node.sent('accept').some(({ entries }) => entries.some(({ slot }) => slot === ALPHA + 2));
-    node.receive(4, { t: 'held', ballot: mine, slot: ALPHA });
-    node.receive(5, { t: 'held', ballot: ballot(mine.round - 1, 1), slot: ALPHA + 1 });
+    node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA });
+    node.receive(5, { t: 'held', ballot: ballot(myBallot.round - 1, 1), slot: ALPHA + 1 });
     expect(opened()).toBe(false);
-    node.receive(4, { t: 'held', ballot: mine, slot: ALPHA + 1 });
+    node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA + 1 });
     expect(opened()).toBe(true);
   });
 });
@@ -335,22 +334,22 @@ describe('an acceptor', () => {
 describe('a kiosk that learns', () => {
   it('refuses the log of another site', () => {
     const node = new TestReplica(9, []);
-    const { slot, ballot: opening, value } = BOOTSTRAPPED;
+    const { slot, ballot: firstBallot, value } = BOOTSTRAPPED;
     const foreign = { ...value, uid: 'uid00001' } as Value;
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: opening, value: foreign }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value: foreign }] });
     expect(node.applied).toEqual([]);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: opening, value }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value }] });
     expect(node.applied).toEqual([{ slot, value }]);
   });
 
   it('learns from one generation when linked with two, and says which one before it has the log', () => {
-    const { slot, ballot: opening, value } = BOOTSTRAPPED;
-    const opened = { slot, ballot: opening, value };
-    const recovered = { generation: 2, recovery: '2.3:incarnation3' } as const;
+    const { slot, ballot: firstBallot, value } = BOOTSTRAPPED;
+    const opened = { slot, ballot: firstBallot, value };
+    const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
     const first = new TestReplica(9, []);
     first.receive(2, { t: 'log-page', chosen: 2, entries: [opened], ...FIRST_LOG });
-    first.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: batch('new') }], ...recovered });
-    first.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recovered });
+    first.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: batch('new') }], ...recoveredLog });
+    first.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
     expect([first.applied.length, first.sent('snapshot-request').length]).toEqual([1, 0]);
     first.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
     expect(first.applied.at(-1)?.value).toEqual(batch('old'));
@@ -359,18 +358,18 @@ describe('a kiosk that learns', () => {
     // A page that only points to a snapshot commits the kiosk to that generation until the snapshot is fetched.
     const second = new TestReplica(9, []);
     second.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG });
-    second.receive(3, { t: 'log-page', chosen: 2, entries: [opened], ...recovered });
+    second.receive(3, { t: 'log-page', chosen: 2, entries: [opened], ...recoveredLog });
     expect(second.applied).toEqual([]);
     second.step({ type: 'disconnected', kiosk: 2 });
     expect(second.view).toMatchObject({ generation: 0, recovery: '' });
-    second.receive(3, { t: 'log-page', chosen: 2, entries: [opened], ...recovered });
-    expect(second.view).toMatchObject({ ...recovered, members: [{}, {}, {}] });
+    second.receive(3, { t: 'log-page', chosen: 2, entries: [opened], ...recoveredLog });
+    expect(second.view).toMatchObject({ ...recoveredLog, members: [{}, {}, {}] });
     second.step({ type: 'connected', peer: peer(2) });
     second.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
-    expect(second.sent('log-page').at(-1)).toMatchObject({ entries: [opened], ...recovered });
+    expect(second.sent('log-page').at(-1)).toMatchObject({ entries: [opened], ...recoveredLog });
     second.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
     const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
-    second.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recovered });
+    second.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
     expect(second.applied.map((entry) => entry.value)).toEqual([value, recovery]);
     second.step({ type: 'recover', at: 8 });
     expect(second.view).toMatchObject({ generation: 3, members: [{ kiosk: 9 }] });
@@ -388,8 +387,10 @@ describe('a kiosk that learns', () => {
 
 describe('a recovery', () => {
   it('drops undecided membership changes and keeps everything else it holds', () => {
-    const held = [batch('held'), change('undecided', 1, 2, 3, 4)];
-    const records = held.map((value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }));
+    const acceptedEntries = [batch('held'), change('undecided', 1, 2, 3, 4)];
+    const records = acceptedEntries.map(
+      (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }),
+    );
     const node = new TestReplica(3, [BOOTSTRAPPED, ...records]);
     node.step({ type: 'recover', at: 7 });
     expect(node.applied.slice(1, 4).map(({ value }) => value)).toEqual([

@@ -13,7 +13,7 @@ export interface Progress {
 }
 
 /** The state of a snapshot that is being fetched. */
-interface Fetch {
+interface Download {
   /** The peer that is sending it. After that peer is lost, this is null until another one resumes the transfer. */
   from: KioskId | null;
   /** The snapshot's slot, or 0 until the first chunk arrives. */
@@ -24,7 +24,7 @@ interface Fetch {
   readonly parts: SnapshotPart[];
   /** The chunks received so far of the next part. */
   readonly chunks: Uint8Array[];
-  askedAt: Millis;
+  requestedAt: Millis;
 }
 
 /**
@@ -35,8 +35,8 @@ interface Fetch {
 export class SnapshotExchange {
   private newest: Snapshot | null = null;
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
-  private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; askedAt: Millis }>();
-  private fetch: Fetch | null = null;
+  private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; requestedAt: Millis }>();
+  private fetch: Download | null = null;
   private readonly sizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
   private installingSlot: Slot | null = null;
 
@@ -50,7 +50,6 @@ export class SnapshotExchange {
     return (this.fetch !== null && this.fetch.from !== null) || this.installingSlot !== null;
   }
 
-  /** Whether the driver is installing a snapshot. */
   get installing(): boolean {
     return this.installingSlot !== null;
   }
@@ -60,7 +59,7 @@ export class SnapshotExchange {
     return this.fetch === null || !this.busy ? null : { have: this.fetch.parts.length, of: Math.max(1, this.fetch.of) };
   }
 
-  /** Makes this the snapshot that peers get from now on. */
+  /** Sets the snapshot that is served to peers. */
   offer(snapshot: Snapshot): void {
     this.newest = snapshot;
   }
@@ -68,24 +67,24 @@ export class SnapshotExchange {
   /** Starts or resumes a transfer from this peer, unless one is running. */
   start(from: KioskId): void {
     if (this.busy) return;
-    if (this.fetch === null || this.fetch.slot <= this.core.log.commitIndex) this.fetch = { ...NOTHING, parts: [], chunks: [] };
+    if (this.fetch === null || this.fetch.slot <= this.core.log.commitIndex) this.fetch = { ...EMPTY_FETCH, parts: [], chunks: [] };
     this.fetch.from = from;
     this.requestChunk(this.fetch);
   }
 
   onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
-    const snapshot = this.wanted(message.slot);
+    const snapshot = this.findSnapshot(message.slot);
     if (snapshot === null) return;
     // If the requested snapshot is gone, send the beginning of the newest one.
-    const known = snapshot.slot === message.slot && message.part < snapshot.parts.length;
-    const [number, at] = known ? [message.part, message.at] : [0, 0];
-    this.pinned.set(snapshot.slot, { snapshot, askedAt: this.core.now });
-    const { kind, bytes } = snapshot.parts[number]!;
+    const isAvailable = snapshot.slot === message.slot && message.part < snapshot.parts.length;
+    const [partIndex, at] = isAvailable ? [message.part, message.at] : [0, 0];
+    this.pinned.set(snapshot.slot, { snapshot, requestedAt: this.core.now });
+    const { kind, bytes } = snapshot.parts[partIndex]!;
     this.core.out.send(from.kiosk, {
       t: 'snapshot-page',
       slot: snapshot.slot,
       hash: snapshot.hash,
-      part: number,
+      part: partIndex,
       parts: snapshot.parts.length,
       kind,
       size: bytes.length,
@@ -108,7 +107,7 @@ export class SnapshotExchange {
     if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== fetch.parts.length || at !== totalLength(fetch.chunks) || bytes.length === 0) return;
-    this.sizer.onArrival(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
+    this.sizer.onArrival(this.core.now - fetch.requestedAt, this.election.responseMs(from.kiosk));
     fetch.chunks.push(bytes);
     if (totalLength(fetch.chunks) >= size) fetch.parts.push({ kind, bytes: concat(fetch.chunks.splice(0)) });
     if (fetch.parts.length < fetch.of) {
@@ -130,38 +129,38 @@ export class SnapshotExchange {
 
   tick(): void {
     const { now } = this.core;
-    for (const [slot, { askedAt }] of this.pinned) if (now - askedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
+    for (const [slot, { requestedAt: askedAt }] of this.pinned) if (now - askedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
     const { fetch } = this;
-    if (fetch === null || fetch.from === null || !this.sizer.isLate(now - fetch.askedAt, this.election.responseMs(fetch.from))) return;
+    if (fetch === null || fetch.from === null || !this.sizer.isLate(now - fetch.requestedAt, this.election.responseMs(fetch.from))) return;
     this.sizer.onTimeout();
     const source = this.election.neighbour(fetch.from);
     if (source === undefined || !this.election.reaches(source)) fetch.from = null;
     else this.requestChunk(fetch);
   }
 
-  private wanted(slot: Slot): Snapshot | null {
+  private findSnapshot(slot: Slot): Snapshot | null {
     return this.pinned.get(slot)?.snapshot ?? this.newest;
   }
 
-  private requestChunk(fetch: Fetch): void {
-    fetch.askedAt = this.core.now;
+  private requestChunk(fetch: Download): void {
+    fetch.requestedAt = this.core.now;
     const at = totalLength(fetch.chunks);
     this.core.out.send(fetch.from!, { t: 'snapshot-request', slot: fetch.slot, part: fetch.parts.length, at, bytes: this.sizer.bytes });
   }
 }
 
-const NOTHING = { from: null, slot: 0, hash: '', of: 0, askedAt: 0 };
+const EMPTY_FETCH = { from: null, slot: 0, hash: '', of: 0, requestedAt: 0 };
 
 function totalLength(pieces: readonly Uint8Array[]): number {
   return pieces.reduce((sum, { length }) => sum + length, 0);
 }
 
 function concat(pieces: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(totalLength(pieces));
+  const result = new Uint8Array(totalLength(pieces));
   let at = 0;
   for (const piece of pieces) {
-    whole.set(piece, at);
+    result.set(piece, at);
     at += piece.length;
   }
-  return whole;
+  return result;
 }

@@ -112,7 +112,6 @@ export interface ConfigurationEntry<A extends App = App> {
   readonly members: readonly Member[];
 }
 
-/** The contents of one slot. */
 export type Value<A extends App = App> =
   | A['bootstrap']
   | Batch<A>
@@ -132,7 +131,6 @@ export interface Entry<A extends App = App> {
 
 export const NO_OP = { kind: 'no-op' } as const;
 
-/** The largest number of members in a configuration. */
 export const MEMBERS_MAX = 9;
 
 /** Returns the commands in a value, in the order in which they are applied. */

@@ -8,15 +8,13 @@ import type { Progress } from './snapshots';
 import type { Millis } from './timing';
 import type { App, Member } from './values';
 
-/** The state of a replica at one moment. */
 export interface ReplicaView<A extends App = App> {
   /** A `learner` receives the log but does not vote. A `candidate` is a member without a healthy leader, whether or not it campaigns. */
   readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
-  /** The promised ballot. */
+  /** The highest ballot that this node has promised. */
   readonly ballot: Ballot;
   /** The leader that this node follows, which may be itself, or null. */
   readonly leader: KioskId | null;
-  /** See `Replica.canPropose`. */
   readonly canPropose: boolean;
   /** Whether this node reaches a majority of the members, counting itself. */
   readonly majority: boolean;
@@ -29,7 +27,6 @@ export interface ReplicaView<A extends App = App> {
   readonly inForceFrom: Slot;
   readonly inForce: boolean;
   readonly generation: number;
-  /** See `LogId`. */
   readonly recovery: string;
   /** The slot from which this incarnation is no longer a member, or null. */
   readonly removedFrom: Slot | null;

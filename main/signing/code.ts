@@ -17,7 +17,7 @@ export type Verified =
   | { readonly ok: true; readonly ticket: TicketCode }
   | ({
       readonly ok: false;
-      /** unreadable: not a ticket's code; other_site: of another site; forged: not signed with a key of this site. */
+      /** The text is not a ticket code (`unreadable`), belongs to another site (`other_site`), or has a bad signature (`forged`). */
       readonly reason: 'unreadable' | 'other_site' | 'forged';
     } & MessageFields);
 
@@ -45,11 +45,7 @@ export function ticketCode(ticket: TicketCode, { uid, privateKey }: TicketKey): 
 /** Checks a code with a site's public keys, without network or log. Only the log knows whether the ticket was refunded or used. */
 export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'uid' | 'publicKeys'>): Verified {
   const text = code.trim().toUpperCase();
-  const unreadable: Verified = {
-    ok: false,
-    reason: 'unreadable',
-    ...messageFields('code_unreadable'),
-  };
+  const unreadable: Verified = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
   if (!text.startsWith(CODE_PREFIX) || text.length > CODE_LENGTH_MAX) return unreadable;
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
   if (bytes === null || bytes.length <= SITE_BYTES + SIGNATURE_BYTES) return unreadable;
@@ -77,18 +73,11 @@ function pack({ event, number, sale, secret }: TicketCode, uid: string): Buffer 
   const secretBytes = Buffer.alloc(SECRET_BYTES);
   secretBytes.writeUInt32BE(secret);
   const name = Buffer.from(event);
-  return Buffer.concat([
-    hashSite(uid),
-    secretBytes,
-    Buffer.from([name.length]),
-    name,
-    encodeVarint(number),
-    encodeVarint(slot),
-    encodeVarint(index),
-  ]);
+  const varints = [number, slot, index].map(encodeVarint);
+  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([name.length]), name, ...varints]);
 }
 
-/** The inverse of `pack`. Null for anything that `pack` can't have written. */
+/** Decodes a payload. Returns null for anything that `pack` can't have written. */
 function unpack(payload: Uint8Array): TicketCode | null {
   const bytes = Buffer.from(payload);
   const nameAt = SITE_BYTES + SECRET_BYTES + 1;

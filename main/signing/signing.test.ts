@@ -20,7 +20,7 @@ function newKey(uid: string): TicketKey {
 const KEY = newKey('aaaaaaaaaaaaaaaaaaaaaaaa');
 const TICKET: TicketCode = { event: '2026-11-28-ucla', number: 417, sale: '1234.3', secret: 0xdead_beef };
 const name = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/);
-const whole = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });
+const positiveInt = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });
 const secret = fc.integer({ min: 1, max: 0xffff_ffff });
 
 describe('base 32', () => {
@@ -44,7 +44,7 @@ describe('base 32', () => {
 describe('the code of a ticket', () => {
   it('contains any site, event, number and sale', () => {
     fc.assert(
-      fc.property(name, whole, whole, fc.integer({ min: 1, max: 65_535 }), secret, (event, number, slot, index, secret) => {
+      fc.property(name, positiveInt, positiveInt, fc.integer({ min: 1, max: 65_535 }), secret, (event, number, slot, index, secret) => {
         const ticket = { event, number, sale: `${slot}.${index}`, secret };
         const code = ticketCode(ticket, KEY);
         expect(verifyCode(code, KEY)).toEqual({ ok: true, ticket });
@@ -57,11 +57,8 @@ describe('the code of a ticket', () => {
   it('never changes, because printed tickets outlive the program', () => {
     // The key of RFC 8032, section 7.1, test 1. Ed25519 signatures are deterministic.
     const seed = '9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60';
-    const privateKey = createPrivateKey({
-      key: Buffer.from(`302e020100300506032b657004220420${seed}`, 'hex'),
-      format: 'der',
-      type: 'pkcs8',
-    });
+    const der = Buffer.from(`302e020100300506032b657004220420${seed}`, 'hex');
+    const privateKey = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
     const key: TicketKey = { uid: KEY.uid, privateKey, publicKeys: [createPublicKey(privateKey)] };
     const code =
       'QK217VDXBDYXW7K4C1J6RPK2C9D68W2TXB3DHGT20YJ141GYA78X3T0X69TRBD4QXFVD87ZFGMM13PQKX6QDJYDZ2EH8GZD9ZE0S69BJZH8Q67KW59D3QJD4DKZCCWHXJRPW5MSC1BEYDH143NW00';
@@ -91,15 +88,18 @@ describe('the code of a ticket', () => {
 
   it('is refused if it has more content, even if that is signed', () => {
     const bytes = Buffer.from(fromBase32(ticketCode(TICKET, KEY).slice(3))!);
-    const made = (payload: Buffer) => {
-      const words = Buffer.concat([Buffer.from(`quorum-kiosk ticket 2\0${KEY.uid}\0`), payload]);
-      return `QK2${toBase32(Buffer.concat([payload, sign(null, words, KEY.privateKey)]))}`;
+    const signPayload = (payload: Buffer) => {
+      const message = Buffer.concat([Buffer.from(`quorum-kiosk ticket 2\0${KEY.uid}\0`), payload]);
+      return `QK2${toBase32(Buffer.concat([payload, sign(null, message, KEY.privateKey)]))}`;
     };
     const payload = bytes.subarray(0, -64);
-    expect(verifyCode(made(payload), KEY)).toEqual({ ok: true, ticket: TICKET });
-    for (const more of [[0], [1], [0x80], [1, 2, 3]])
-      expect(verifyCode(made(Buffer.concat([payload, Buffer.from(more)])), KEY)).toMatchObject({ ok: false, reason: 'unreadable' });
-    expect(verifyCode(made(payload.subarray(0, -1)), KEY)).toMatchObject({ ok: false, reason: 'unreadable' });
+    expect(verifyCode(signPayload(payload), KEY)).toEqual({ ok: true, ticket: TICKET });
+    for (const extraBytes of [[0], [1], [0x80], [1, 2, 3]])
+      expect(verifyCode(signPayload(Buffer.concat([payload, Buffer.from(extraBytes)])), KEY)).toMatchObject({
+        ok: false,
+        reason: 'unreadable',
+      });
+    expect(verifyCode(signPayload(payload.subarray(0, -1)), KEY)).toMatchObject({ ok: false, reason: 'unreadable' });
   });
 
   it('differs from one of another site, and from one that somebody else signed for this site', () => {

@@ -203,5 +203,5 @@ function awaitResults(site: Site, requests: readonly ClientRequest[], withinMs: 
 }
 
 function ticketsLeft(site: Site, id: number): number {
-  return site.kiosk(id).tickets.inventory.get('demo')?.left ?? 0;
+  return site.kiosk(id).tickets.inventory.get('demo')?.remaining ?? 0;
 }

@@ -16,7 +16,7 @@ export interface LastAdmission {
   readonly row: number;
   readonly presence: Presence;
   /** True if this was a re-entry. */
-  readonly again: boolean;
+  readonly isReentry: boolean;
   readonly admission: Admission;
 }
 
@@ -32,11 +32,11 @@ export class Admissions {
     }
   }
 
-  /** Admits somebody who has not been inside, or has left. */
+  /** Records a first entry or a re-entry. */
   add(key: TicketKey, admission: Admission): void {
-    const before = this.find(key);
-    if (before !== null) this.rows.set(before.row, STATE_AT, PAST);
-    this.write(key, { presence: 'in', again: before !== null, admission });
+    const previous = this.find(key);
+    if (previous !== null) this.rows.set(previous.row, STATE_AT, PAST);
+    this.write(key, { presence: 'in', isReentry: previous !== null, admission });
   }
 
   /** Moves the last admission of a ticket to another key. Does nothing if the ticket has no admission. */
@@ -47,9 +47,9 @@ export class Admissions {
     this.write(to, last);
   }
 
-  private write(key: TicketKey, { presence, again, admission: { slot, at, kiosk, clerk } }: Omit<LastAdmission, 'row'>): void {
+  private write(key: TicketKey, { presence, isReentry, admission: { slot, at, kiosk, clerk } }: Omit<LastAdmission, 'row'>): void {
     const state = presence === 'in' ? IN : OUT;
-    const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(Number(again));
+    const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(Number(isReentry));
     const row = writer.u53(slot).u53(at).u8(kiosk).text(clerk).addTo(this.rows);
     const { view, at: start } = this.rows.read(row);
     this.index.addBytes(view, start, KEY_BYTES, row);
@@ -63,18 +63,17 @@ export class Admissions {
     });
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row)).skip(KEY_BYTES);
-    const [state, again, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
-    return { row, presence: state === IN ? 'in' : 'out', again: again === 1, admission: { slot, at, kiosk, clerk: reader.text() } };
+    const [state, isReentry, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
+    return { row, presence: state === IN ? 'in' : 'out', isReentry: isReentry === 1, admission: { slot, at, kiosk, clerk: reader.text() } };
   }
 
-  /** Records that the ticket holder has left and may re-enter. */
   leave({ row }: LastAdmission): void {
     this.rows.set(row, STATE_AT, OUT);
   }
 
   /** Undoes an admission, so that the ticket is in the state that it had before. */
-  undo({ row, again }: LastAdmission): void {
-    this.rows.set(row, STATE_AT, again ? OUT : PAST);
+  undo({ row, isReentry }: LastAdmission): void {
+    this.rows.set(row, STATE_AT, isReentry ? OUT : PAST);
   }
 
   freeze(): readonly Uint8Array[] {

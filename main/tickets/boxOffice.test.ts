@@ -9,7 +9,7 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
-import { batch, bootstrap, buy, event, PIN } from './fixtures';
+import { applyOne, batch, bootstrap, buy, event, PIN } from './fixtures';
 import { Tickets } from './index';
 
 let counter = 0;
@@ -25,14 +25,10 @@ function openOffice(): Tickets {
   return tickets;
 }
 
-function applyOne(tickets: Tickets, command: Command): CommandResult {
-  return tickets.apply(tickets.applied + 1, batch(command))[0]!;
-}
-
 const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1): Command => ({ op: 'shift', ...base(clerk, kiosk), action });
 const change = (action: EventAction): Command => ({ op: 'event', ...base(), action });
 const clerk = (action: ClerkAction): Command => ({ op: 'clerk', ...base(), action });
-const undo = (sale: string, rest: object = {}): Command => ({ op: 'void', ...base(), sale, ...rest });
+const voidSale = (sale: string, rest: object = {}): Command => ({ op: 'void', ...base(), sale, ...rest });
 
 const admit = (sale: string, id: string, number: number, rest: object = {}): Command => ({
   op: 'admit',
@@ -49,18 +45,18 @@ function sell(tickets: Tickets, items: string, rest: Partial<BuyCommand> = {}): 
   return applyOne(tickets, { ...buy(base().requestId, items), ...rest });
 }
 
-/** A kiosk that continues from a snapshot of this state. */
+/** Returns a copy of the state that has gone through a snapshot. */
 function restore(tickets: Tickets): Tickets {
-  const again = new Tickets(tickets.snapshot());
-  expect(again.hash).toBe(tickets.hash);
-  return again;
+  const restored = new Tickets(tickets.snapshot());
+  expect(restored.hash).toBe(tickets.hash);
+  return restored;
 }
 
 describe('a refund', () => {
   it('refunds nothing if the customer would get something else than was shown', () => {
     const tickets = openOffice();
     sell(tickets, '2 match');
-    const refund = (expects: object) => applyOne(tickets, undo('2.1', { expects }));
+    const refund = (expects: object) => applyOne(tickets, voidSale('2.1', { expects }));
     expect(refund({ cash: 1_200, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
     applyOne(tickets, { op: 'payment', ...base(), sale: '2.1', payment: { kind: 'card' } });
     expect(refund({ cash: 2_400, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
@@ -82,7 +78,7 @@ describe('a sale that is paid in parts', () => {
     });
     const report = () => restore(tickets).shifts.view(1)!;
     expect(report()).toMatchObject({ expected: 1_000, totals: { sold: { cash: { tickets: 2, cents: 1_000 }, card: { cents: 1_400 } } } });
-    const refund = (number: number) => applyOne(tickets, undo('3.1', { shift: 1, tickets: [{ event: 'match', number }] }));
+    const refund = (number: number) => applyOne(tickets, voidSale('3.1', { shift: 1, tickets: [{ event: 'match', number }] }));
     expect(refund(1)).toMatchObject({ refund: { cash: 0, card: 1_200 } });
     expect(refund(2)).toMatchObject({ refund: { cash: 1_000, card: 200 } });
     expect(report()).toMatchObject({ expected: 0, totals: { back: { cash: { cents: 1_000 }, card: { cents: 1_400 } } } });
@@ -107,8 +103,8 @@ describe('a sale that is paid in parts', () => {
 });
 
 describe('cash in francs', () => {
-  /** 12.53 for one ticket, and a shift with 100 francs. */
-  function inFrancs(): Tickets {
+  /** Returns a site that sells tickets at CHF 12.53, with an open shift whose drawer has CHF 100. */
+  function openSwissOffice(): Tickets {
     const tickets = new Tickets();
     const match = { ...event('match', 10), categories: [{ id: 'adult', name: 'Adult', price: 1_253 }] };
     tickets.apply(1, { ...bootstrap(match), locality: { currency: 'CHF', timeZone: 'Europe/Zurich', place: '' } });
@@ -118,7 +114,7 @@ describe('cash in francs', () => {
   const drawer = (tickets: Tickets) => restore(tickets).shifts.view(1)!;
 
   it('is rounded to 5 rappen: for 12.53, 20 given, 7.45 are returned', () => {
-    const tickets = inFrancs();
+    const tickets = openSwissOffice();
     const sold = sell(tickets, '1 match', { shift: 1, payment: { kind: 'cash', given: 2_000 } });
     expect(sold).toMatchObject({ total: 1_253, payment: { given: 2_000, change: 745, rounding: 2 } });
     expect(sell(tickets, '1 match', { payment: { kind: 'cash', given: 1_254 } })).toMatchObject({ ok: false, reason: 'not_paid' });
@@ -127,16 +123,16 @@ describe('cash in francs', () => {
   });
 
   it('is refunded as it was taken, also ticket by ticket', () => {
-    const tickets = inFrancs();
-    // 37.59, in cash 37.60.
+    const tickets = openSwissOffice();
+    // The total of 37.59 is rounded to 37.60 in cash.
     expect(sell(tickets, '3 match', { shift: 1 })).toMatchObject({ sale: '3.1', payment: { given: 3_760, rounding: 1 } });
-    const refunds = [1, 2, 3].map((number) => applyOne(tickets, undo('3.1', { shift: 1, tickets: [{ event: 'match', number }] })));
+    const refunds = [1, 2, 3].map((number) => applyOne(tickets, voidSale('3.1', { shift: 1, tickets: [{ event: 'match', number }] })));
     expect(refunds).toMatchObject([1_255, 1_250, 1_255].map((cash) => ({ ok: true, total: 1_253, refund: { cash, card: 0 } })));
     expect(drawer(tickets)).toMatchObject({ expected: 10_000, totals: { rounding: 0 } });
   });
 
   it('leaves the drawer when the sale is cancelled', () => {
-    const tickets = inFrancs();
+    const tickets = openSwissOffice();
     applyOne(tickets, { ...buy('wrong', '1 match'), shift: 1 });
     applyOne(tickets, { op: 'cancel', ...base(), target: 'wrong' });
     expect(drawer(tickets)).toMatchObject({ expected: 10_000, totals: { sold: { cash: { sales: 0, cents: 0 } }, rounding: 0 } });
@@ -161,17 +157,17 @@ describe('events', () => {
     sell(tickets, '4 match');
     sell(tickets, '2 match');
     sell(tickets, '1 match');
-    applyOne(tickets, undo('3.1'));
+    applyOne(tickets, voidSale('3.1'));
     const resize = (capacity: number) => applyOne(tickets, change({ kind: 'change', event: 'match', capacity }));
     expect(resize(6)).toMatchObject({ ok: false, reason: 'not_allowed', message: expect.stringContaining('at least 7') });
     expect(resize(7)).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ capacity: 7, sold: 5, remaining: 2 });
     expect(sell(tickets, '2 match')).toMatchObject({ items: [{ tickets: [5, 6] }], remaining: 0 });
-    applyOne(tickets, undo('4.1'));
+    applyOne(tickets, voidSale('4.1'));
     expect(resize(6)).toMatchObject({ ok: true });
     expect(resize(20)).toMatchObject({ ok: true });
-    const again = restore(tickets);
-    for (const at of [tickets, again]) expect(sell(at, '1 match')).toMatchObject({ items: [{ tickets: [7] }] });
+    const restored = restore(tickets);
+    for (const state of [tickets, restored]) expect(sell(state, '1 match')).toMatchObject({ items: [{ tickets: [7] }] });
   });
 
   it('are changed completely or not at all', () => {
@@ -179,13 +175,13 @@ describe('events', () => {
     sell(tickets, '4 match');
     const before = tickets.events();
     const senior = { id: 'senior', name: 'Senior', price: 800 };
-    const whole = { kind: 'change' as const, event: 'match', name: 'Derby', starts: '2026-12-01T19:00:00-08:00', categories: [senior] };
-    for (const wrong of [{ capacity: 3 }, { categories: [senior, senior] }, { prices: [{ category: 'child', price: 1 }] }]) {
-      expect(applyOne(tickets, change({ ...whole, ...wrong }))).toMatchObject({ ok: false });
+    const update = { kind: 'change' as const, event: 'match', name: 'Derby', starts: '2026-12-01T19:00:00-08:00', categories: [senior] };
+    for (const invalidFields of [{ capacity: 3 }, { categories: [senior, senior] }, { prices: [{ category: 'child', price: 1 }] }]) {
+      expect(applyOne(tickets, change({ ...update, ...invalidFields }))).toMatchObject({ ok: false });
       expect(tickets.events()).toEqual(before);
     }
-    expect(applyOne(tickets, change({ ...whole, capacity: 4, prices: [{ category: 'senior', price: 900 }] }))).toMatchObject({ ok: true });
-    const { starts } = whole;
+    expect(applyOne(tickets, change({ ...update, capacity: 4, prices: [{ category: 'senior', price: 900 }] }))).toMatchObject({ ok: true });
+    const { starts } = update;
     expect(tickets.events()[0]).toMatchObject({
       name: 'Derby',
       starts,
@@ -206,11 +202,11 @@ describe('events', () => {
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: false, reason: 'unknown_category' });
     expect(sell(tickets, '1 match/senior')).toMatchObject({ ok: true, total: 800 });
     expect(tickets.events()[0]!.categories.map(({ id }) => id)).toEqual(['senior']);
-    const old = [
+    const oldItems = [
       { categoryName: 'Child', price: 500 },
       { categoryName: 'Adult', price: 1_200 },
     ];
-    for (const at of [tickets, restore(tickets)]) expect(at.sale('2.1')).toMatchObject({ total: 1_700, items: old });
+    for (const state of [tickets, restore(tickets)]) expect(state.sale('2.1')).toMatchObject({ total: 1_700, items: oldItems });
     applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Kid', price: 600 }] }));
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: true, total: 600 });
     expect(tickets.sale('2.1')).toMatchObject({ total: 1_700, items: [{ categoryName: 'Kid', price: 500 }, {}] });
@@ -241,72 +237,73 @@ describe('shifts', () => {
     sell(tickets, '2 match', { shift: 1, payment: { kind: 'cash', given: 3_000 } });
     sell(tickets, '1 match', { shift: 1, payment: { kind: 'card' } });
     sell(tickets, '1 match', { shift: 1 });
-    applyOne(tickets, undo('7.1', { shift: 2, clerk: 'bob', reason: 'rain', approver: 'eve' }));
+    applyOne(tickets, voidSale('7.1', { shift: 2, clerk: 'bob', reason: 'rain', approver: 'eve' }));
     applyOne(tickets, shift({ kind: 'in', shift: 1, cents: 500, reason: 'change' }));
     expect(applyOne(tickets, shift({ kind: 'out', shift: 1, cents: 100_000, reason: 'bank' }))).toMatchObject({ ok: false });
     expect(applyOne(tickets, shift({ kind: 'out', shift: 1, cents: 1_000, reason: 'bank' }))).toMatchObject({ expected: 13_100 });
-    for (const at of [tickets, restore(tickets)]) {
-      expect(at.shifts.view(1)).toMatchObject({
+    for (const state of [tickets, restore(tickets)]) {
+      expect(state.shifts.view(1)).toMatchObject({
         expected: 13_100,
         totals: {
           sold: { cash: { sales: 2, tickets: 3, cents: 3_600 }, card: { sales: 1, tickets: 1, cents: 1_200 }, free: { sales: 0 } },
           back: { cash: { sales: 0 } },
         },
       });
-      expect(at.shifts.view(2)).toMatchObject({ expected: 800, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
-      expect(at.sale('7.1')).toMatchObject({ status: 'void', reversals: [{ clerk: 'bob', approver: 'eve', reason: 'rain', slot: 8 }] });
-      expect(applyOne(at, shift({ kind: 'close', shift: 2, counted: 0 }))).toMatchObject({
+      expect(state.shifts.view(2)).toMatchObject({ expected: 800, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
+      expect(state.sale('7.1')).toMatchObject({ status: 'void', reversals: [{ clerk: 'bob', approver: 'eve', reason: 'rain', slot: 8 }] });
+      expect(applyOne(state, shift({ kind: 'close', shift: 2, counted: 0 }))).toMatchObject({
         closed: { z: 1, expected: 800, counted: 0, difference: -800 },
       });
-      expect(applyOne(at, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ closed: { z: 2, difference: -100 } });
-      expect(applyOne(at, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ ok: false, reason: 'no_shift' });
-      expect(restore(at).shifts.list(null, 9)).toEqual(at.shifts.list(null, 9));
-      expect(at.shifts.list(2, 9).map((view) => view.closed?.z)).toEqual([2]);
+      expect(applyOne(state, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ closed: { z: 2, difference: -100 } });
+      expect(applyOne(state, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ ok: false, reason: 'no_shift' });
+      expect(restore(state).shifts.list(null, 9)).toEqual(state.shifts.list(null, 9));
+      expect(state.shifts.list(2, 9).map((view) => view.closed?.z)).toEqual([2]);
     }
   });
 
   it('undo a sale for its own clerk, at the same kiosk, within a minute of the log', () => {
     const tickets = openOffice();
-    const at = (ms: number, who: object = {}) => undo(`${tickets.applied}.1`, { undo: true, at: ms, ...who });
-    const late = { ok: false, op: 'void', reason: 'too_late' };
+    const undoAt = (ms: number, overrides: object = {}) => voidSale(`${tickets.applied}.1`, { undo: true, at: ms, ...overrides });
+    const tooLate = { ok: false, op: 'void', reason: 'too_late' };
     for (const [command, result] of [
-      [() => at(60_000), { ok: true }],
-      [() => at(120_001), late],
-      [() => at(120_001, { clerk: 'bob' }), late],
-      [() => at(120_001, { kiosk: 2 }), late],
+      [() => undoAt(60_000), { ok: true }],
+      [() => undoAt(120_001), tooLate],
+      [() => undoAt(120_001, { clerk: 'bob' }), tooLate],
+      [() => undoAt(120_001, { kiosk: 2 }), tooLate],
     ] as const) {
       sell(tickets, '1 match', { clerk: 'ann', at: tickets.now });
       expect(applyOne(tickets, command())).toMatchObject(result);
     }
-    expect(applyOne(tickets, undo('4.1'))).toMatchObject({ ok: true });
+    expect(applyOne(tickets, voidSale('4.1'))).toMatchObject({ ok: true });
   });
 
   it("are numbered in the order of closing, whatever the kiosks' clocks say, and while others are open", () => {
     const tickets = openOffice();
     const midnight = Date.parse('2026-11-29T00:00:00-08:00');
-    const of = (kiosk: number, at: number, action: ShiftAction): Command => ({ op: 'shift', ...base('ann', kiosk, at), action });
-    for (const kiosk of [1, 2, 3]) applyOne(tickets, of(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
-    const close = (kiosk: number, at: number) => applyOne(tickets, of(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
+    const shiftCommand = (kiosk: number, at: number, action: ShiftAction): Command => ({ op: 'shift', ...base('ann', kiosk, at), action });
+    for (const kiosk of [1, 2, 3]) applyOne(tickets, shiftCommand(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
+    const close = (kiosk: number, at: number) =>
+      applyOne(tickets, shiftCommand(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
     expect(close(2, midnight + 60_000)).toMatchObject({ closed: { z: 1 } });
     // This kiosk's clock is a day behind.
     expect(close(3, midnight - 1)).toMatchObject({ closed: { z: 2 } });
     expect(close(3, midnight)).toMatchObject({ ok: false, reason: 'no_shift' });
-    applyOne(tickets, of(2, midnight, { kind: 'open', float: 0 }));
-    for (const at of [tickets, restore(tickets)]) {
-      expect(at.shifts.list(null, 9).map(({ shift, closed }) => [shift, closed?.z ?? null])).toEqual([
+    applyOne(tickets, shiftCommand(2, midnight, { kind: 'open', float: 0 }));
+    for (const state of [tickets, restore(tickets)]) {
+      expect(state.shifts.list(null, 9).map(({ shift, closed }) => [shift, closed?.z ?? null])).toEqual([
         [4, null],
         [3, 2],
         [2, 1],
         [1, null],
       ]);
-      expect(at.shifts.view(1)).toMatchObject({ expected: 1, closed: null });
+      expect(state.shifts.view(1)).toMatchObject({ expected: 1, closed: null });
     }
     expect(close(1, midnight)).toMatchObject({ closed: { z: 3, difference: 0 } });
   });
 
   it('keep their report once closed, and list later cancellations separately', () => {
     const tickets = openOffice();
-    const give = (target: string) => applyOne(tickets, { op: 'cancel', ...base(), target });
+    const cancel = (target: string) => applyOne(tickets, { op: 'cancel', ...base(), target });
     applyOne(tickets, shift({ kind: 'open', float: 1_000 }));
     applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob'));
     applyOne(tickets, { ...buy('before', '1 match'), shift: 1 });
@@ -314,28 +311,28 @@ describe('shifts', () => {
     applyOne(tickets, { ...buy('more', '1 gala'), shift: 1 });
     applyOne(tickets, { ...buy('card', '1 match'), shift: 1, payment: { kind: 'card' } });
     applyOne(tickets, { ...buy('none', '1 match'), shift: 2 });
-    give('before');
+    cancel('before');
     // One batch: the report includes commands before the closing and none after it.
     tickets.apply(
       tickets.applied + 1,
       batch(shift({ kind: 'close', shift: 1, counted: 1_000 }), { op: 'cancel', ...base(), target: 'cash' }),
     );
-    const z = tickets.shifts.view(1);
-    for (const target of ['card', 'more', 'more']) give(target);
-    expect(applyOne(tickets, undo('8.1', { shift: 2 }))).toMatchObject({ ok: true });
+    const zReport = tickets.shifts.view(1);
+    for (const target of ['card', 'more', 'more']) cancel(target);
+    expect(applyOne(tickets, voidSale('8.1', { shift: 2 }))).toMatchObject({ ok: true });
     applyOne(tickets, shift({ kind: 'close', shift: 2, counted: 0 }, 'bob'));
     const sum = (sales: number, count: number, cents: number) => ({ sales, tickets: count, cents });
-    for (const at of [tickets, restore(tickets), restore(restore(tickets))]) {
-      expect(at.shifts.view(1)).toEqual({
-        ...z,
-        closed: { ...z?.closed, cancelledSince: { cash: sum(2, 3, 3_600), card: sum(1, 1, 1_200), free: sum(0, 0, 0) } },
+    for (const state of [tickets, restore(tickets), restore(restore(tickets))]) {
+      expect(state.shifts.view(1)).toEqual({
+        ...zReport,
+        closed: { ...zReport?.closed, cancelledSince: { cash: sum(2, 3, 3_600), card: sum(1, 1, 1_200), free: sum(0, 0, 0) } },
       });
-      expect(at.shifts.view(1)).toMatchObject({
+      expect(state.shifts.view(1)).toMatchObject({
         expected: 4_600,
         totals: { sold: { cash: sum(2, 3, 3_600), card: sum(1, 1, 1_200) } },
         closed: { z: 1, counted: 1_000, difference: -3_600 },
       });
-      expect(at.shifts.view(2)?.closed).toMatchObject({ z: 2, cancelledSince: null });
+      expect(state.shifts.view(2)?.closed).toMatchObject({ z: 2, cancelledSince: null });
     }
   });
 });
@@ -348,8 +345,8 @@ describe('the gate', () => {
     expect(applyOne(restore(tickets), scan('match', { secret: 7 }))).toMatchObject({ ok: false, reason: 'bad_code' });
     for (const id of ['match', 'gala']) expect(applyOne(tickets, scan(id))).toMatchObject({ ok: true, inside: 1 });
     const first = { kiosk: 1, clerk: 'dora', at: 77, slot: 3 };
-    for (const at of [tickets, restore(tickets)])
-      expect(applyOne(at, scan('match', { kiosk: 2 }))).toMatchObject({ reason: 'already_used', first });
+    for (const state of [tickets, restore(tickets)])
+      expect(applyOne(state, scan('match', { kiosk: 2 }))).toMatchObject({ reason: 'already_used', first });
   });
 
   it.each<[string, Gate, boolean]>([
@@ -365,9 +362,9 @@ describe('the gate', () => {
     sell(tickets, '1 match');
     const scan = (at: string) => admit('3.1', 'match', 1, { at: Date.parse(at), gate });
     // Three weeks later the ticket is refused, and not used up.
-    const late = { ...scan('2026-12-19T22:00:00-08:00'), gate: day('2026-12-19') };
+    const tooLate = { ...scan('2026-12-19T22:00:00-08:00'), gate: day('2026-12-19') };
     const later = restore(tickets);
-    expect(applyOne(later, late)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
+    expect(applyOne(later, tooLate)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
     expect(later.events()[0]!.inside).toBeUndefined();
     expect(applyOne(tickets, scan('2026-11-29T00:30:00-08:00'))).toMatchObject(isLetIn ? { ok: true } : { reason: 'wrong_event' });
   });
@@ -379,7 +376,7 @@ describe('the gate', () => {
     applyOne(tickets, change({ kind: 'change', event: 'match', reentry: true }));
     expect(['in', 'out', 'in', 'undo'].map(scan)).toMatchObject([1, 0, 1, 0].map((inside) => ({ ok: true, inside })));
     // After the undone re-entry, the customer is outside, with a used ticket.
-    expect(applyOne(tickets, undo('2.1'))).toMatchObject({ ok: false, reason: 'already_used' });
+    expect(applyOne(tickets, voidSale('2.1'))).toMatchObject({ ok: false, reason: 'already_used' });
     expect(applyOne(restore(tickets), admit('2.1', 'match', 1))).toMatchObject({ ok: true, inside: 1 });
     applyOne(tickets, change({ kind: 'change', event: 'match', reentry: false }));
     expect(scan('in')).toMatchObject({ ok: false, reason: 'already_used' });
@@ -392,7 +389,7 @@ describe('the gate', () => {
     expect(applyOne(tickets, scan(1))).toMatchObject({ check: null, inside: 1 });
     expect(applyOne(tickets, scan(2))).toMatchObject({ check: 'Child', inside: 2 });
     expect(restore(tickets).events()).toMatchObject([{ inside: 2 }, { id: 'gala' }]);
-    // Without the category that had the full price, the next one has it.
+    // Once the full-price category is retired, the next one counts as the full price.
     applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
     expect(applyOne(restore(tickets), scan(3))).toMatchObject({ check: null, inside: 3 });
   });
@@ -416,14 +413,14 @@ describe('a quota', () => {
       message: 'only 1 Child tickets left for Event match, but 2 requested; choose fewer',
     });
     sell(tickets, '1 match/child + 1 match');
-    for (const at of [tickets, restore(tickets)]) {
-      expect(at.events()[0]!.categories).toMatchObject([{ id: 'adult' }, { id: 'child', quota: 3, left: 0 }]);
-      expect(sell(at, '1 match/child')).toMatchObject({ ok: false, reason: 'sold_out', said: { code: 'category_sold_out' } });
-      applyOne(at, undo('3.1', { tickets: [{ event: 'match', number: 1 }] }));
-      expect(sell(at, '1 match/child')).toMatchObject({ ok: true, items: [{ tickets: [1] }] });
-      expect(sell(at, '1 match/child')).toMatchObject({ ok: false });
-      applyOne(at, quotas(null));
-      expect(sell(at, '1 match/child')).toMatchObject({ ok: true });
+    for (const state of [tickets, restore(tickets)]) {
+      expect(state.events()[0]!.categories).toMatchObject([{ id: 'adult' }, { id: 'child', quota: 3, left: 0 }]);
+      expect(sell(state, '1 match/child')).toMatchObject({ ok: false, reason: 'sold_out', said: { code: 'category_sold_out' } });
+      applyOne(state, voidSale('3.1', { tickets: [{ event: 'match', number: 1 }] }));
+      expect(sell(state, '1 match/child')).toMatchObject({ ok: true, items: [{ tickets: [1] }] });
+      expect(sell(state, '1 match/child')).toMatchObject({ ok: false });
+      applyOne(state, quotas(null));
+      expect(sell(state, '1 match/child')).toMatchObject({ ok: true });
     }
   });
 });
@@ -433,13 +430,13 @@ describe('a cancelled event', () => {
     const tickets = openOffice();
     sell(tickets, '1 gala + 1 match');
     expect(applyOne(tickets, change({ kind: 'cancel', event: 'gala' }))).toMatchObject({ ok: true });
-    for (const at of [tickets, restore(tickets)]) {
-      expect(at.events()[1]).toMatchObject({ open: false, cancelled: true });
-      expect(at.sale('2.1')!.items.map(({ cancelled }) => cancelled)).toEqual([true, undefined]);
-      expect(sell(at, '1 gala')).toMatchObject({ ok: false, reason: 'closed', said: { code: 'event_cancelled' } });
-      expect(applyOne(at, change({ kind: 'open', event: 'gala' }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-      expect(applyOne(at, admit('2.1', 'gala', 1))).toMatchObject({ ok: false, reason: 'cancelled' });
-      expect(applyOne(at, admit('2.1', 'match', 1))).toMatchObject({ ok: true });
+    for (const state of [tickets, restore(tickets)]) {
+      expect(state.events()[1]).toMatchObject({ open: false, cancelled: true });
+      expect(state.sale('2.1')!.items.map(({ cancelled }) => cancelled)).toEqual([true, undefined]);
+      expect(sell(state, '1 gala')).toMatchObject({ ok: false, reason: 'closed', said: { code: 'event_cancelled' } });
+      expect(applyOne(state, change({ kind: 'open', event: 'gala' }))).toMatchObject({ ok: false, reason: 'not_allowed' });
+      expect(applyOne(state, admit('2.1', 'gala', 1))).toMatchObject({ ok: false, reason: 'cancelled' });
+      expect(applyOne(state, admit('2.1', 'match', 1))).toMatchObject({ ok: true });
     }
   });
 });
@@ -449,36 +446,33 @@ describe('refunds', () => {
     const tickets = openOffice();
     applyOne(tickets, shift({ kind: 'open', float: 0 }));
     sell(tickets, '2 gala + 1 gala/child', { shift: 1 });
-    const some = (...numbers: number[]) => undo('3.1', { shift: 1, tickets: numbers.map((number) => ({ event: 'gala', number })) });
-    expect(applyOne(tickets, some(2))).toMatchObject({ ok: true, total: 1_200, items: [{ category: 'adult', tickets: [2] }], used: [] });
-    expect(applyOne(tickets, some(2))).toMatchObject({ ok: false, reason: 'already_void', said: { code: 'ticket_refunded' } });
-    expect(applyOne(tickets, some(3, 4))).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    const print = (...numbers: number[]): Command => ({
-      op: 'print',
-      ...base(),
-      sale: '3.1',
-      tickets: numbers.map((number) => ({ event: 'gala', number })),
-    });
-    for (const at of [tickets, restore(tickets)]) {
-      expect(at.events()[1]).toMatchObject({ sold: 2, remaining: 1 });
-      expect(at.sale('3.1')).toMatchObject({
+    const galaTickets = (numbers: number[]) => numbers.map((number) => ({ event: 'gala', number }));
+    const refund = (...numbers: number[]) => voidSale('3.1', { shift: 1, tickets: galaTickets(numbers) });
+    expect(applyOne(tickets, refund(2))).toMatchObject({ ok: true, total: 1_200, items: [{ category: 'adult', tickets: [2] }], used: [] });
+    expect(applyOne(tickets, refund(2))).toMatchObject({ ok: false, reason: 'already_void', said: { code: 'ticket_refunded' } });
+    expect(applyOne(tickets, refund(3, 4))).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    const print = (...numbers: number[]): Command => ({ op: 'print', ...base(), sale: '3.1', tickets: galaTickets(numbers) });
+    for (const state of [tickets, restore(tickets)]) {
+      expect(state.events()[1]).toMatchObject({ sold: 2, remaining: 1 });
+      expect(state.sale('3.1')).toMatchObject({
         status: 'live',
         total: 2_900,
         reversals: [{ total: 1_200, items: [{ tickets: [2] }] }],
         items: [{ states: ['good', 'void'] }, { states: ['good'] }],
       });
-      expect(at.shifts.view(1)).toMatchObject({ expected: 1_700, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
-      expect(applyOne(at, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
-      expect(applyOne(at, print(1, 2))).toMatchObject({ ok: false, reason: 'already_void' });
-      expect(applyOne(at, print(1, 3))).toMatchObject({ ok: true, copies: [0, 0] });
+      expect(state.shifts.view(1)).toMatchObject({ expected: 1_700, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
+      expect(applyOne(state, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
+      expect(applyOne(state, print(1, 2))).toMatchObject({ ok: false, reason: 'already_void' });
+      expect(applyOne(state, print(1, 3))).toMatchObject({ ok: true, copies: [0, 0] });
       // Number 2 is sold again. The old ticket stays void.
-      expect(sell(at, '1 gala')).toMatchObject({ ok: true, items: [{ tickets: [2] }] });
-      expect(applyOne(at, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
-      expect(applyOne(at, admit('3.1', 'gala', 1))).toMatchObject({ ok: true });
-      expect(applyOne(at, some(3))).toMatchObject({ ok: true, total: 500 });
-      expect(applyOne(at, undo('3.1', { shift: 1, manager: true }))).toMatchObject({ ok: true, total: 1_200, used: [{ tickets: [1] }] });
-      expect(at.sale('3.1')).toMatchObject({ status: 'void' });
-      expect(at.shifts.view(1)).toMatchObject({ expected: 0, totals: { back: { cash: { sales: 3, tickets: 3, cents: 2_900 } } } });
+      expect(sell(state, '1 gala')).toMatchObject({ ok: true, items: [{ tickets: [2] }] });
+      expect(applyOne(state, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
+      expect(applyOne(state, admit('3.1', 'gala', 1))).toMatchObject({ ok: true });
+      expect(applyOne(state, refund(3))).toMatchObject({ ok: true, total: 500 });
+      const byManager = voidSale('3.1', { shift: 1, manager: true });
+      expect(applyOne(state, byManager)).toMatchObject({ ok: true, total: 1_200, used: [{ tickets: [1] }] });
+      expect(state.sale('3.1')).toMatchObject({ status: 'void' });
+      expect(state.shifts.view(1)).toMatchObject({ expected: 0, totals: { back: { cash: { sales: 3, tickets: 3, cents: 2_900 } } } });
     }
   });
 });

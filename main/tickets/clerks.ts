@@ -11,7 +11,6 @@ export class Clerks {
     this.byId = new Map(clerks.map((clerk) => [clerk.id, clerk]));
   }
 
-  /** Returns all clerks in the order in which they were added. */
   all(): Clerk[] {
     return [...this.byId.values()];
   }

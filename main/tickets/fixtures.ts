@@ -4,11 +4,12 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import type { EventSpec } from '../../shared/domain/site';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { Bootstrap, Value } from '../log/values';
+import type { Tickets } from './tickets';
 
 /** The hash of a PIN, for tests that never check one. */
 export const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
 
-/** A pool with two categories, adult (12.00) and child (5.00). */
+/** Builds an event with two categories, adult (12.00) and child (5.00). */
 export function event(id: string, capacity: number): EventSpec {
   return {
     id,
@@ -26,10 +27,10 @@ export function bootstrap(...events: EventSpec[]): Bootstrap {
   return { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [member], events };
 }
 
-type Who = Partial<Pick<BuyCommand, 'kiosk' | 'clerk' | 'issued' | 'at'>>;
+type Origin = Partial<Pick<BuyCommand, 'kiosk' | 'clerk' | 'issued' | 'at'>>;
 
 /** Builds a buy. `items` has the syntax of the command line: `2 match/adult + 1 match/child`. */
-export function buy(requestId: string, items: string, who: Who = {}): BuyCommand {
+export function buy(requestId: string, items: string, origin: Origin = {}): BuyCommand {
   return {
     op: 'buy',
     requestId,
@@ -37,10 +38,10 @@ export function buy(requestId: string, items: string, who: Who = {}): BuyCommand
     clerk: 'operator',
     issued: 0,
     at: 0,
-    ...who,
+    ...origin,
     items: items.split(' + ').map((text) => {
-      const [n = '', what = ''] = text.split(' ');
-      const [name = '', category = 'adult'] = what.split('/');
+      const [n = '', target = ''] = text.split(' ');
+      const [name = '', category = 'adult'] = target.split('/');
       return { event: name, category, n: Number(n) };
     }),
   };
@@ -53,4 +54,8 @@ export function change(requestId: string, kind: 'add' | 'remove', kiosk: number,
 /** Builds a batch that has the time of its newest command. */
 export function batch(...commands: Command[]): Value {
   return { kind: 'batch', at: Math.max(...commands.map(({ at }) => at)), commands };
+}
+
+export function applyOne(tickets: Tickets, command: Command) {
+  return tickets.apply(tickets.applied + 1, batch(command))[0]!;
 }

@@ -7,8 +7,8 @@ import type { Value } from '../log/values';
 export const FIRST_HASH = hashText('quorum-kiosk');
 
 /** Computes the state hash of a slot from the previous hash, the entry and its results. Ballots and local times are not included. */
-export function chainHash(before: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {
-  return hashText(`${before} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
+export function chainHash(previousHash: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {
+  return hashText(`${previousHash} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
 }
 
 /** Results are hashed without their message, so that versions with other texts have the same hash. */

@@ -5,7 +5,6 @@ import type { SnapshotPartKind } from '../log/values';
 
 /** The version of the commands in a log that has no version entry. */
 export const FIRST_VERSION = 1;
-/** Version of the snapshot's format. */
 const SNAPSHOT_VERSION = 1;
 
 /** The state apart from the tables. Its locality is null only before slot 1, of which there is no snapshot. */

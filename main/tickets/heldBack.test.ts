@@ -10,7 +10,7 @@ function recovery(heldBack?: { event: string; upTo: number }[]) {
 }
 
 /** Ten tickets sold in two sales of five. The first sale was voided. */
-function sold(): Tickets {
+function makeSales(): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(event('a', 20), event('b', 20)));
   tickets.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
@@ -25,7 +25,7 @@ function take(tickets: Tickets, n: number): readonly number[] {
 
 describe('tickets that a lost part of the log may have sold', () => {
   it('are all free numbers up to the highest one seen, returned or never sold', () => {
-    const tickets = sold();
+    const tickets = makeSales();
     tickets.apply(4, recovery([{ event: 'a', upTo: 3 }]));
     expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 12, heldBack: 3 });
     expect(tickets.events()[1]).not.toHaveProperty('heldBack');
@@ -33,36 +33,37 @@ describe('tickets that a lost part of the log may have sold', () => {
   });
 
   it('include the gap if the highest number seen is above all sold ones', () => {
-    const tickets = sold();
-    tickets.apply(
-      4,
-      recovery([
-        { event: 'a', upTo: 13 },
-        { event: 'gone', upTo: 5 },
-      ]),
-    );
+    const tickets = makeSales();
+    const heldBack = [
+      { event: 'a', upTo: 13 },
+      { event: 'gone', upTo: 5 },
+    ];
+    tickets.apply(4, recovery(heldBack));
     expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 7, heldBack: 8 });
     expect(take(tickets, 2)).toEqual([19, 20]);
     expect(take(tickets, 6)).toEqual([]);
   });
 
   it('are part of the state, in snapshots and in the hash', () => {
-    const tickets = sold();
+    const tickets = makeSales();
     tickets.apply(4, recovery([{ event: 'a', upTo: 99 }]));
     expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 0, heldBack: 15 });
     const restored = new Tickets(tickets.snapshot());
     expect(restored.events()).toEqual(tickets.events());
     // An earlier sale can still be voided, and its numbers are sold again.
-    const [undone] = restored.apply(5, batch({ op: 'void', requestId: 'v', kiosk: 1, clerk: 'operator', issued: 0, at: 0, sale: '2.2' }));
-    expect(undone).toMatchObject({ ok: true });
+    const [voidResult] = restored.apply(
+      5,
+      batch({ op: 'void', requestId: 'v', kiosk: 1, clerk: 'operator', issued: 0, at: 0, sale: '2.2' }),
+    );
+    expect(voidResult).toMatchObject({ ok: true });
     expect(take(restored, 5)).toEqual([6, 7, 8, 9, 10]);
-    const plain = sold();
+    const plain = makeSales();
     plain.apply(4, recovery());
     expect(plain.hash).not.toBe(tickets.hash);
   });
 
   it('come last: tickets are now sold from the other end, to collide as late as possible with a majority that still sells', () => {
-    const [majority, recovered] = [sold(), sold()];
+    const [majority, recovered] = [makeSales(), makeSales()];
     recovered.apply(4, recovery());
     majority.apply(4, batch());
     expect(recovered.events()[0]).toMatchObject({ remaining: 15, downward: true });
@@ -71,7 +72,7 @@ describe('tickets that a lost part of the log may have sold', () => {
   });
 
   it('are above the lowest number seen after a second recovery, and tickets are sold upwards again', () => {
-    const tickets = sold();
+    const tickets = makeSales();
     tickets.apply(4, recovery());
     expect(take(tickets, 2)).toEqual([19, 20]);
     tickets.apply(6, { ...recovery([{ event: 'a', upTo: 17 }]), generation: 3 });

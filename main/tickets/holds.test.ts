@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import { bootstrap, buy, event } from './fixtures';
 import { Tickets } from './tickets';
 
-const on = (time: string) => Date.parse(`2026-12-18T${time}:00-08:00`);
+const toTime = (time: string) => Date.parse(`2026-12-18T${time}:00-08:00`);
 const MATCH = { ...event('match', 10), starts: '2026-12-18T19:00:00-08:00' };
 const UNTIL = '2026-12-18T18:30:00-08:00';
 
@@ -13,39 +13,39 @@ beforeEach(() => {
   tickets = new Tickets();
   tickets.apply(1, bootstrap(MATCH));
   const action = { kind: 'make', event: 'match', n: 4, for: 'Smith', until: UNTIL } as const;
-  at(on('17:00'), { op: 'hold', requestId: 'hold', kiosk: 1, clerk: 'ann', issued: 0, at: 0, action });
+  applyAt(toTime('17:00'), { op: 'hold', requestId: 'hold', kiosk: 1, clerk: 'ann', issued: 0, at: 0, action });
 });
 
-function at(now: number, command: Command) {
+function applyAt(now: number, command: Command) {
   return tickets.apply(tickets.applied + 1, { kind: 'batch', at: now, commands: [command] })[0]!;
 }
 
 function buyHeld(now: number, items: string) {
-  return at(now, { ...buy(`buy-${tickets.applied}`, items), hold });
+  return applyAt(now, { ...buy(`buy-${tickets.applied}`, items), hold });
 }
 
 describe('held tickets', () => {
   it('return to the pool by themselves, except those that were sold', () => {
-    expect(buyHeld(on('18:29'), '1 match')).toMatchObject({ ok: true });
+    expect(buyHeld(toTime('18:29'), '1 match')).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: hold, n: 3, for: 'Smith', until: UNTIL }] });
     expect(tickets.deadline).toBe(Date.parse(UNTIL));
     tickets.apply(tickets.applied + 1, { kind: 'batch', at: Date.parse(UNTIL), commands: [] });
     expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 9 });
-    expect(tickets.deadline).toBe(on('22:00'));
-    expect(buyHeld(on('18:31'), '1 match')).toMatchObject({ reason: 'unknown_hold' });
+    expect(tickets.deadline).toBe(toTime('22:00'));
+    expect(buyHeld(toTime('18:31'), '1 match')).toMatchObject({ reason: 'unknown_hold' });
   });
 
   it('are the first to be missing after a recovery', () => {
     const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
     const heldBack = [{ event: 'match', upTo: 7 }];
-    tickets.apply(tickets.applied + 1, { kind: 'recovery', generation: 2, members: [member], heldBack, at: on('17:01') });
+    tickets.apply(tickets.applied + 1, { kind: 'recovery', generation: 2, members: [member], heldBack, at: toTime('17:01') });
     expect(tickets.events()[0]).toMatchObject({ remaining: 0 });
-    expect(buyHeld(on('17:02'), '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
-    expect(buyHeld(on('17:02'), '3 match')).toMatchObject({ ok: true, remaining: 0 });
+    expect(buyHeld(toTime('17:02'), '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
+    expect(buyHeld(toTime('17:02'), '3 match')).toMatchObject({ ok: true, remaining: 0 });
   });
 
   it('survive a snapshot', () => {
-    const again = new Tickets(tickets.snapshot());
-    expect([again.events(), again.deadline]).toEqual([tickets.events(), tickets.deadline]);
+    const restored = new Tickets(tickets.snapshot());
+    expect([restored.events(), restored.deadline]).toEqual([tickets.events(), tickets.deadline]);
   });
 });

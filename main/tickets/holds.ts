@@ -6,18 +6,15 @@ export class Holds {
   private readonly byId: Map<string, Hold>;
   private sum: number;
 
-  /** Creates the table from the holds of a snapshot, oldest first. */
   constructor(holds: readonly Hold[] = []) {
     this.byId = new Map(holds.map((hold) => [hold.id, hold]));
-    this.sum = holds.reduce((before, { n }) => before + n, 0);
+    this.sum = holds.reduce((total, { n }) => total + n, 0);
   }
 
-  /** All holds, oldest first. */
   get all(): readonly Hold[] {
     return [...this.byId.values()];
   }
 
-  /** Number of held tickets. */
   get tickets(): number {
     return this.sum;
   }
@@ -37,10 +34,10 @@ export class Holds {
   }
 
   /** Takes up to `n` tickets from a hold, and removes the hold if none are left. */
-  take({ id, n: held, ...rest }: Hold, n = held): void {
-    const taken = Math.min(n, held);
-    if (taken === held) this.byId.delete(id);
-    else this.byId.set(id, { ...rest, id, n: held - taken });
+  take({ id, n: heldCount, ...rest }: Hold, n = heldCount): void {
+    const taken = Math.min(n, heldCount);
+    if (taken === heldCount) this.byId.delete(id);
+    else this.byId.set(id, { ...rest, id, n: heldCount - taken });
     this.sum -= taken;
   }
 

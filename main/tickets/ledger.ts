@@ -10,7 +10,7 @@ import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reser
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { checkAtGate, type Scanned } from './commands/admit';
+import { checkAtGate, type Scan } from './commands/admit';
 import { paymentFor, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { cancelledBuy, type Refused, refused, reused, unknownSale } from './refusals';
@@ -27,7 +27,6 @@ type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
  * The caller must make each record durable before it reveals the outcome to anybody.
  */
 export class Ledger {
-  /** Number of records. */
   length = 0;
   /** False if the ledger is empty, or if its last record is `ended`. */
   inUse = false;
@@ -39,11 +38,11 @@ export class Ledger {
   /** For each clerk, the last command that opened a shift. */
   private readonly openings = new Map<string, ShiftCommand>();
   /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
-  private readonly used = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
-  private readonly closed = new Set<string>();
-  /** Records may be missing about the reserves and sales before this slot. */
+  private readonly reserveUsage = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
+  private readonly closedReserves = new Set<string>();
+  /** The ledger may have lost records of the reserves and sales before this slot. */
   private completeFrom = 0;
-  /** What was not in the log at the last check: the ids of sales, and the commands by their subject, oldest first. */
+  /** The sale ids, and the commands grouped by subject, that were not yet in the log at the last check. Both are oldest first. */
   private readonly salesToReport = new Set<string>();
   private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
@@ -58,7 +57,7 @@ export class Ledger {
   add(record: LedgerRecord): void {
     this.length += 1;
     this.inUse = record.t !== 'ended';
-    if (record.t === 'closed') this.closed.add(record.reserve);
+    if (record.t === 'closed') this.closedReserves.add(record.reserve);
     if (record.t === 'lost') this.completeFrom = Number.POSITIVE_INFINITY;
     if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
     if (record.t === 'sale') this.addSale(record);
@@ -68,7 +67,7 @@ export class Ledger {
       this.sales.set(record.sale, { ...printed, sale: { ...printed.sale, marks: record.marks } });
   }
 
-  /** Reports whether the ledger has all that this kiosk has done with the sale or reserve that has this id. */
+  /** Reports whether the ledger still has every record about the sale or reserve with this id. */
   isComplete(id: string): boolean {
     return parseSaleSlot(id) >= this.completeFrom;
   }
@@ -80,12 +79,12 @@ export class Ledger {
 
   /** Reports whether nothing more may be sold from a reserve. */
   isClosed(reserve: string): boolean {
-    return this.closed.has(reserve) || !this.isComplete(reserve);
+    return this.closedReserves.has(reserve) || !this.isComplete(reserve);
   }
 
   /** Reports whether a reserve may have made sales that this ledger lacks. */
   isLost(reserve: string): boolean {
-    return !this.isComplete(reserve) && !this.closed.has(reserve);
+    return !this.isComplete(reserve) && !this.closedReserves.has(reserve);
   }
 
   /** The sales that the log does not have, oldest first. */
@@ -102,10 +101,10 @@ export class Ledger {
     return null;
   }
 
-  /** Returns an unreported sale as claimed and without an owner, for a log that will not get this ledger's commands. */
+  /** Returns an unreported sale marked as printed and without an owner. It is used when this ledger's print commands can't be reported. */
   standalone(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
-    const commands = this.unreportedAbout(subjectOf({ op: 'print', sale: sale.sale }));
+    const commands = this.unreportedFor(subjectOf({ op: 'print', sale: sale.sale }));
     const printed = commands.flatMap((command) => (command.op === 'confirm' && command.missing === undefined ? command.tickets : []));
     const isPrinted = (ticket: string) => printed.some(({ event, number }) => `${event} ${number}` === ticket);
     const confirmed = tickets.map((ticket, index) => sale.marks.confirmed[index]! || isPrinted(ticket));
@@ -119,14 +118,14 @@ export class Ledger {
 
   /** The commands that the log does not have. Those with the same subject are in order. */
   unreportedCommands(): readonly OfflineCommand[] {
-    return [...this.commandsToReport.keys()].flatMap((subject) => this.unreportedAbout(subject));
+    return [...this.commandsToReport.keys()].flatMap((subject) => this.unreportedFor(subject));
   }
 
   /** Returns up to `limit` commands that may be reported now, in any order: the oldest of each subject, if the log has its sale. */
   nextReports(limit: number): readonly OfflineCommand[] {
     const next: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
-      const [oldest] = this.unreportedAbout(subject);
+      const [oldest] = this.unreportedFor(subject);
       if (oldest === undefined || (oldest.op !== 'shift' && this.unreportedSale(oldest.sale) !== null)) continue;
       if (next.push(oldest) === limit) break;
     }
@@ -136,7 +135,7 @@ export class Ledger {
   /** Reports whether the ledger must decide this command, because it knows something about its subject that the log does not. */
   decides(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
-    return isOwnPrint || this.unreportedAbout(subjectOf(command)).length > 0;
+    return isOwnPrint || this.unreportedFor(subjectOf(command)).length > 0;
   }
 
   /** Returns the command with which a clerk has opened a shift that the log does not have yet, or null. */
@@ -181,14 +180,13 @@ export class Ledger {
     return [...missing].filter((id) => !this.sales.has(id));
   }
 
-  /** Reports whether anything was sold from a reserve. */
   hasSoldFrom(reserve: string): boolean {
-    return this.used.has(reserve);
+    return this.reserveUsage.has(reserve);
   }
 
   /** The numbers of a reserve that are not sold, ascending. */
   unsold(reserve: Reserve, event: string): readonly number[] {
-    const soldUpTo = this.used.get(reserve.id)?.soldUpTo.get(event) ?? 0;
+    const soldUpTo = this.reserveUsage.get(reserve.id)?.soldUpTo.get(event) ?? 0;
     return numbersIn(reserve, event).filter((number) => number > soldUpTo);
   }
 
@@ -199,15 +197,15 @@ export class Ledger {
     if ('ok' in order) return order;
     const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingIn(categoryIndex) !== null);
     if (hasQuota || command.hold !== undefined) return refused('buy', 'not_allowed', messageFields('needs_network'));
-    const left = new Map<string, number[]>();
-    for (const [{ spec, salesEnd }, n] of order.wanted) {
+    const unsoldByEvent = new Map<string, number[]>();
+    for (const [{ spec, salesEnd }, n] of order.quantities) {
       // The log's time stands still while the kiosk is offline, so the end of sales is checked against the local clock.
       if (salesEnd !== null && at >= salesEnd) return refused('buy', 'closed', messageFields('sales_ended', spec.name));
       const numbers = [...this.unsold(reserve, spec.id)];
       const remaining = numbers.length;
       if (remaining === 0) return { ...refused('buy', 'sold_out', messageFields('none_left_here', spec.name)), remaining };
       if (remaining < n) return { ...refused('buy', 'not_enough', messageFields('few_left_here', spec.name, remaining)), remaining };
-      left.set(spec.id, numbers);
+      unsoldByEvent.set(spec.id, numbers);
     }
     const payment = paymentFor(command, order.total, state.locality!.currency);
     if ('ok' in payment) return payment;
@@ -215,16 +213,16 @@ export class Ledger {
       event,
       category,
       price: order.lines[line]!.price,
-      tickets: left.get(event)!.splice(0, n),
+      tickets: unsoldByEvent.get(event)!.splice(0, n),
     }));
     const tickets = items.flatMap((item) => item.tickets);
     const marks = { claims: tickets.map(() => 0), confirmed: tickets.map(() => false), receipts: 0 };
     const { requestId, kiosk, clerk, shift = null, secret } = command;
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
-    const id = offlineSaleId(reserve.id, (this.used.get(reserve.id)?.sales ?? 0) + 1);
-    const remaining = left.get(items[0]!.event)!.length;
-    const own = state.commandsVersion >= OFFLINE_VERSION ? ({ own: true } as const) : {};
-    const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items, marks, ...own };
+    const id = offlineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
+    const remaining = unsoldByEvent.get(items[0]!.event)!.length;
+    const ownership = state.commandsVersion >= OFFLINE_VERSION ? ({ own: true } as const) : {};
+    const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items, marks, ...ownership };
     const opening = this.unreportedOpening(clerk)?.requestId;
     return { t: 'sale', sale, ...(opening === undefined ? {} : { opening }) };
   }
@@ -238,14 +236,14 @@ export class Ledger {
     const requestId = `offline:${request.kiosk}:${at.toString(36)}:${this.length}`;
     const command = { ...request, requestId, offline: request.requestId, at };
     const subject = subjectOf(command);
-    const counted = inFlight.filter((other) => other.op === 'print' || (other.op === 'admit' && other.action === 'in')) as OfflineCommand[];
-    const result = this.execute(command, [...counted.filter((other) => subjectOf(other) === subject), ...this.unreportedAbout(subject)]);
+    const claims = inFlight.filter((other) => other.op === 'print' || (other.op === 'admit' && other.action === 'in')) as OfflineCommand[];
+    const result = this.execute(command, [...claims.filter((other) => subjectOf(other) === subject), ...this.unreportedFor(subject)]);
     return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
   }
 
   /** Decides a scan by the applied log and the unreported scans, without recording it. */
-  check(scanned: Scanned): ReturnType<typeof checkAtGate> {
-    return checkAtGate(this.state(), scanned, this.unreportedAbout(subjectOf({ op: 'admit', ...scanned })) as AdmitCommand[]);
+  check(scan: Scan): ReturnType<typeof checkAtGate> {
+    return checkAtGate(this.state(), scan, this.unreportedFor(subjectOf({ op: 'admit', ...scan })) as AdmitCommand[]);
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
@@ -271,12 +269,12 @@ export class Ledger {
 
   /** Returns the print marks of a sale if the ledger knows more about it than the log, and otherwise null. */
   findMarks(name: string): PrintMarks | null {
-    const commands = this.unreportedAbout(subjectOf({ op: 'print', sale: name }));
+    const commands = this.unreportedFor(subjectOf({ op: 'print', sale: name }));
     const sale = commands.length > 0 || this.unreportedSale(name) !== null ? this.findSale(name) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
 
-  /** Returns the result of a command. @param earlier the commands with its subject that the applied log does not have */
+  /** Computes the result of a command. `earlier` lists the unreported commands with the same subject. */
   private execute(command: OfflineCommand, earlier: readonly OfflineCommand[]): CommandResult {
     const state = this.state();
     switch (command.op) {
@@ -302,10 +300,10 @@ export class Ledger {
     this.byRequest.set(requestId, sale);
     this.salesToReport.add(sale);
     const reserve = reserveOfSale(sale);
-    const used = this.used.get(reserve) ?? { sales: 0, soldUpTo: new Map() };
-    used.sales += 1;
-    for (const { event, tickets } of items) used.soldUpTo.set(event, tickets.at(-1)!);
-    this.used.set(reserve, used);
+    const usage = this.reserveUsage.get(reserve) ?? { sales: 0, soldUpTo: new Map() };
+    usage.sales += 1;
+    for (const { event, tickets } of items) usage.soldUpTo.set(event, tickets.at(-1)!);
+    this.reserveUsage.set(reserve, usage);
   }
 
   private addCommand(record: CommandRecord): void {
@@ -316,14 +314,14 @@ export class Ledger {
     if (command.op === 'shift') this.openings.set(command.clerk, command);
   }
 
-  private unreportedAbout(subject: string): readonly OfflineCommand[] {
+  private unreportedFor(subject: string): readonly OfflineCommand[] {
     const commands = this.commandsToReport.get(subject) ?? [];
     while (commands.length > 0 && this.isReported(commands[0]!)) commands.shift();
     if (commands.length === 0) this.commandsToReport.delete(subject);
     return commands;
   }
 
-  /** The print marks of a sale that entered the log without an owner have entered with it; see `standalone`. */
+  /** Reports whether the log has a command. Prints of a sale without an owner were reported as part of that sale; see `standalone`. */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
@@ -353,22 +351,14 @@ export class Ledger {
     });
     if (items.length < offlineSale.items.length) return null;
     const returned = offlineSale.marks.claims.map(() => false);
-    return {
-      ...offlineSale,
-      ...offlineSale.marks,
-      ...NO_ROW,
-      name: offlineSale.sale,
-      slot: parseSaleSlot(offlineSale.sale),
-      status: 'live',
-      items,
-      returned,
-    };
+    const { sale: name, marks } = offlineSale;
+    return { ...offlineSale, ...marks, ...NO_ROW, name, slot: parseSaleSlot(name), status: 'live', items, returned };
   }
 }
 
 const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
 
-/** Returns what a command is about. The outcome of a command depends only on the earlier ones with the same subject. */
+/** Returns the key of the drawer, ticket or printout that a command affects. Only earlier commands with that key can change its result. */
 function subjectOf(
   command:
     | { op: 'print' | 'confirm'; sale: string }
@@ -385,8 +375,8 @@ function itemsText({ items }: BuyCommand | BuyResult): string {
 
 function unreportedResult({ sale, items, payment, shift, remaining }: ReserveSale): BuyResult {
   const total = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
-  const sold = items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets }));
-  return { ok: true, op: 'buy', sale, items: sold, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
+  const soldItems = items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets }));
+  return { ok: true, op: 'buy', sale, items: soldItems, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 
 /** Applies print claims and confirmations to a copy of a sale's marks. Returns those marks, and the result of the last command. */

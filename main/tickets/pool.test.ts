@@ -20,7 +20,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
       let free = Array.from({ length: CAPACITY }, (_, index) => index + 1);
       let downward = false;
       const sold: number[] = [];
-      const gone = () => Array.from({ length: capacity }, (_, index) => index + 1).filter((number) => !free.includes(number));
+      const listTaken = () => Array.from({ length: capacity }, (_, index) => index + 1).filter((number) => !free.includes(number));
       for (const { kind, n } of steps) {
         if (kind === 'take' && n <= free.length) {
           const taken = downward ? free.splice(-n) : free.splice(0, n);
@@ -30,7 +30,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           const [number] = sold.splice(n % sold.length, 1);
           pool.giveBack([number!], 0);
           free = [...free, number!].sort((a, b) => a - b);
-        } else if (kind === 'resize' && n >= Math.max(0, ...gone())) {
+        } else if (kind === 'resize' && n >= Math.max(0, ...listTaken())) {
           pool.resize(n);
           free = [
             ...free.filter((number) => number <= n),
@@ -42,7 +42,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           if (n > 0) free = free.filter((number) => (downward ? number < n : number > n));
           downward = !downward;
         }
-        expect(pool.highestSold).toBe(Math.max(0, ...gone()));
+        expect(pool.highestSold).toBe(Math.max(0, ...listTaken()));
         expect(pool.view()).toMatchObject({ capacity, remaining: free.length, sold: sold.length });
         pool = Pool.restore(JSON.parse(JSON.stringify(pool.state())));
       }

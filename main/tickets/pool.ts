@@ -6,14 +6,13 @@ import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
-/** The pool keeps this many times as much as one reserve has, so reserves shrink as the event sells out. */
+/** The number of reserve-sized shares that stay in the pool. Reserves therefore shrink as the event sells out. */
 const POOL_SHARES = 7;
 
 /** A recall ends this long after the last attempt of its buyer, who tries every second. Before version 3 it lasted a minute. */
 export const RECALL_MS = 10_000;
-const OLD_RECALL_MS = 60_000;
+const LEGACY_RECALL_MS = 60_000;
 
-/** Consecutive numbers: the first one, and how many. */
 export type Range = readonly [first: number, count: number];
 
 /** An event with its current settings, including its retired categories. */
@@ -30,7 +29,7 @@ type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | n
 export class Pool {
   /** Free numbers as ascending ranges with gaps between them. */
   private free: Range[];
-  private count: number;
+  private freeCount: number;
   /** Numbers that no longer exist, because the capacity was lowered after a higher number had been taken. They are ascending. */
   private gaps: Range[] = [];
   /** How many numbers are held back: not for sale, because a lost kiosk or a lost part of the log may have sold them. */
@@ -42,76 +41,75 @@ export class Pool {
   private soldTwice: number[] = [];
   private downward = false;
   /** The number of tickets sold in each category, including retired ones. */
-  private taken: number[] = [];
+  private soldByCategory: number[] = [];
   /** Tickets that are held for customers. Their numbers still count as free. */
   holds = new Holds();
-  /** How many people are inside. */
+  /** The number of ticket holders who are currently inside the venue. */
   inside = 0;
   private isOpen = true;
-  private past: PoolState['past'];
+  private salesEndState: PoolState['past'];
   /** Whether the event was cancelled: it is never on sale again. */
   cancelled = false;
 
-  constructor(private current: PoolSpec) {
-    this.free = [[1, current.capacity]];
-    this.count = current.capacity;
+  constructor(private currentSpec: PoolSpec) {
+    this.free = [[1, currentSpec.capacity]];
+    this.freeCount = currentSpec.capacity;
   }
 
   get spec(): PoolSpec {
-    return this.current;
+    return this.currentSpec;
   }
 
-  /** How many tickets anybody can buy, those in reserves included. */
-  get left(): number {
+  /** The number of tickets for sale, including those that are lent to reserves. */
+  get remaining(): number {
     return this.available + this.lent;
   }
 
-  /** How many tickets anybody can buy without a recall. */
+  /** The number of tickets that can be sold without recalling a reserve. */
   get available(): number {
-    return Math.max(0, this.count - this.holds.tickets);
+    return Math.max(0, this.freeCount - this.holds.tickets);
   }
 
   /** Returns how many tickets the customer of this hold can buy. After a recovery, this may be fewer than the hold has. */
   availableWith({ n }: Hold): number {
-    return Math.min(this.count, this.available + n);
+    return Math.min(this.freeCount, this.available + n);
   }
 
   /** Whether numbers may be lent: the event is on sale, and its reserves are not being recalled. */
-  get lends(): boolean {
-    return this.open && (this.recalled === null || this.left > this.recalled.left);
+  get canLend(): boolean {
+    return this.open && (this.recalled === null || this.remaining > this.recalled.left);
   }
 
-  /** Whether an offline kiosk can sell any category. It can't count a quota. */
+  /** Whether at least one category has no quota. An offline kiosk can't enforce quotas, so it sells only such categories. */
   get sellsOffline(): boolean {
     return this.categories.some(({ quota }) => quota === undefined);
   }
 
   /** Returns how many numbers each kiosk should hold if there are `kiosks` of them. Lending and settling do not change the result. */
   fairShare(kiosks: number): number {
-    return this.lends ? Math.min(this.spec.keep ?? 0, Math.floor(this.left / (POOL_SHARES + kiosks))) : 0;
+    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kiosks))) : 0;
   }
 
-  /** How many numbers a `lend` from before version 3 gets. */
-  get oldShare(): number {
-    return this.lends ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
+  /** The size of a reserve for a `lend` command older than version 3. */
+  get legacyShare(): number {
+    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
   }
 
   /** Suspends lending for `ms`, or until more tickets are left, so that recalled numbers reach the waiting buyer. */
   recall(now: number, ms: number | undefined): void {
-    this.recalled = { left: this.left, at: now, ms };
+    this.recalled = { left: this.remaining, at: now, ms };
   }
 
   private get recallEnd(): number {
-    return this.recalled === null ? Number.POSITIVE_INFINITY : this.recalled.at + (this.recalled.ms ?? OLD_RECALL_MS);
+    return this.recalled === null ? Number.POSITIVE_INFINITY : this.recalled.at + (this.recalled.ms ?? LEGACY_RECALL_MS);
   }
 
-  /** Sets how many tickets each kiosk keeps. This ends a recall. */
+  /** Sets the maximum size of each kiosk's reserve. This ends any recall. */
   setKeep(keep: number): void {
-    this.current = { ...this.current, keep };
+    this.currentSpec = { ...this.currentSpec, keep };
     this.recalled = null;
   }
 
-  /** The categories that are on sale. */
   get categories(): readonly CategorySpec[] {
     return this.spec.categories.filter(({ retired }) => !retired);
   }
@@ -121,15 +119,14 @@ export class Pool {
     return this.spec.categories.findIndex((category) => category.id === id && !category.retired);
   }
 
-  /** How many tickets the quota of a category leaves; null without a quota. */
+  /** Returns how many more tickets the quota of a category allows, or null if it has no quota. */
   remainingIn(categoryIndex: number): number | null {
     const { quota } = this.spec.categories[categoryIndex]!;
-    return quota === undefined ? null : Math.max(0, quota - (this.taken[categoryIndex] ?? 0));
+    return quota === undefined ? null : Math.max(0, quota - (this.soldByCategory[categoryIndex] ?? 0));
   }
 
-  /** Reports whether more tickets of a category are sold than its quota allows. */
   exceedsQuota(categoryIndex: number): boolean {
-    return (this.taken[categoryIndex] ?? 0) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
+    return (this.soldByCategory[categoryIndex] ?? 0) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
   }
 
   /** The highest number that is or may be sold; 0 for none. */
@@ -151,22 +148,21 @@ export class Pool {
   }
 
   rename(name: string): void {
-    this.current = { ...this.current, name };
+    this.currentSpec = { ...this.currentSpec, name };
   }
 
-  /** Whether the event is on sale. */
   get open(): boolean {
     return this.isOpen;
   }
 
   /** Whether sales have ended automatically. */
   get ended(): boolean {
-    return this.past === 'ended';
+    return this.salesEndState === 'ended';
   }
 
   /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale or has no such end. */
   get salesEnd(): number | null {
-    return this.open && this.past === undefined ? salesEndTime(this.current) : null;
+    return this.open && this.salesEndState === undefined ? salesEndTime(this.currentSpec) : null;
   }
 
   /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
@@ -180,7 +176,7 @@ export class Pool {
     this.holds.expire(now);
     if (this.salesEnd === null || now < this.salesEnd) return;
     this.isOpen = false;
-    this.past = 'ended';
+    this.salesEndState = 'ended';
   }
 
   /**
@@ -189,13 +185,13 @@ export class Pool {
    */
   reopen(now: number): void {
     this.isOpen = true;
-    if (this.isLate(now) && !isOver(this.current, now)) this.current = { ...this.current, salesEnd: undefined };
-    this.past = this.isLate(now) ? 'reopened' : undefined;
+    if (this.isPastSalesEnd(now) && !isOver(this.currentSpec, now)) this.currentSpec = { ...this.currentSpec, salesEnd: undefined };
+    this.salesEndState = this.isPastSalesEnd(now) ? 'reopened' : undefined;
   }
 
   close(): void {
     this.isOpen = false;
-    this.past = undefined;
+    this.salesEndState = undefined;
   }
 
   /** Cancels the event permanently and releases its holds. */
@@ -207,23 +203,22 @@ export class Pool {
 
   /** Changes the event's times; null removes a time. Sales that had ended resume if the event is postponed. `now` is the log's time. */
   schedule(times: ChangedTimes, now: number): void {
-    const kept = Object.entries({ ...this.current, ...times }).filter(([, value]) => value !== null && value !== undefined);
-    this.current = Object.fromEntries(kept) as unknown as PoolSpec;
-    if (this.past === 'reopened' && !this.isLate(now)) this.past = undefined;
-    if (this.ended && !this.isLate(now)) this.reopen(now);
+    const retained = Object.entries({ ...this.currentSpec, ...times }).filter(([, value]) => value !== null && value !== undefined);
+    this.currentSpec = Object.fromEntries(retained) as unknown as PoolSpec;
+    if (this.salesEndState === 'reopened' && !this.isPastSalesEnd(now)) this.salesEndState = undefined;
+    if (this.ended && !this.isPastSalesEnd(now)) this.reopen(now);
   }
 
-  private isLate(now: number): boolean {
-    const end = salesEndTime(this.current);
+  private isPastSalesEnd(now: number): boolean {
+    const end = salesEndTime(this.currentSpec);
     return end !== null && now >= end;
   }
 
-  /** Sets whether people may leave and re-enter. */
   allowReentry(reentry: boolean): void {
-    this.current = { ...this.current, reentry };
+    this.currentSpec = { ...this.currentSpec, reentry };
   }
 
-  /** Changes the capacity. A lower one removes the highest free numbers. @throws InvariantError if too few are free */
+  /** Changes the capacity. Lowering it removes the highest free numbers, and throws InvariantError if too few are free. */
   resize(capacity: number): void {
     let missing = capacity - this.spec.capacity;
     let highest = this.highestNumber;
@@ -233,24 +228,24 @@ export class Pool {
     while (missing > 0) {
       const [first, count] = this.gaps[0] ?? [highest + 1, missing];
       const part = Math.min(count, missing);
-      this.gaps = without(this.gaps, first, first + part - 1);
-      this.current = { ...this.current, capacity: this.spec.capacity + part };
+      this.gaps = subtractRange(this.gaps, first, first + part - 1);
+      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + part };
       this.add([first, part]);
       missing -= part;
     }
-    this.current = { ...this.current, capacity };
+    this.currentSpec = { ...this.currentSpec, capacity };
   }
 
-  /** Replaces the categories that are on sale. */
-  setCategories(wanted: readonly CategorySpec[]): void {
-    const now = new Map(wanted.map((category) => [category.id, category]));
-    const kept = this.spec.categories.map((category): Category => {
-      const renewed = now.get(category.id);
-      now.delete(category.id);
+  /** Replaces the categories that are on sale. Those that are omitted are retired, because old sales refer to them by index. */
+  setCategories(newCategories: readonly CategorySpec[]): void {
+    const byId = new Map(newCategories.map((category) => [category.id, category]));
+    const retained = this.spec.categories.map((category): Category => {
+      const replacement = byId.get(category.id);
+      byId.delete(category.id);
       const { id, name, price } = category;
-      return renewed ?? { id, name, price, retired: true };
+      return replacement ?? { id, name, price, retired: true };
     });
-    this.current = { ...this.current, categories: [...kept, ...now.values()] };
+    this.currentSpec = { ...this.currentSpec, categories: [...retained, ...byId.values()] };
   }
 
   /**
@@ -264,14 +259,12 @@ export class Pool {
     return numbers;
   }
 
-  /** Takes `n` numbers for a reserve, in the same way as `take`. */
   lend(n: number): number[] {
     this.recalled = null;
     this.lent += n;
     return this.takeNext(n);
   }
 
-  /** Frees numbers that were in a reserve. */
   release(numbers: readonly number[]): void {
     for (const range of toRanges(numbers)) this.add(range);
   }
@@ -281,14 +274,14 @@ export class Pool {
     const above = number - this.highestNumber;
     if (above > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
       // The capacity was reduced in the meantime. Raise it to cover this number, but hold back the numbers in between.
-      this.current = { ...this.current, capacity: this.spec.capacity + Math.max(1, above) };
+      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + Math.max(1, above) };
       this.heldBack += Math.max(0, above - 1);
-      this.gaps = without(this.gaps, number, number);
+      this.gaps = subtractRange(this.gaps, number, number);
       return true;
     }
-    const before = this.count;
+    const previousCount = this.freeCount;
     this.remove(number, number);
-    return this.count < before;
+    return this.freeCount < previousCount;
   }
 
   noteSoldTwice(number: number): void {
@@ -304,7 +297,7 @@ export class Pool {
     const { categories } = this.spec;
     const index = categories.findIndex((category) => category.id === id);
     if (index !== -1) return index;
-    this.current = { ...this.current, categories: [...categories, { id, name: id, price, retired: true }] };
+    this.currentSpec = { ...this.currentSpec, categories: [...categories, { id, name: id, price, retired: true }] };
     return categories.length;
   }
 
@@ -315,7 +308,7 @@ export class Pool {
   /** Takes the `n` lowest or highest free numbers, and returns them as ascending ranges. */
   private takeRanges(n: number, highest: boolean): Range[] {
     invariant(Number.isSafeInteger(n) && n >= 1, `${n} tickets of ${this.spec.id} taken`);
-    invariant(n <= this.count, `${n} tickets of ${this.spec.id} taken while ${this.count} are free`);
+    invariant(n <= this.freeCount, `${n} tickets of ${this.spec.id} taken while ${this.freeCount} are free`);
     const taken: Range[] = [];
     for (let missing = n; missing > 0; ) {
       const [first, count] = this.free.at(highest ? -1 : 0)!;
@@ -344,13 +337,13 @@ export class Pool {
    * @returns a function that reports whether others may have sold a number
    */
   recover(soldTo: number | undefined, kiosks: number): (number: number) => boolean {
-    const { downward, count: before } = this;
+    const { downward, freeCount: previousCount } = this;
     this.downward = !downward;
     if (soldTo === undefined) return () => false;
-    const unknown = (this.spec.keep ?? 0) * kiosks;
-    const [first, last] = downward ? [soldTo - unknown, this.highestNumber] : [1, soldTo + unknown];
+    const margin = (this.spec.keep ?? 0) * kiosks;
+    const [first, last] = downward ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
     this.remove(first, last);
-    this.heldBack += before - this.count;
+    this.heldBack += previousCount - this.freeCount;
     return (number) => number >= first && number <= last;
   }
 
@@ -362,12 +355,12 @@ export class Pool {
         const left = this.remainingIn(index);
         return category.retired ? [] : [left === null ? category : { ...category, left }];
       }),
-      sold: this.spec.capacity - this.count - heldBack - lent,
-      remaining: this.left,
+      sold: this.spec.capacity - this.freeCount - heldBack - lent,
+      remaining: this.remaining,
       open: this.open,
       ...(this.inside > 0 ? { inside: this.inside } : {}),
       ...(this.ended ? { ended: true } : {}),
-      ...(this.past === 'reopened' ? { reopened: true } : {}),
+      ...(this.salesEndState === 'reopened' ? { reopened: true } : {}),
       ...(this.cancelled ? { cancelled: true } : {}),
       ...(this.holds.tickets > 0 ? { holds: this.holds.all } : {}),
       ...(lent > 0 ? { lent } : {}),
@@ -380,10 +373,10 @@ export class Pool {
     return {
       spec: this.spec,
       open: this.open,
-      ...(this.past === undefined ? {} : { past: this.past }),
+      ...(this.salesEndState === undefined ? {} : { past: this.salesEndState }),
       ...(this.cancelled ? { cancelled: true } : {}),
       free: this.free,
-      taken: this.spec.categories.map((_, index) => this.taken[index] ?? 0),
+      taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
       ...(this.inside > 0 ? { inside: this.inside } : {}),
       ...(this.lent > 0 ? { lent: this.lent } : {}),
       ...(this.recalled === null ? {} : { recalled: this.recalled }),
@@ -398,11 +391,11 @@ export class Pool {
   static restore({ spec, open, past, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds, ...reserves }: PoolState): Pool {
     const pool = new Pool(spec);
     pool.isOpen = open;
-    pool.past = past;
+    pool.salesEndState = past;
     pool.cancelled = cancelled === true;
     pool.free = [...free];
-    pool.taken = [...taken];
-    pool.count = countNumbers(free);
+    pool.soldByCategory = [...taken];
+    pool.freeCount = countNumbers(free);
     pool.inside = inside;
     pool.heldBack = heldBack;
     pool.downward = downward === true;
@@ -414,12 +407,12 @@ export class Pool {
     return pool;
   }
 
-  /** Counts sold tickets of a category. */
+  /** Adds `n`, which may be negative, to the number of tickets sold in a category. */
   tally(categoryIndex: number, n: number): void {
-    this.taken[categoryIndex] = (this.taken[categoryIndex] ?? 0) + n;
+    this.soldByCategory[categoryIndex] = (this.soldByCategory[categoryIndex] ?? 0) + n;
   }
 
-  /** Makes numbers free. @throws InvariantError if one is already free or does not exist */
+  /** Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. */
   private add([first, count]: Range): void {
     const end = first + count;
     const at = this.indexAbove(first);
@@ -431,20 +424,19 @@ export class Pool {
     const from = joinsBelow ? below[0] : first;
     const to = joinsAbove ? above[0] + above[1] : end;
     this.free.splice(joinsBelow ? at - 1 : at, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
-    this.count += count;
+    this.freeCount += count;
   }
 
-  /** Removes these numbers from the free ones. */
   private remove(first: number, last: number): void {
     const from = Math.max(0, this.indexAbove(first) - 1);
     const to = this.indexAbove(last);
-    const touched = this.free.slice(from, to);
-    const kept = without(touched, first, last);
-    this.free.splice(from, to - from, ...kept);
-    this.count += countNumbers(kept) - countNumbers(touched);
+    const overlapping = this.free.slice(from, to);
+    const retained = subtractRange(overlapping, first, last);
+    this.free.splice(from, to - from, ...retained);
+    this.freeCount += countNumbers(retained) - countNumbers(overlapping);
   }
 
-  /** Index of the first range that begins above a number. */
+  /** Returns the index of the first free range that starts above `number`, by binary search. */
   private indexAbove(number: number): number {
     let low = 0;
     for (let high = this.free.length; low < high; ) {
@@ -457,7 +449,7 @@ export class Pool {
 }
 
 /** Returns the ranges without the numbers from `first` to `last`. */
-function without(ranges: readonly Range[], first: number, last: number): Range[] {
+function subtractRange(ranges: readonly Range[], first: number, last: number): Range[] {
   return ranges.flatMap(([start, count]): Range[] => {
     const end = start + count - 1;
     const below: Range = [start, Math.min(end + 1, first) - start];
@@ -470,7 +462,6 @@ function countNumbers(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [, count]) => sum + count, 0);
 }
 
-/** Turns ascending numbers into ranges. */
 export function toRanges(numbers: readonly number[]): Range[] {
   const ranges: [number, number][] = [];
   for (const number of numbers) {
@@ -489,7 +480,7 @@ export function expandRange([first, count]: Range): number[] {
 export class Inventory {
   readonly pools: Pool[];
   private readonly byId: Map<string, Pool>;
-  private next = Number.POSITIVE_INFINITY;
+  private nextDeadline = Number.POSITIVE_INFINITY;
 
   constructor(pools: readonly Pool[] = []) {
     this.pools = [...pools];
@@ -510,13 +501,12 @@ export class Inventory {
    * open event, and then to the next event.
    */
   defaultPool(now: number): Pool | undefined {
-    const next = (pools: readonly Pool[]) =>
-      sortByDate(
-        pools.map((pool) => ({ ...pool.spec, pool })),
-        now,
-      )[0]?.pool;
+    const soonest = (pools: readonly Pool[]) => {
+      const events = pools.map((pool) => ({ ...pool.spec, pool }));
+      return sortByDate(events, now)[0]?.pool;
+    };
     const onSale = this.pools.filter((pool) => pool.open);
-    return next(onSale.filter(({ left }) => left > 0)) ?? next(onSale) ?? next(this.pools);
+    return soonest(onSale.filter(({ remaining }) => remaining > 0)) ?? soonest(onSale) ?? soonest(this.pools);
   }
 
   add(pool: Pool): void {
@@ -547,17 +537,17 @@ export class Inventory {
 
   /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
   get deadline(): number {
-    return this.next;
+    return this.nextDeadline;
   }
 
   /** Recomputes `deadline`. Call it after a change to an event's times or holds, after opening or closing an event, and after a recall. */
   updateDeadline(): void {
-    this.next = Math.min(...this.pools.map(({ deadline }) => deadline));
+    this.nextDeadline = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
   /** Ends the sales, holds and recalls that are due at `now`, the log's time. */
   advance(now: number): void {
-    if (now < this.next) return;
+    if (now < this.nextDeadline) return;
     for (const pool of this.pools) pool.advance(now);
     this.updateDeadline();
   }

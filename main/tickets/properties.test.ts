@@ -160,8 +160,8 @@ function readState(tickets: Tickets) {
 it('random logs reach every outcome', () => {
   const results = LOGS.flatMap(({ entries }) => entries.flatMap((entry) => entry.results));
   const reached = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
-  const wanted = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));
-  expect(wanted.filter((outcome) => !reached.has(outcome))).toEqual([]);
+  const expectedOutcomes = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));
+  expect(expectedOutcomes.filter((outcome) => !reached.has(outcome))).toEqual([]);
 });
 
 it('a log gives the results, the sales and the ticket counts that the model predicts', () => {
@@ -210,11 +210,11 @@ it('a kiosk knows the result of exactly those commands that would be duplicates,
     const tickets = new Tickets();
     for (const { slot, value } of entries) {
       const [first] = commandsIn(value);
-      const known = first && tickets.knownResult(first);
+      const knownResult = first && tickets.knownResult(first);
       const [result] = tickets.apply(slot, value);
-      if (known) expect(result, `seed ${seed}`).toEqual({ ...known, duplicate: true });
+      if (knownResult) expect(result, `seed ${seed}`).toEqual({ ...knownResult, duplicate: true });
       else expect(result?.duplicate, `seed ${seed}`).toBeUndefined();
-      if (first && !known && commandsIn(value).length === 1) expect(tickets.knownResult(first), `seed ${seed}`).toEqual(result);
+      if (first && !knownResult && commandsIn(value).length === 1) expect(tickets.knownResult(first), `seed ${seed}`).toEqual(result);
     }
     const before = readState(tickets).slice(1);
     for (const command of entries.flatMap(({ value }) => commandsIn(value))) {

@@ -15,8 +15,8 @@ function truncateNames(names: readonly string[]): [names: readonly string[], mor
   return [names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)];
 }
 
-export function unknownEvent(event: string, known: readonly string[]): MessageFields {
-  return known.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...truncateNames(known));
+export function unknownEvent(event: string, eventIds: readonly string[]): MessageFields {
+  return eventIds.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...truncateNames(eventIds));
 }
 
 export function unknownCategory({ spec, categories }: Pool, category: string): MessageFields {

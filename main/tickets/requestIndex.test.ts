@@ -21,7 +21,7 @@ describe('the index of requests', () => {
     for (let row = 0; row < IDS; row += 1) index.add(`till-${row % 7}:${row}`, row);
     expect(longest).toBeGreaterThan(0);
     expect(longest).toBeLessThan(IDS / 50);
-    for (let row = 0; row < IDS; row += 997) expect(index.find(`till-${row % 7}:${row}`, (found) => found === row)).toBe(row);
+    for (let row = 0; row < IDS; row += 997) expect(index.find(`till-${row % 7}:${row}`, (candidate) => candidate === row)).toBe(row);
     expect(index.find('till-1:0', () => true)).toBeNull();
   });
 });

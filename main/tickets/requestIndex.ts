@@ -1,25 +1,23 @@
 import type { RequestId } from '../../shared/domain/ids';
 
-/** The ids are spread over 256 tables by the high bits of their hashes. Each table grows by itself, so that one step moves few ids. */
-const TABLES_BITS = 8;
-const TABLES = 1 << TABLES_BITS;
+/** The index is sharded by hash prefix, so a resize rehashes only one of 256 tables. */
+const SHARD_BITS = 8;
+const SHARD_COUNT = 1 << SHARD_BITS;
 const CAPACITY_MIN = 16;
-/** A table grows when it is fuller than this. */
-const FULL = 0.7;
+const MAX_LOAD_FACTOR = 0.7;
 /** FNV-1a, 32 bits. */
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
 /**
- * Finds the row of a request: hash tables of row numbers, 8 bytes a request. A map of strings would need about 100 MB for a million ids.
- * Two ids may have the same hash, so the caller compares the row. There are many small tables because growing a single one with three
- * million ids took longer than an election.
+ * Maps request ids to row numbers at 8 bytes per bucket; a Map of strings would need about 100 MB for a million ids. Only hashes are
+ * stored, so the caller must confirm a match by reading the row. The index is sharded because resizing a single table of three million ids
+ * took longer than an election.
  */
 export class RequestIndex {
-  /** A table is created when it is first used. */
-  private readonly tables = new Array<Table | undefined>(TABLES);
+  private readonly tables = new Array<Table | undefined>(SHARD_COUNT);
 
-  /** The row with this id that `matches` accepts, or null. */
+  /** Returns the first row with this id's hash for which `matches` is true, or null. */
   find(id: RequestId, matches: (row: number) => boolean): number | null {
     const hash = hashRequestId(id);
     return this.findTable(hash).find(hash, matches);
@@ -39,13 +37,13 @@ export class RequestIndex {
   }
 
   private findTable(hash: number): Table {
-    const index = hash >>> (32 - TABLES_BITS);
+    const index = hash >>> (32 - SHARD_BITS);
     this.tables[index] ??= new Table();
     return this.tables[index];
   }
 }
 
-/** Open addressing. The length is a power of two. */
+/** A hash table with linear probing. Its capacity is a power of two. */
 class Table {
   /** The row number plus 1 for each bucket; 0 marks an empty bucket. */
   private rows = new Uint32Array(CAPACITY_MIN);
@@ -63,7 +61,7 @@ class Table {
   }
 
   add(hash: number, row: number): void {
-    if (this.count + 1 > FULL * this.rows.length) this.grow();
+    if (this.count + 1 > MAX_LOAD_FACTOR * this.rows.length) this.grow();
     this.put(hash, row);
   }
 

@@ -60,7 +60,7 @@ export class RequestTable {
     return this.permanent.find(id, slot) ?? this.recent.find(id, slot);
   }
 
-  /** Stores the result of a command. @throws InvariantError if the request already has one */
+  /** Stores the result of a command. It throws InvariantError if the request already has one. */
   add(slot: Slot, command: Command, result: CommandResult): void {
     const { requestId } = command;
     invariant(
@@ -72,7 +72,6 @@ export class RequestTable {
   }
 }
 
-/** The fingerprint and the result of a request that did not make a sale. */
 export interface StoredResult {
   readonly slot: Slot;
   readonly fingerprint: string;
@@ -84,7 +83,6 @@ export class ResultTable {
   private index = new RequestIndex();
   private readonly writer = new RowWriter();
 
-  /** Creates a table that keeps each result for `keptSlots` slots. */
   constructor(
     private readonly keptSlots: number,
     private readonly rows = new Rows(),
@@ -105,8 +103,8 @@ export class ResultTable {
     return { slot, fingerprint: reader.text(), result: JSON.parse(reader.text()) as CommandResult };
   }
 
-  add(slot: Slot, id: RequestId, asked: string, result: CommandResult): void {
-    const row = this.writer.begin().u53(slot).ascii(id).text(asked).text(JSON.stringify(result)).addTo(this.rows);
+  add(slot: Slot, id: RequestId, fingerprint: string, result: CommandResult): void {
+    const row = this.writer.begin().u53(slot).ascii(id).text(fingerprint).text(JSON.stringify(result)).addTo(this.rows);
     this.index.add(id, row);
   }
 
@@ -115,7 +113,6 @@ export class ResultTable {
     if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).u53() + this.keptSlots < slot)) this.fillIndex();
   }
 
-  /** Number of the oldest row that is kept. */
   get first(): number {
     return this.rows.first;
   }

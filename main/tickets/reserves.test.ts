@@ -6,22 +6,22 @@ import { Office, RESERVE } from './testing/office';
 describe('a reserve', () => {
   it('counts as left, and is sold by nobody else', () => {
     const office = new Office();
-    expect(office.give(buy('a', '1 match'))).toMatchObject({ items: [{ tickets: [11] }], remaining: 99 });
+    expect(office.execute(buy('a', '1 match'))).toMatchObject({ items: [{ tickets: [11] }], remaining: 99 });
   });
 
   it('is recalled for a lower capacity, which limits how many are sold, whatever their numbers', () => {
     const office = new Office();
     const shrink = (capacity: number, without: string[] = []) =>
-      office.give({ op: 'event', action: { kind: 'change', event: 'match', capacity }, without });
-    office.give(buy('a', '2 match'));
+      office.execute({ op: 'event', action: { kind: 'change', event: 'match', capacity }, without });
+    office.execute(buy('a', '2 match'));
     expect(shrink(5)).toMatchObject({ reason: 'lent' });
     expect(shrink(5, [RESERVE])).toMatchObject({ said: { code: 'below_lent', values: [12, expect.anything()] } });
     office.settle();
     expect(shrink(1)).toMatchObject({ said: { code: 'below_sold' } });
     expect(shrink(5)).toMatchObject({ ok: true });
-    expect(office.give(buy('b', '3 match'))).toMatchObject({ items: [{ tickets: [1, 2, 3] }], remaining: 0 });
+    expect(office.execute(buy('b', '3 match'))).toMatchObject({ items: [{ tickets: [1, 2, 3] }], remaining: 0 });
     office.change({ capacity: 14 });
-    expect(office.give(buy('c', '9 match'))).toMatchObject({ items: [{ tickets: [4, 5, 6, 7, 8, 9, 10, 13, 14] }], remaining: 0 });
+    expect(office.execute(buy('c', '9 match'))).toMatchObject({ items: [{ tickets: [4, 5, 6, 7, 8, 9, 10, 13, 14] }], remaining: 0 });
   });
 
   it('is lent once, and only after the one before it', () => {
@@ -35,23 +35,23 @@ describe('a reserve', () => {
 
   it('is recalled by a buy or a hold, but not by one that fails anyway', () => {
     const office = new Office();
-    expect(office.give({ ...buy('poor', '95 match'), payment: { kind: 'free' } })).toMatchObject({ reason: 'not_paid' });
+    expect(office.execute({ ...buy('poor', '95 match'), payment: { kind: 'free' } })).toMatchObject({ reason: 'not_paid' });
     const action = { kind: 'make', event: 'match', n: 95, for: 'Smith', until: '2030-01-01T00:00:00Z' };
-    expect(office.give({ op: 'hold', action })).toMatchObject({ reason: 'lent', reserves: [RESERVE] });
-    expect(office.give(buy('a', '95 match'))).toMatchObject({ reason: 'lent' });
+    expect(office.execute({ op: 'hold', action })).toMatchObject({ reason: 'lent', reserves: [RESERVE] });
+    expect(office.execute(buy('a', '95 match'))).toMatchObject({ reason: 'lent' });
     office.settle();
     expect(office.lend(RESERVE)).toMatchObject({ reserve: null });
-    expect(office.give(buy('a', '95 match'))).toMatchObject({ ok: true });
+    expect(office.execute(buy('a', '95 match'))).toMatchObject({ ok: true });
     office.change({ capacity: 300 });
     expect(office.lend(RESERVE)).toMatchObject({ lent: [{ event: 'match' }] });
   });
 
   it('is lent again ten seconds after a recall', () => {
     const office = new Office();
-    office.give(buy('a', '95 match'));
+    office.execute(buy('a', '95 match'));
     office.settle();
     expect(office.tickets.deadline).toBe(10_000);
-    office.give(buy('b', '1 match', { at: 10_000 }));
+    office.execute(buy('b', '1 match', { at: 10_000 }));
     expect(office.lend(RESERVE)).toMatchObject({ lent: [{ event: 'match' }] });
   });
 
@@ -70,19 +70,19 @@ describe('a reserve', () => {
 describe('a reported sale', () => {
   it('keeps its name, time, clerk, price and print claims, whatever has happened since', () => {
     const office = new Office();
-    office.give({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'ann' });
-    const made = office.sellOffline('a', '1 match + 2 match/child', { clerk: 'ann', shift: 1 });
+    office.execute({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'ann' });
+    const offlineSale = office.sellOffline('a', '1 match + 2 match/child', { clerk: 'ann', shift: 1 });
     office.change({ prices: [{ category: 'adult', price: 9_900 }] });
-    office.give(buy('b', '1 match'));
-    office.give({ op: 'shift', action: { kind: 'close', shift: 1, counted: 2_200 } });
-    office.give({ op: 'event', action: { kind: 'cancel', event: 'match' } });
+    office.execute(buy('b', '1 match'));
+    office.execute({ op: 'shift', action: { kind: 'close', shift: 1, counted: 2_200 } });
+    office.execute({ op: 'event', action: { kind: 'cancel', event: 'match' } });
     while (office.tickets.applied <= EXPIRY_SLOTS) office.tickets.apply(office.tickets.applied + 1, { kind: 'no-op' });
     const marks = { claims: [1, 2, 0], confirmed: [true, false, false], receipts: 1 };
-    expect(office.settle([{ ...made, marks }])).toMatchObject({
+    expect(office.settle([{ ...offlineSale, marks }])).toMatchObject({
       notes: [{ kind: 'event_cancelled' }, { kind: 'price_changed' }, { kind: 'shift_closed' }],
       freed: [{ tickets: [4, 5, 6, 7, 8, 9, 10] }],
     });
-    expect(office.settle([made])).toMatchObject({ sales: [], freed: [] });
+    expect(office.settle([offlineSale])).toMatchObject({ sales: [], freed: [] });
     const items = [{ printed: [1], confirmed: [true] }, { printed: [2, 0] }];
     expect(office.tickets.sale('3.1001')).toMatchObject({ at: 5_000, clerk: 'ann', shift: 1, total: 2_200, receipts: 1, items });
     expect(office.tickets.sale('6.1')).toMatchObject({ requestId: 'b' });
@@ -94,12 +94,12 @@ describe('a reported sale', () => {
     const office = new Office();
     const pin = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
     for (const target of ['ann', 'ben'])
-      office.give({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: ['clerks'], pin } });
+      office.execute({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: ['clerks'], pin } });
     office.sellOffline('a', '2 match', { clerk: 'ann' });
     office.sellOffline('b', '1 match', { clerk: 'ben' });
     office.change({ quotas: [{ category: 'adult', quota: 2 }] });
-    office.give({ op: 'event', action: { kind: 'close', event: 'match' } });
-    office.give({ op: 'clerk', action: { kind: 'change', target: 'ann', active: false } });
+    office.execute({ op: 'event', action: { kind: 'close', event: 'match' } });
+    office.execute({ op: 'clerk', action: { kind: 'change', target: 'ann', active: false } });
     const notes = ['event_closed', 'clerk_disabled', 'event_closed', 'quota_exceeded'].map((kind) => ({ kind }));
     expect(office.settle()).toMatchObject({ notes });
   });
@@ -114,11 +114,11 @@ describe('a reported sale', () => {
       'repeated',
       2,
     ],
-  ])('is valid although its request was %s', (_, meanwhile, kind, sold) => {
+  ])('is valid although its request was %s', (_, interveningCommands, kind, sold) => {
     const office = new Office();
-    const made = office.sellOffline('a', '1 match');
-    for (const command of meanwhile) office.give(command);
-    expect(office.settle([{ ...made, gaveUp: true }])).toMatchObject({ notes: [{ kind }] });
+    const offlineSale = office.sellOffline('a', '1 match');
+    for (const command of interveningCommands) office.execute(command);
+    expect(office.settle([{ ...offlineSale, gaveUp: true }])).toMatchObject({ notes: [{ kind }] });
     expect(office.match.sold).toBe(sold);
     expect(office.admit('3.1001', 1)).toMatchObject({ ok: true });
   });
@@ -126,7 +126,7 @@ describe('a reported sale', () => {
   it('cancels no sale that its kiosk did not give up', () => {
     const office = new Office();
     office.sellOffline('a', '1 match');
-    office.give(buy('a', '1 match'));
+    office.execute(buy('a', '1 match'));
     expect(office.settle()).toMatchObject({ notes: [{ kind: 'repeated' }] });
   });
 
@@ -144,10 +144,10 @@ describe('a reported sale', () => {
 
   it('gets another name and an alarm if a restored disk has sold it again', () => {
     const office = new Office();
-    const again = { ...office.sellOffline('a', '1 match'), requestId: 'b', secret: 8 };
+    const duplicate = { ...office.sellOffline('a', '1 match'), requestId: 'b', secret: 8 };
     office.settle();
-    expect(office.settle([again])).toMatchObject({ notes: [{ kind: 'sold_twice', other: '3.1001' }] });
-    expect(office.settle([again])).toMatchObject({ sales: [] });
+    expect(office.settle([duplicate])).toMatchObject({ notes: [{ kind: 'sold_twice', other: '3.1001' }] });
+    expect(office.settle([duplicate])).toMatchObject({ sales: [] });
     expect(office.admit('3.1001', 1, 8)).toMatchObject({ ok: true });
     expect(office.admit('3.1001', 1)).toMatchObject({ reason: 'already_used' });
   });
@@ -157,13 +157,13 @@ describe('a lost reserve', () => {
   it('is freed above the last number that the operator or a gate has seen', () => {
     const office = new Office();
     office.admit('3.1004', 7);
-    expect(office.give({ op: 'write-off', reserve: RESERVE, soldUpTo: [] })).toMatchObject({ said: { code: 'write_off_asks' } });
+    expect(office.execute({ op: 'write-off', reserve: RESERVE, soldUpTo: [] })).toMatchObject({ said: { code: 'write_off_asks' } });
     expect(office.writeOff(300)).toMatchObject({ freed: [] });
     expect(office.writeOff(3)).toMatchObject({ freed: [{ tickets: [8, 9, 10] }] });
     expect(office.match).toMatchObject({ sold: 0, heldBack: 7, remaining: 93 });
     expect(office.admit('3.1001', 1)).toMatchObject({ ok: true });
     expect(office.admit('3.1005', 8)).toMatchObject({ ok: false });
-    office.give({ op: 'write-off', reserve: RESERVE, soldUpTo: 'stolen' });
+    office.execute({ op: 'write-off', reserve: RESERVE, soldUpTo: 'stolen' });
     expect(office.admit('3.1002', 2)).toMatchObject({ said: { code: 'ticket_of_thief' } });
   });
 
@@ -171,30 +171,30 @@ describe('a lost reserve', () => {
     const office = new Office();
     office.sellOffline('a', '3 match');
     office.writeOff(1);
-    office.give(buy('b', '1 match'));
+    office.execute(buy('b', '1 match'));
     expect(office.settle()).toMatchObject({ notes: [{ kind: 'sold_twice', sale: '3.1001', other: '5.1', number: 2 }] });
-    office.give({ op: 'void', sale: '5.1' });
+    office.execute({ op: 'void', sale: '5.1' });
     expect(office.match).toMatchObject({ sold: 3, remaining: 97 });
-    office.give({ op: 'void', sale: '3.1001' });
+    office.execute({ op: 'void', sale: '3.1001' });
     expect(office.match).toMatchObject({ sold: 0, remaining: 100 });
   });
 
   it('does not take the admission of a ticket that got its number later', () => {
     const office = new Office();
-    const made = office.sellOffline('a', '1 match');
+    const offlineSale = office.sellOffline('a', '1 match');
     office.settle([]);
     office.lend(RESERVE);
     expect(office.admit('5.1001', 1)).toMatchObject({ ok: true });
-    office.settle([made]);
-    office.give({ op: 'import', sale: { ...made, sale: '5.1001', requestId: 'b' } });
+    office.settle([offlineSale]);
+    office.execute({ op: 'import', sale: { ...offlineSale, sale: '5.1001', requestId: 'b' } });
     expect(['3.1001', '5.1001'].map((id) => office.tickets.sale(id)!.items[0]!.states)).toEqual([['good'], ['used']]);
   });
 
   it('stays lent after an import, whose tickets count as printed', () => {
     const office = new Office();
-    office.give({ op: 'import', sale: office.sellOffline('a', '3 match') });
+    office.execute({ op: 'import', sale: office.sellOffline('a', '3 match') });
     expect(office.match).toMatchObject({ sold: 3, lent: 7 });
-    expect(office.give({ op: 'cancel', target: 'a' })).toMatchObject({ reason: 'printed' });
+    expect(office.execute({ op: 'cancel', target: 'a' })).toMatchObject({ reason: 'printed' });
   });
 
   it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {

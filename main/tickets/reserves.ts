@@ -6,7 +6,7 @@ import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/
 import type { Inventory, Pool } from './pool';
 
 /** A kiosk whose removal has begun gets no reserve for this long. */
-const LEAVING_MS = 60_000;
+const REMOVAL_BAN_MS = 60_000;
 /** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
 const IDS_PER_RESERVE = MAX_RESERVE + 1;
 
@@ -34,12 +34,11 @@ export function asPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
   return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
 
-/** The numbers of an event in a reserve, ascending. */
+/** Returns a reserve's ticket numbers for one event, in ascending order. */
 export function numbersIn(reserve: Reserve | undefined, event: string): readonly number[] {
   return reserve?.items.find((item) => item.event === event)?.tickets ?? [];
 }
 
-/** The numbers in a reserve, by event. */
 export function numbersOfReserve({ items }: Reserve): Numbers[] {
   return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
 }
@@ -88,8 +87,8 @@ export class Reserves {
   }
 
   /** Whether a `lend` is current: it names the kiosk's newest reserve. Before version 3, the incarnation also had to hold none. */
-  isNext({ kiosk, incarnation, after, wanted }: LendCommand): boolean {
-    return after === this.findNewest(kiosk) && (wanted !== undefined || this.heldBy(incarnation).length === 0);
+  isNext({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
+    return after === this.findNewest(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
   }
 
   /**
@@ -102,27 +101,27 @@ export class Reserves {
   }
 
   /** Returns how many numbers of each event a `lend` gets. */
-  grant({ kiosk, wanted }: LendCommand, now: number): ReadonlyMap<string, number> {
-    return this.allot(kiosk, now, ({ spec, lends, available, oldShare }) => {
-      if (wanted === undefined) return oldShare;
-      return lends ? Math.min(available, wanted.find(({ event }) => event === spec.id)?.n ?? 0) : 0;
+  grant({ kiosk, wanted: requested }: LendCommand, now: number): ReadonlyMap<string, number> {
+    return this.allot(kiosk, now, ({ spec, canLend, available, legacyShare }) => {
+      if (requested === undefined) return legacyShare;
+      return canLend ? Math.min(available, requested.find(({ event }) => event === spec.id)?.n ?? 0) : 0;
     });
   }
 
-  /** Fills one reserve. If the events do not all fit, the next ones come first. A kiosk that is being removed gets nothing. */
+  /** Divides one reserve among the events, soonest first, up to MAX_RESERVE tickets. A kiosk that is being removed gets nothing. */
   private allot(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
-    let room = MAX_RESERVE;
-    for (const id of this.keptEvents(now)) {
-      const n = Math.min(room, share(this.pool(id)));
+    let remainingSlots = MAX_RESERVE;
+    for (const id of this.listReservableEvents(now)) {
+      const n = Math.min(remainingSlots, share(this.pool(id)));
       if (n > 0) shares.set(id, n);
-      room -= n;
+      remainingSlots -= n;
     }
     return shares;
   }
 
-  /** Returns when a kiosk whose removal has not happened may next borrow again, in ms since 1970; infinity if there is none. */
+  /** Returns the next time at which a kiosk's ban on borrowing expires, in ms since 1970, or infinity if there is none. */
   findDeadline(now: number): number {
     let next = Number.POSITIVE_INFINITY;
     for (const { leavingUntil } of this.current.borrowers) if (leavingUntil > now) next = Math.min(next, leavingUntil);
@@ -144,10 +143,10 @@ export class Reserves {
   /** Makes a kiosk that is being removed return its reserve. `now` is the log's time. */
   recallFrom(kiosk: KioskId, now: number): void {
     const borrower = this.borrower(kiosk);
-    if (borrower !== undefined) borrower.leavingUntil = now + LEAVING_MS;
+    if (borrower !== undefined) borrower.leavingUntil = now + REMOVAL_BAN_MS;
   }
 
-  /** A kiosk was removed or added, so it is no longer leaving. */
+  /** Lets a kiosk borrow again, because its removal or addition has completed. */
   membershipChanged(kiosk: KioskId): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = 0;
@@ -156,22 +155,21 @@ export class Reserves {
   /** Removes a sold number from the reserve that holds it. Returns false if no reserve does. */
   takeSold(event: string, number: number): boolean {
     const reserve = this.findHolder(event, number);
-    const item = reserve?.items.find((one) => one.event === event);
+    const item = reserve?.items.find((candidate) => candidate.event === event);
     if (reserve === undefined || item === undefined) return false;
-    this.takeOut(reserve, item, (other) => other === number);
+    this.removeNumbers(reserve, item, (other) => other === number);
     return true;
   }
 
   /**
-   * Frees the numbers of a reserve that are certainly unsold, and holds back the others.
-   * @param state what it becomes. A settled reserve is forgotten
-   * @returns the freed numbers
+   * Ends a reserve. It frees and returns the numbers that are certainly unsold, and holds back the others.
+   * @param state the new state of the reserve; a settled reserve is deleted
    */
   end(reserve: Reserve, state: 'settled' | 'written_off' | 'stolen', isUnsold: (event: string, number: number) => boolean): Numbers[] {
     const freed = reserve.items.map((item) => {
       const { event, unsure } = item;
       const pool = this.pool(event);
-      const tickets = this.takeOut(reserve, item, (number) => isUnsold(event, number) && !unsure.includes(number));
+      const tickets = this.removeNumbers(reserve, item, (number) => isUnsold(event, number) && !unsure.includes(number));
       pool.release(tickets);
       if (reserve.state === 'open') {
         pool.lent -= item.tickets.length;
@@ -184,23 +182,23 @@ export class Reserves {
     return freed.filter(({ tickets }) => tickets.length > 0);
   }
 
-  /** Marks the numbers that the lost part of the log may have taken back and sold before a recovery. They are never freed. */
+  /** Marks lent numbers that may have been returned and sold in log entries which a recovery has lost. They are never freed. */
   markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))
       if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));
   }
 
-  private takeOut({ state }: Reserve, item: Item, wanted: (number: number) => boolean): number[] {
-    const taken = item.tickets.filter(wanted);
+  private removeNumbers({ state }: Reserve, item: Item, requested: (number: number) => boolean): number[] {
+    const taken = item.tickets.filter(requested);
     // Make a new array, because earlier results refer to the old one.
-    item.tickets = item.tickets.filter((number) => !wanted(number));
+    item.tickets = item.tickets.filter((number) => !requested(number));
     this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= taken.length;
     return taken;
   }
 
-  private keptEvents(now: number): readonly string[] {
-    const kept = this.inventory.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
-    return sortByDate(kept, now).map(({ id }) => id);
+  private listReservableEvents(now: number): readonly string[] {
+    const specs = this.inventory.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
+    return sortByDate(specs, now).map(({ id }) => id);
   }
 
   private borrower(kiosk: KioskId | null) {

@@ -28,7 +28,7 @@ const CANCELLED_AFTER_CLOSE = 2;
 
 /** Cancelled sales and refunds, in log order. */
 export class Reversals {
-  /** Rows of each sale. */
+  /** Maps the row of a sale to the rows of its reversals. */
   private readonly bySale = new Map<number, number[]>();
   private readonly writer = new RowWriter();
 
@@ -71,13 +71,12 @@ export class Reversals {
     return (this.bySale.get(sale) ?? []).map((row) => this.read(row));
   }
 
-  /** The row with this number, from 0. */
   read(row: number): Reversal {
     const reader = new RowReader(this.rows.read(row));
     const sale = reader.u32();
-    const end = reader.u8();
-    const status = end === VOID ? 'void' : 'cancelled';
-    const afterClose = end === CANCELLED_AFTER_CLOSE;
+    const statusByte = reader.u8();
+    const status = statusByte === VOID ? 'void' : 'cancelled';
+    const afterClose = statusByte === CANCELLED_AFTER_CLOSE;
     const [slot, at, kiosk] = [reader.u53(), reader.u53(), reader.u8()];
     const [clerk, approver, reason] = [reader.text(), reader.text() || null, reader.text() || null];
     const ticketIndexes = Array.from({ length: reader.u8() }, () => reader.u8());

@@ -2,16 +2,15 @@ import type { Slot } from '../../shared/ballot';
 import { InvariantError, invariant } from '../../shared/invariant';
 import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
 
-/** Bytes of the length at the start of each row. */
+/** The size of each row's length prefix. */
 const LENGTH_BYTES = 2;
 const ROW_BYTES_MAX = 0xffff;
 
 interface Chunk {
-  /** Number of the chunk's first row. */
   readonly first: number;
   bytes: Uint8Array;
   view: DataView;
-  used: number;
+  usedBytes: number;
   /** Offsets of the rows' contents. */
   starts: Uint32Array;
   rows: number;
@@ -33,40 +32,40 @@ export interface Row {
  */
 export class Rows {
   private chunks: Chunk[] = [];
-  private next = 0;
+  private nextRow = 0;
 
   /** Number of rows ever added. */
   get count(): number {
-    return this.next;
+    return this.nextRow;
   }
 
   /** Number of the oldest row that is kept. */
   get first(): number {
-    return this.chunks[0]?.first ?? this.next;
+    return this.chunks[0]?.first ?? this.nextRow;
   }
 
-  /** Appends a copy of the first `length` bytes and returns the new row's number. @throws InvariantError if the row is too long */
+  /** Appends a copy of the first `length` bytes, and returns the new row's number. It throws InvariantError if the row is too long. */
   add(bytes: Uint8Array, length: number): number {
     invariant(length <= ROW_BYTES_MAX, `a row of ${length} bytes is too long`);
     let chunk = this.chunks.at(-1);
-    if (chunk === undefined || chunk.used + LENGTH_BYTES + length > chunk.bytes.length) chunk = this.open();
-    chunk.view.setUint16(chunk.used, length);
-    const start = chunk.used + LENGTH_BYTES;
+    if (chunk === undefined || chunk.usedBytes + LENGTH_BYTES + length > chunk.bytes.length) chunk = this.addChunk();
+    chunk.view.setUint16(chunk.usedBytes, length);
+    const start = chunk.usedBytes + LENGTH_BYTES;
     chunk.bytes.set(bytes.subarray(0, length), start);
     addRowStart(chunk, start);
-    chunk.used = start + length;
-    this.next += 1;
-    return this.next - 1;
+    chunk.usedBytes = start + length;
+    this.nextRow += 1;
+    return this.nextRow - 1;
   }
 
-  /** Returns a view of a row. @throws InvariantError if there is no such row */
+  /** Returns a view of a row. It throws InvariantError if there is no such row. */
   read(row: number): Row {
     const chunk = this.findChunk(row);
     const at = chunk.starts[row - chunk.first]!;
     return { view: chunk.view, at, length: chunk.view.getUint16(at - LENGTH_BYTES) };
   }
 
-  /** Changes one byte of a row. */
+  /** Sets one byte of a row, copying its chunk first if a snapshot shares it. */
   set(row: number, offset: number, value: number): void {
     const chunk = this.findChunk(row);
     if (chunk.shared) {
@@ -78,20 +77,20 @@ export class Rows {
     chunk.bytes[chunk.starts[row - chunk.first]! + offset] = value;
   }
 
-  /** Drops whole chunks whose last row satisfies `done`. @returns whether any was dropped */
+  /** Drops the oldest chunks while `done` is true of their last row. Returns whether any chunk was dropped. */
   dropWhile(done: (lastRow: number) => boolean): boolean {
-    let gone = 0;
-    while (gone + 1 < this.chunks.length && done(this.chunks[gone + 1]!.first - 1)) gone += 1;
-    this.chunks.splice(0, gone);
-    return gone > 0;
+    let dropCount = 0;
+    while (dropCount + 1 < this.chunks.length && done(this.chunks[dropCount + 1]!.first - 1)) dropCount += 1;
+    this.chunks.splice(0, dropCount);
+    return dropCount > 0;
   }
 
   /** Returns the chunks for a snapshot, oldest first. Later changes to the table do not affect them (copy on write). */
   freeze(): readonly Uint8Array[] {
     return this.chunks.map((chunk, index) => {
       // The last chunk still grows, so it is copied. The others are shared.
-      if (index === this.chunks.length - 1) return chunk.bytes.slice(0, chunk.used);
-      if (chunk.bytes.length !== chunk.used) chunk.bytes = chunk.bytes.subarray(0, chunk.used);
+      if (index === this.chunks.length - 1) return chunk.bytes.slice(0, chunk.usedBytes);
+      if (chunk.bytes.length !== chunk.usedBytes) chunk.bytes = chunk.bytes.subarray(0, chunk.usedBytes);
       chunk.shared = true;
       return chunk.bytes;
     });
@@ -104,16 +103,16 @@ export class Rows {
    */
   static restore(chunks: readonly Uint8Array[], first: number): Rows {
     const rows = new Rows();
-    rows.next = first;
+    rows.nextRow = first;
     for (const [index, bytes] of chunks.entries()) {
       const last = index === chunks.length - 1;
       // The last chunk will grow, so it needs memory of its own.
-      const own = last ? enlarge(bytes) : bytes;
+      const buffer = last ? enlarge(bytes) : bytes;
       const chunk: Chunk = {
-        first: rows.next,
-        bytes: own,
-        view: toDataView(own),
-        used: bytes.length,
+        first: rows.nextRow,
+        bytes: buffer,
+        view: toDataView(buffer),
+        usedBytes: bytes.length,
         starts: NO_STARTS,
         rows: 0,
         shared: !last,
@@ -127,24 +126,25 @@ export class Rows {
       }
       invariant(chunk.rows > 0, 'a table of the snapshot has an empty part');
       if (!last) chunk.starts = chunk.starts.slice(0, chunk.rows);
-      rows.next += chunk.rows;
+      rows.nextRow += chunk.rows;
       rows.chunks.push(chunk);
     }
     return rows;
   }
 
-  private open(): Chunk {
-    const full = this.chunks.at(-1);
-    if (full !== undefined) full.starts = full.starts.slice(0, full.rows);
+  private addChunk(): Chunk {
+    const previous = this.chunks.at(-1);
+    if (previous !== undefined) previous.starts = previous.starts.slice(0, previous.rows);
     const bytes = new Uint8Array(SNAPSHOT_PART_BYTES);
-    const chunk: Chunk = { first: this.next, bytes, view: toDataView(bytes), used: 0, starts: NO_STARTS, rows: 0, shared: false };
+    const chunk: Chunk = { first: this.nextRow, bytes, view: toDataView(bytes), usedBytes: 0, starts: NO_STARTS, rows: 0, shared: false };
     this.chunks.push(chunk);
     return chunk;
   }
 
   private findChunk(row: number): Chunk {
-    // A search comes here for every row, so the message is built only if it is needed.
-    if (!(row >= this.first && row < this.next)) throw new InvariantError(`there is no row ${row} between ${this.first} and ${this.next}`);
+    // This is a hot path, so it avoids `invariant`, which would build the message on every call.
+    if (!(row >= this.first && row < this.nextRow))
+      throw new InvariantError(`there is no row ${row} between ${this.first} and ${this.nextRow}`);
     let low = 0;
     let high = this.chunks.length - 1;
     while (low < high) {
@@ -161,9 +161,9 @@ const STARTS_MIN = 256;
 
 function addRowStart(chunk: Chunk, start: number): void {
   if (chunk.rows === chunk.starts.length) {
-    const more = new Uint32Array(Math.max(STARTS_MIN, 2 * chunk.rows));
-    more.set(chunk.starts);
-    chunk.starts = more;
+    const grown = new Uint32Array(Math.max(STARTS_MIN, 2 * chunk.rows));
+    grown.set(chunk.starts);
+    chunk.starts = grown;
   }
   chunk.starts[chunk.rows] = start;
   chunk.rows += 1;
@@ -174,9 +174,9 @@ function toDataView(bytes: Uint8Array): DataView {
 }
 
 function enlarge(bytes: Uint8Array): Uint8Array {
-  const own = new Uint8Array(Math.max(SNAPSHOT_PART_BYTES, bytes.length));
-  own.set(bytes);
-  return own;
+  const buffer = new Uint8Array(Math.max(SNAPSHOT_PART_BYTES, bytes.length));
+  buffer.set(bytes);
+  return buffer;
 }
 
 /** Writes the fields of a row into a buffer that every row reuses. */
@@ -215,14 +215,14 @@ export class RowWriter {
     return this;
   }
 
-  /** ASCII, at most 255 characters. */
+  /** Writes an ASCII string of at most 255 characters, prefixed with its length. */
   ascii(text: string): this {
     this.u8(text.length);
     for (let index = 0; index < text.length; index += 1) this.u8(text.charCodeAt(index));
     return this;
   }
 
-  /** UTF-8 text with its length in bytes. */
+  /** Writes a UTF-8 string, prefixed with its length in bytes. */
   text(text: string): this {
     const start = this.at + 2;
     const { read, written } = encoder.encodeInto(text, this.bytes.subarray(start));
@@ -254,7 +254,6 @@ export class RowReader {
     this.at = row.at;
   }
 
-  /** Bytes read so far. */
   get offset(): number {
     return this.at - this.row.at;
   }
@@ -287,7 +286,7 @@ export class RowReader {
     return text;
   }
 
-  /** Reads an ASCII text and compares it. */
+  /** Reads an ASCII string and reports whether it equals `text`, without allocating. */
   isAscii(text: string): boolean {
     const length = this.u8();
     const { at } = this;

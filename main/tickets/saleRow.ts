@@ -53,7 +53,7 @@ const LINE_BYTES = 10;
 /** Bytes of a range: first number (4), count (2). */
 const RANGE_BYTES = 6;
 
-/** Searches sales in the table's bytes without making objects: 100,000 sales take about 10 ms. */
+/** Matches sales against the raw bytes of their rows, without allocating. Scanning 100,000 sales takes about 10 ms. */
 export class SaleMatcher {
   private readonly status: Status | null;
   private readonly payment: number;
@@ -78,12 +78,12 @@ export class SaleMatcher {
     }
     if (this.clerk === null && event === undefined && ticket === undefined) return true;
     const clerkAt = at + ROW.id + 1 + view.getUint8(at + ROW.id);
-    if (this.clerk !== null && !isText(view, clerkAt, this.clerk)) return false;
+    if (this.clerk !== null && !equalsText(view, clerkAt, this.clerk)) return false;
     return (event === undefined && ticket === undefined) || hasTicket(view, linesAt(view, clerkAt), event, ticket);
   }
 }
 
-function isText(view: DataView, at: number, text: Uint8Array): boolean {
+function equalsText(view: DataView, at: number, text: Uint8Array): boolean {
   if (view.getUint16(at) !== text.length) return false;
   for (let index = 0; index < text.length; index += 1) if (view.getUint8(at + 2 + index) !== text[index]) return false;
   return true;
@@ -99,18 +99,18 @@ function hasTicket(view: DataView, linesStart: number, event: number | undefined
   let at = linesStart + 1;
   for (let line = view.getUint8(linesStart); line > 0; line -= 1) {
     const ranges = view.getUint16(at + LINE_BYTES - 2);
-    const wanted = event === undefined || view.getUint16(at) === event;
+    const isEventMatch = event === undefined || view.getUint16(at) === event;
     at += LINE_BYTES;
-    if (wanted && ticket === undefined) return true;
+    if (isEventMatch && ticket === undefined) return true;
     for (let range = 0; range < ranges; range += 1, at += RANGE_BYTES) {
       const first = view.getUint32(at);
-      if (wanted && ticket !== undefined && ticket >= first && ticket < first + view.getUint16(at + 4)) return true;
+      if (isEventMatch && ticket !== undefined && ticket >= first && ticket < first + view.getUint16(at + 4)) return true;
     }
   }
   return false;
 }
 
-/** What a report needs to know of a sale. */
+/** The fields of a sale that reports use. */
 export interface SaleFacts {
   readonly kiosk: KioskId;
   readonly clerk: string;
@@ -136,12 +136,10 @@ export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   const linesStart = linesAt(view, clerkAt);
   let next = linesStart + 1;
   const lines = Array.from({ length: view.getUint8(linesStart) }, () => {
-    const [event, category, price, ranges] = [
-      view.getUint16(next),
-      view.getUint16(next + 2),
-      view.getUint32(next + 4),
-      view.getUint16(next + 8),
-    ];
+    const event = view.getUint16(next);
+    const category = view.getUint16(next + 2);
+    const price = view.getUint32(next + 4);
+    const ranges = view.getUint16(next + 8);
     next += LINE_BYTES;
     let tickets = 0;
     for (let range = 0; range < ranges; range += 1, next += RANGE_BYTES) tickets += view.getUint16(next + 4);

@@ -26,16 +26,16 @@ import {
   unpackStatus,
 } from './saleRow';
 
-/** Claims of a ticket are counted up to this number. */
+/** The count of a ticket's print claims saturates at this value. */
 const CLAIMS_MAX = 63;
 /** Flags in a ticket's claims byte: RETURNED if it was refunded or cancelled, and CONFIRMED if it is known to be printed. */
 const RETURNED = 64;
 const CONFIRMED = 128;
 /** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
-const NAMED = 0x8000;
+const OFFLINE_FLAG = 0x8000;
 /** Another flag in that field. It marks a sale that its kiosk owns. */
-const OWN = 0x4000;
-const FLAGS = NAMED | OWN;
+const OWNED_FLAG = 0x4000;
+const FLAGS = OFFLINE_FLAG | OWNED_FLAG;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -47,7 +47,7 @@ export interface SaleItem {
   readonly categoryIndex: number;
   /** Price of one ticket at the time of the sale, in cents. */
   readonly price: number;
-  /** Ascending numbers. */
+  /** The ticket numbers, in ascending order. */
   readonly tickets: readonly number[];
 }
 
@@ -59,7 +59,7 @@ export interface NewSale {
   readonly index: number;
   /** The id of a sale from a reserve. Its slot and index are those of the command that reported it. */
   readonly name?: string | undefined;
-  /** Its kiosk owns it; see `State.findOwner`. */
+  /** True if only the kiosk that made the sale may print its originals or cancel it; see `State.findOwner`. */
   readonly own?: boolean | undefined;
   readonly kiosk: KioskId;
   readonly clerk: string;
@@ -84,7 +84,7 @@ export interface Sale extends NewSale {
   readonly claims: readonly number[];
   /** Whether each ticket is known to be printed, in the same order. */
   readonly confirmed: readonly boolean[];
-  /** Whether each ticket was given back, in the same order. */
+  /** Whether each ticket was refunded or cancelled, in the same order. */
   readonly returned: readonly boolean[];
   /** Offset of the claims in the row. */
   readonly claimsAt: number;
@@ -94,8 +94,8 @@ export interface Sale extends NewSale {
 export class Sales {
   private readonly index = new RequestIndex();
   /** The rows of offline sales, by sale id and by request id. An offline sale shadows an online one with the same request id. */
-  private readonly byName = new Map<string, number>();
-  private readonly namedByRequest = new Map<RequestId, number>();
+  private readonly offlineById = new Map<string, number>();
+  private readonly offlineByRequest = new Map<RequestId, number>();
   private readonly writer = new RowWriter();
   /** How many payments have been corrected since this kiosk started. Reports recompute their totals when it changes. */
   corrections = 0;
@@ -108,7 +108,7 @@ export class Sales {
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
       this.index.addBytes(view, at + ROW.id + 1, view.getUint8(at + ROW.id), row);
-      if (view.getUint16(at + ROW.index) & NAMED) this.indexNamed(this.read(row));
+      if (view.getUint16(at + ROW.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
     }
   }
 
@@ -120,7 +120,7 @@ export class Sales {
   addReported(reported: NewSale, { claims, confirmed, receipts }: PrintMarks): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
-    this.indexNamed(sale);
+    this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
       this.mark(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
     this.rows.set(sale.row, ROW.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
@@ -141,29 +141,28 @@ export class Sales {
     return holder === null || holder.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
   }
 
-  private indexNamed(sale: Sale): void {
-    this.byName.set(saleId(sale), sale.row);
-    this.namedByRequest.set(sale.requestId, sale.row);
+  private indexOfflineSale(sale: Sale): void {
+    this.offlineById.set(saleId(sale), sale.row);
+    this.offlineByRequest.set(sale.requestId, sale.row);
   }
 
   /** Records that a request was cancelled before it made a sale, so that it is refused from now on. */
   addCancelled(requestId: RequestId, slot: Slot, index: number, kiosk: KioskId, clerk: string, at: number): void {
-    this.write(
-      { requestId, slot, index, kiosk, clerk, at, payment: NOTHING_PAID, shift: null, secret: 0, remaining: 0, items: [] },
-      'never',
-    );
+    const sale = { requestId, slot, index, kiosk, clerk, at, payment: NOTHING_PAID, shift: null, secret: 0, remaining: 0, items: [] };
+    this.write(sale, 'never');
   }
 
   findByRequest(id: RequestId): Sale | null {
     const row =
-      this.namedByRequest.get(id) ?? this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
+      this.offlineByRequest.get(id) ??
+      this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
     return row === null ? null : this.read(row);
   }
 
   /** Finds a sale by its id, by binary search: the rows are in log order. */
   find(id: string): Sale | null {
-    const named = this.byName.get(id);
-    if (named !== undefined) return this.read(named);
+    const offlineRow = this.offlineById.get(id);
+    if (offlineRow !== undefined) return this.read(offlineRow);
     const [, slotText, indexText] = /^([1-9]\d{0,15})\.([1-9]\d{0,15})$/.exec(id) ?? [];
     if (slotText === undefined || indexText === undefined) return null;
     const [slot, index] = [Number(slotText), Number(indexText)];
@@ -172,18 +171,17 @@ export class Sales {
     while (low <= high) {
       const middle = (low + high) >> 1;
       const reader = new RowReader(this.rows.read(middle));
-      const compared = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
-      if (compared === 0) {
+      const order = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
+      if (order === 0) {
         const sale = this.read(middle);
         return sale.status === 'never' || sale.name !== undefined ? null : sale;
       }
-      if (compared < 0) low = middle + 1;
+      if (order < 0) low = middle + 1;
       else high = middle - 1;
     }
     return null;
   }
 
-  /** The sale in this row. */
   at(row: number): Sale {
     return this.read(row);
   }
@@ -194,14 +192,13 @@ export class Sales {
     if (validTicketIndexes(sale).length === ticketIndexes.length) this.rows.set(sale.row, ROW.status, packStatus(status, sale.receipts));
   }
 
-  /** Corrects how a sale was paid. */
   correct({ row }: Sale, { kind, given }: Paid): void {
     this.rows.set(row, ROW.payment, PAYMENT_KINDS.indexOf(kind));
     for (let byte = 0; byte < 4; byte += 1) this.rows.set(row, ROW.payment + 1 + byte, (given >>> (24 - 8 * byte)) & 0xff);
     this.corrections += 1;
   }
 
-  /** Claims the receipt for printing. @returns the number of earlier claims */
+  /** Claims the receipt for printing, and returns the number of earlier claims. */
   claimReceipt({ row, status, receipts }: Sale): number {
     this.rows.set(row, ROW.status, packStatus(status, Math.min(RECEIPTS_MAX, receipts + 1)));
     return receipts;
@@ -212,7 +209,7 @@ export class Sales {
     this.rows.set(row, ROW.status, packStatus(status, receipts - 1));
   }
 
-  /** Claims a ticket by its index in the sale, from 0. @returns the number of earlier claims */
+  /** Claims a ticket for printing, and returns the number of earlier claims. */
   claim(sale: Sale, ticketIndex: number): number {
     const before = sale.claims[ticketIndex]!;
     this.mark(sale, ticketIndex, 0, Math.min(CLAIMS_MAX, before + 1));
@@ -224,7 +221,7 @@ export class Sales {
     this.mark(sale, ticketIndex, 0, sale.claims[ticketIndex]! - 1);
   }
 
-  /** Notes that the ticket with this index in the sale was printed. */
+  /** Records that a ticket was printed. */
   confirm(sale: Sale, ticketIndex: number): void {
     this.mark(sale, ticketIndex, CONFIRMED);
   }
@@ -254,7 +251,6 @@ export class Sales {
     return { sales, next: row > this.rows.first ? row : null };
   }
 
-  /** What a report needs to know of a row; null if the request was cancelled before it was sold. */
   facts(row: number): SaleFacts | null {
     return readSaleFacts(this.rows, row);
   }
@@ -265,11 +261,11 @@ export class Sales {
     const kiosk = reader.skip(ROW.kiosk).u8();
     const idBytes = reader.skip(ROW.id - reader.offset).u8();
     const clerkBytes = reader.skip(idBytes).u16();
-    for (let left = reader.skip(clerkBytes).u16(); left > 0; left -= 1) if ((reader.u8() & (CONFIRMED | RETURNED)) === 0) return kiosk;
+    const ticketCount = reader.skip(clerkBytes).u16();
+    for (let i = 0; i < ticketCount; i += 1) if ((reader.u8() & (CONFIRMED | RETURNED)) === 0) return kiosk;
     return null;
   }
 
-  /** Number of the oldest row that is kept. */
   get first(): number {
     return this.rows.first;
   }
@@ -284,16 +280,16 @@ export class Sales {
   }
 
   private write(sale: NewSale, status: Status): void {
-    const numbers = countTickets(sale);
+    const ticketCount = countTickets(sale);
     const { writer } = this;
-    const index = sale.index | (sale.name === undefined ? 0 : NAMED) | (sale.own ? OWN : 0);
+    const index = sale.index | (sale.name === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0);
     writer.begin().u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
       .u32(sale.payment.given)
       .u32(sale.shift ?? 0)
       .u32(sale.secret);
-    writer.ascii(sale.requestId).text(sale.clerk).u16(numbers).zeros(numbers).u8(sale.items.length);
+    writer.ascii(sale.requestId).text(sale.clerk).u16(ticketCount).zeros(ticketCount).u8(sale.items.length);
     for (const { pool, categoryIndex, price, tickets } of sale.items) {
       const ranges = toRanges(tickets);
       writer.u16(this.pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
@@ -306,8 +302,8 @@ export class Sales {
   private read(row: number): Sale {
     const reader = new RowReader(this.rows.read(row));
     const slot = reader.u53();
-    const flagged = reader.u16();
-    const index = flagged & ~FLAGS;
+    const indexWithFlags = reader.u16();
+    const index = indexWithFlags & ~FLAGS;
     const kiosk = reader.u8();
     const state = reader.u8();
     const status = unpackStatus(state);
@@ -321,9 +317,9 @@ export class Sales {
     const secret = reader.u32();
     const requestId = reader.ascii();
     const clerk = reader.text();
-    const numbers = reader.u16();
+    const ticketCount = reader.u16();
     const claimsAt = reader.offset;
-    const marks = Array.from({ length: numbers }, () => reader.u8());
+    const marks = Array.from({ length: ticketCount }, () => reader.u8());
     const claims = marks.map((mark) => mark & CLAIMS_MAX);
     const confirmed = marks.map((mark) => (mark & CONFIRMED) !== 0);
     const returned = marks.map((mark) => (mark & RETURNED) !== 0);
@@ -341,8 +337,8 @@ export class Sales {
       requestId,
       slot,
       index,
-      name: flagged & NAMED ? reader.ascii() : undefined,
-      own: (flagged & OWN) !== 0,
+      name: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
+      own: (indexWithFlags & OWNED_FLAG) !== 0,
       kiosk,
       clerk,
       at,
@@ -377,7 +373,7 @@ type Items = Pick<NewSale, 'items'>;
 
 /** Returns the indexes of the sale's tickets that have not been refunded. */
 export function validTicketIndexes({ returned }: Sale): number[] {
-  return returned.flatMap((gone, ticketIndex) => (gone ? [] : [ticketIndex]));
+  return returned.flatMap((isReturned, ticketIndex) => (isReturned ? [] : [ticketIndex]));
 }
 
 /** Whether a valid ticket of the sale is not known to be printed. Tickets for a cancelled event don't count. */
@@ -388,12 +384,12 @@ export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
 
 /** Returns the items of a sale reduced to the tickets with these indexes. */
 export function selectTickets({ items }: Items, ticketIndexes: readonly number[]): Items {
-  const wanted = new Set(ticketIndexes);
+  const selectedIndexes = new Set(ticketIndexes);
   let first = 0;
   const parts = items.map((item) => {
     const start = first;
     first += item.tickets.length;
-    return { ...item, tickets: item.tickets.filter((_, index) => wanted.has(start + index)) };
+    return { ...item, tickets: item.tickets.filter((_, index) => selectedIndexes.has(start + index)) };
   });
   return { items: parts.filter(({ tickets }) => tickets.length > 0) };
 }
@@ -407,12 +403,10 @@ export function soldItems({ items }: Items): SoldItem[] {
   }));
 }
 
-/** Number of tickets. */
 export function countTickets({ items }: Items): number {
   return items.reduce((sum, { tickets }) => sum + tickets.length, 0);
 }
 
-/** The total in cents. */
 export function totalPrice({ items }: Items): number {
   return items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
 }
@@ -433,11 +427,11 @@ export function saleResult(sale: NewSale & { readonly status?: Status }): Comman
   };
 }
 
-export function sameItems({ items }: Sale, asked: readonly BuyItem[]): boolean {
+export function sameItems({ items }: Sale, requestedItems: readonly BuyItem[]): boolean {
   return (
-    asked.length === items.length &&
+    requestedItems.length === items.length &&
     items.every((sold, index) => {
-      const item = asked[index]!;
+      const item = requestedItems[index]!;
       return item.event === sold.pool.spec.id && item.category === itemCategory(sold).id && item.n === sold.tickets.length;
     })
   );
@@ -492,7 +486,7 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ti
   };
 }
 
-/** Place of a ticket in its sale, from 0; -1 if it is not one of its tickets. */
+/** Returns the zero-based index of a ticket in its sale, or -1 if the sale does not include it. */
 export function findTicketIndex({ items }: Sale, event: string, number: number): number {
   let ticketIndex = 0;
   for (const { pool, tickets } of items) {

@@ -6,9 +6,9 @@ import { Tickets } from './tickets';
 
 const MATCH = { ...event('match', 100), starts: '2026-12-18T19:00:00-08:00' };
 const NEXT = { ...event('next', 100), starts: '2026-12-30T19:00:00-08:00' };
-const on = (time: string) => Date.parse(`2026-12-${time}-08:00`);
-const DURING = on('18T21:59:59');
-const OVER = on('18T22:00:00');
+const toTime = (time: string) => Date.parse(`2026-12-${time}-08:00`);
+const DURING = toTime('18T21:59:59');
+const OVER = toTime('18T22:00:00');
 
 let tickets: Tickets;
 beforeEach(() => {
@@ -16,58 +16,58 @@ beforeEach(() => {
   tickets.apply(1, bootstrap(NEXT, MATCH, event('parking', 100)));
 });
 
-/** Applies commands in an entry of this time. The kiosks' own clocks say 1970. */
-function at(now: number, ...commands: Command[]) {
+/** Applies the commands as one batch with the log time `now`. The commands' own timestamps are 0. */
+function applyAt(now: number, ...commands: Command[]) {
   return tickets.apply(tickets.applied + 1, { kind: 'batch', at: now, commands });
 }
 
 function change(now: number, action: EventAction) {
   const requestId = `change-${tickets.applied}`;
-  return at(now, { op: 'event', requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, action })[0]!;
+  return applyAt(now, { op: 'event', requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, action })[0]!;
 }
 
-function sells(now: number, id = 'match'): boolean {
-  return at(now, buy(`buy-${tickets.applied}`, `1 ${id}`))[0]!.ok;
+function canSell(now: number, id = 'match'): boolean {
+  return applyAt(now, buy(`buy-${tickets.applied}`, `1 ${id}`))[0]!.ok;
 }
 
 describe('sales end by themselves', () => {
   it('when the event is over', () => {
-    expect(sells(DURING)).toBe(true);
-    expect(at(OVER, buy('late', '1 match'))).toMatchObject([{ ok: false, reason: 'closed' }]);
+    expect(canSell(DURING)).toBe(true);
+    expect(applyAt(OVER, buy('late', '1 match'))).toMatchObject([{ ok: false, reason: 'closed' }]);
     expect(tickets.events()[1]).toMatchObject({ open: false, ended: true, sold: 1 });
-    expect(sells(OVER, 'parking')).toBe(true);
+    expect(canSell(OVER, 'parking')).toBe(true);
   });
 
   it('without a sale, by an entry that only tells the time', () => {
     expect(tickets.deadline).toBe(OVER);
-    at(OVER);
+    applyAt(OVER);
     expect(tickets.events()[1]).toMatchObject({ open: false, ended: true });
-    expect(tickets.deadline).toBe(on('30T22:00:00'));
-    const again = new Tickets(tickets.snapshot());
-    expect([again.hash, again.now, again.deadline, again.events()]).toEqual([tickets.hash, OVER, tickets.deadline, tickets.events()]);
+    expect(tickets.deadline).toBe(toTime('30T22:00:00'));
+    const copy = new Tickets(tickets.snapshot());
+    expect([copy.hash, copy.now, copy.deadline, copy.events()]).toEqual([tickets.hash, OVER, tickets.deadline, tickets.events()]);
   });
 
   it('in their own last minute', () => {
     change(DURING - 1, { kind: 'change', event: 'match', salesEnd: '2026-12-18T19:15:00-08:00' });
-    expect(sells(DURING)).toBe(false);
+    expect(canSell(DURING)).toBe(false);
   });
 
   it('not again after a manager has reopened them', () => {
-    at(OVER);
+    applyAt(OVER);
     expect(change(OVER + 1, { kind: 'open', event: 'match' })).toMatchObject({ ok: true });
-    expect(sells(on('19T12:00:00'))).toBe(true);
-    change(on('19T12:00:00'), { kind: 'change', event: 'match', ends: '2026-12-18T23:00:00-08:00' });
-    expect(sells(on('19T12:00:00'))).toBe(true);
-    change(on('19T12:00:00'), { kind: 'close', event: 'match' });
-    expect(sells(on('19T12:00:00'))).toBe(false);
+    expect(canSell(toTime('19T12:00:00'))).toBe(true);
+    change(toTime('19T12:00:00'), { kind: 'change', event: 'match', ends: '2026-12-18T23:00:00-08:00' });
+    expect(canSell(toTime('19T12:00:00'))).toBe(true);
+    change(toTime('19T12:00:00'), { kind: 'close', event: 'match' });
+    expect(canSell(toTime('19T12:00:00'))).toBe(false);
   });
 
   it('when the event is over, if they were reopened before that', () => {
     change(DURING - 1, { kind: 'change', event: 'match', salesEnd: '2026-12-18T19:15:00-08:00' });
-    expect(sells(DURING)).toBe(false);
+    expect(canSell(DURING)).toBe(false);
     change(DURING, { kind: 'open', event: 'match' });
-    expect(sells(DURING)).toBe(true);
-    expect(sells(OVER)).toBe(false);
+    expect(canSell(DURING)).toBe(true);
+    expect(canSell(OVER)).toBe(false);
   });
 
   it('never before the event starts', () => {
@@ -75,21 +75,21 @@ describe('sales end by themselves', () => {
     const later = { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' } as const;
     expect(change(OVER, later)).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(change(OVER, { ...later, ends: '2026-12-20T22:00:00-08:00' })).toMatchObject({ ok: true });
-    expect(sells(OVER)).toBe(true);
+    expect(canSell(OVER)).toBe(true);
   });
 
   it('later if the event is postponed', () => {
-    at(OVER);
+    applyAt(OVER);
     change(OVER, { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' });
-    expect(sells(OVER)).toBe(true);
-    expect(sells(on('20T22:00:00'))).toBe(false);
+    expect(canSell(OVER)).toBe(true);
+    expect(canSell(toTime('20T22:00:00'))).toBe(false);
   });
 });
 
 describe("the log's time", () => {
   it('never goes back, and counts for every table', () => {
-    at(DURING, buy('first', '1 match'));
-    at(DURING - 60_000, buy('second', '1 match'));
+    applyAt(DURING, buy('first', '1 match'));
+    applyAt(DURING - 60_000, buy('second', '1 match'));
     expect(tickets.findSaleByRequest('second')?.at).toBe(DURING);
   });
 });
@@ -98,6 +98,6 @@ it('sells the next event with tickets left by default', () => {
   const defaultPool = (now: number) => tickets.resolve([{ n: 1 }], now);
   expect(defaultPool(DURING)).toMatchObject({ items: [{ event: 'match' }] });
   expect(defaultPool(OVER)).toMatchObject({ items: [{ event: 'next' }] });
-  at(DURING, buy('all', '100 match'));
+  applyAt(DURING, buy('all', '100 match'));
   expect(defaultPool(DURING)).toMatchObject({ items: [{ event: 'next' }] });
 });

@@ -10,8 +10,8 @@ import type { OpenShift } from '../log/snapshot';
 import { refused } from './refusals';
 import { RowReader, Rows, RowWriter } from './rows';
 
-const NONE: Sums = { sales: 0, tickets: 0, cents: 0 };
-const NO_SUMS: SumsByKind = { cash: NONE, card: NONE, free: NONE };
+const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
+const NO_SUMS: SumsByKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
 const NO_TOTALS: ShiftTotals = { sold: NO_SUMS, back: NO_SUMS, cashIn: 0, cashOut: 0, rounding: 0 };
 
 /** A sale, or a refund of some of its tickets. */
@@ -32,14 +32,13 @@ type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullab
 export class Shifts {
   private readonly open: Map<number, OpenShift>;
   private readonly writer = new RowWriter();
-  /** Row of each closed shift. */
   private readonly closedRows = new Map<number, number>();
   /** For each closed shift, the sales in its report that were cancelled since. */
   private readonly cancelledSince = new Map<number, SumsByKind>();
 
   constructor(
     open: readonly OpenShift[] = [],
-    private last = 0,
+    private lastShift = 0,
     private readonly closed = new Rows(),
     /** For each closed shift, its sales from a reserve that were reported since. */
     readonly reportedSince = new Map<number, SumsByKind>(),
@@ -48,9 +47,8 @@ export class Shifts {
     for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);
   }
 
-  /** Number of the newest shift. */
   get newest(): number {
-    return this.last;
+    return this.lastShift;
   }
 
   get openShifts(): OpenShift[] {
@@ -65,7 +63,6 @@ export class Shifts {
     return this.open.has(shift);
   }
 
-  /** The open shift of a clerk at a kiosk. */
   findOpen(kiosk: KioskId, clerk: string): ShiftView | null {
     for (const shift of this.open.values()) if (shift.kiosk === kiosk && shift.clerk === clerk) return toShiftView(shift);
     return null;
@@ -81,23 +78,23 @@ export class Shifts {
   /** Returns up to `limit` shifts with numbers below `before` (or any number, if it is null), newest first. */
   list(before: number | null, limit: number): readonly ShiftView[] {
     const views: ShiftView[] = [];
-    for (let shift = Math.min(this.last, (before ?? this.last + 1) - 1); shift >= 1 && views.length < limit; shift -= 1)
+    for (let shift = Math.min(this.lastShift, (before ?? this.lastShift + 1) - 1); shift >= 1 && views.length < limit; shift -= 1)
       views.push(this.view(shift)!);
     return views;
   }
 
-  /** Whether the drawer of an open shift has this much cash. */
+  /** Reports whether a drawer holds at least `cents`. It is always true for a closed shift. */
   hasCash(shift: number, cents: number): boolean {
     const open = this.open.get(shift);
     return open === undefined || toShiftView(open).expected >= cents;
   }
 
-  /** Counts a sale or a refund. */
-  count(shift: number, side: 'sold' | 'back', what: Transaction): void {
-    this.add(shift, side, what, 1);
+  /** Adds a sale or a refund to the totals of an open shift. */
+  count(shift: number, side: 'sold' | 'back', transaction: Transaction): void {
+    this.add(shift, side, transaction, 1);
   }
 
-  /** Counts a sale from a reserve. A closed shift keeps its report. */
+  /** Adds an offline sale to an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
   countReported(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, 1);
     else addAdjustment(this.reportedSince, shift, sale);
@@ -109,11 +106,11 @@ export class Shifts {
     else addAdjustment(this.cancelledSince, shift, sale);
   }
 
-  private add(shift: number, side: 'sold' | 'back', what: Transaction, sign: 1 | -1): void {
+  private add(shift: number, side: 'sold' | 'back', transaction: Transaction, sign: 1 | -1): void {
     const open = this.open.get(shift);
     if (open === undefined) return;
-    const rounding = open.totals.rounding + (side === 'sold' ? sign : -sign) * what.takings.rounding;
-    this.open.set(shift, { ...open, totals: { ...open.totals, [side]: addToSums(open.totals[side], what, sign), rounding } });
+    const rounding = open.totals.rounding + (side === 'sold' ? sign : -sign) * transaction.takings.rounding;
+    this.open.set(shift, { ...open, totals: { ...open.totals, [side]: addToSums(open.totals[side], transaction, sign), rounding } });
   }
 
   apply(slot: Slot, { action, kiosk, clerk, at }: ShiftCommand): CommandResult {
@@ -124,40 +121,38 @@ export class Shifts {
     if (action.kind === 'out' && !this.hasCash(action.shift, action.cents))
       return refused('shift', 'not_allowed', messageFields('drawer_short'));
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
-    const moved = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
-    this.open.set(shift.shift, moved);
-    return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(moved).expected, slot };
+    const updated = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
+    this.open.set(shift.shift, updated);
+    return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(updated).expected, slot };
   }
 
   private begin(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
-    const running = this.findOpen(kiosk, clerk);
-    if (running !== null) {
-      return refused('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, running.shift, kiosk));
-    }
-    this.last += 1;
-    this.open.set(this.last, newShift(this.last, slot, { kiosk, clerk, at }, float));
-    return { ok: true, op: 'shift', shift: this.last, expected: float, slot };
+    const existing = this.findOpen(kiosk, clerk);
+    if (existing !== null) return refused('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, existing.shift, kiosk));
+    this.lastShift += 1;
+    this.open.set(this.lastShift, newShift(this.lastShift, slot, { kiosk, clerk, at }, float));
+    return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
   }
 
   private close(
     slot: Slot,
     shift: OpenShift,
-    by: { readonly clerk: string; readonly at: number; readonly counted: number },
+    closing: { readonly clerk: string; readonly at: number; readonly counted: number },
   ): CommandResult {
     const { expected, ...view } = toShiftView(shift);
-    const closed: DrawerCount = { z: this.closed.count + 1, expected, counted: by.counted, difference: by.counted - expected };
+    const closed: DrawerCount = { z: this.closed.count + 1, expected, counted: closing.counted, difference: closing.counted - expected };
     const { z, counted, difference } = closed;
-    const kept: StoredShift = { ...view, expected, closed: { z, at: by.at, slot, clerk: by.clerk, counted, difference } };
-    this.closedRows.set(shift.shift, this.writer.begin().text(JSON.stringify(kept)).addTo(this.closed));
+    const stored: StoredShift = { ...view, expected, closed: { z, at: closing.at, slot, clerk: closing.clerk, counted, difference } };
+    this.closedRows.set(shift.shift, this.writer.begin().text(JSON.stringify(stored)).addTo(this.closed));
     this.open.delete(shift.shift);
     return { ok: true, op: 'shift', shift: shift.shift, expected, closed, slot };
   }
 
   private readClosed(row: number): ShiftView {
-    const kept = JSON.parse(new RowReader(this.closed.read(row)).text()) as StoredShift;
-    const cancelledSince = this.cancelledSince.get(kept.shift) ?? null;
-    const reportedSince = this.reportedSince.get(kept.shift);
-    return { ...kept, closed: { ...kept.closed, cancelledSince, ...(reportedSince === undefined ? {} : { reportedSince }) } };
+    const stored = JSON.parse(new RowReader(this.closed.read(row)).text()) as StoredShift;
+    const cancelledSince = this.cancelledSince.get(stored.shift) ?? null;
+    const reportedSince = this.reportedSince.get(stored.shift);
+    return { ...stored, closed: { ...stored.closed, cancelledSince, ...(reportedSince === undefined ? {} : { reportedSince }) } };
   }
 }
 
@@ -169,12 +164,12 @@ function addAdjustment(sums: Map<number, SumsByKind>, shift: number, sale: Trans
 function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): SumsByKind {
   const cents = { cash: takings.cash - takings.rounding, card: takings.card, free: 0 };
   const row = kind === 'split' ? 'cash' : kind;
-  const one = (other: keyof SumsByKind): Sums => ({
+  const updateSums = (other: keyof SumsByKind): Sums => ({
     sales: sums[other].sales + (other === row ? sign : 0),
     tickets: sums[other].tickets + (other === row ? sign * tickets : 0),
     cents: sums[other].cents + sign * cents[other],
   });
-  return { cash: one('cash'), card: one('card'), free: one('free') };
+  return { cash: updateSums('cash'), card: updateSums('card'), free: updateSums('free') };
 }
 
 /** Refuses a command because its shift is closed or does not exist. */

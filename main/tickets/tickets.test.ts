@@ -6,26 +6,19 @@ import type { CommandResult } from '../../shared/commands/results';
 import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';
-import { batch, bootstrap, buy, change, event } from './fixtures';
+import { applyOne, batch, bootstrap, buy, change, event } from './fixtures';
 import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
 
-/** A state with the bootstrap in slot 1. */
 function openOffice(...pools: [string, number][]): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(...pools.map(([id, capacity]) => event(id, capacity))));
   return tickets;
 }
 
-/** Applies the commands as one batch, in the next slot. */
 function run(tickets: Tickets, ...commands: Command[]): readonly CommandResult[] {
   return tickets.apply(tickets.applied + 1, batch(...commands));
 }
 
-function applyOne(tickets: Tickets, command: Command): CommandResult {
-  return run(tickets, command)[0]!;
-}
-
-/** Applies no-ops up to a slot. */
 function fill(tickets: Tickets, slot: number): void {
   while (tickets.applied < slot) tickets.apply(tickets.applied + 1, NO_OP);
 }
@@ -60,7 +53,7 @@ it('knows which commands are too new for the version in the log', () => {
     expect(tickets.isTooNew(buy('a', '1 match'))).toBe(false);
     const newer = { ...buy('b', '1 match'), expects: 0 };
     expect(tickets.isTooNew(newer)).toBe(true);
-    // That is not certain: this kiosk may be behind.
+    // The command is not refused for good, because this kiosk may just be behind.
     expect(tickets.knownResult(newer)).toBeNull();
     tickets.apply(2, { kind: 'version', version: 2 });
     expect(tickets.isTooNew(newer)).toBe(false);
@@ -135,24 +128,24 @@ describe('buy', () => {
 });
 
 describe('printed tickets (S23)', () => {
-  const named = (...numbers: readonly number[]) => numbers.map((number) => ({ event: 'match', number }));
-  const order = (op: 'print' | 'confirm', requestId: string, sale: string, ...numbers: readonly number[]): Command =>
-    commandSchema.parse({ op, requestId, kiosk: 1, clerk: 'ann', issued: 0, at: 1, sale, tickets: named(...numbers) });
+  const toTickets = (...numbers: readonly number[]) => numbers.map((number) => ({ event: 'match', number }));
+  const printCommand = (op: 'print' | 'confirm', requestId: string, sale: string, ...numbers: readonly number[]): Command =>
+    commandSchema.parse({ op, requestId, kiosk: 1, clerk: 'ann', issued: 0, at: 1, sale, tickets: toTickets(...numbers) });
   const marks = (tickets: Tickets) => tickets.sale('2.1')!.items.map(({ printed, confirmed }) => ({ printed, confirmed }));
 
   it('are each noted as printed after their claim, and stay so after more claims and a snapshot', () => {
     const tickets = openOffice(['match', 10]);
     run(tickets, buy('a', '3 match'));
-    expect(applyOne(tickets, order('confirm', 'early', '2.1', 1))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(applyOne(tickets, order('print', 'p1', '2.1', 1, 2))).toMatchObject({ ok: true, copies: [0, 0] });
-    expect(applyOne(tickets, order('confirm', 'c1', '2.1', 2))).toEqual({ ok: true, op: 'confirm', sale: '2.1', slot: 5 });
-    expect(applyOne(tickets, order('confirm', 'c1', '2.1', 2))).toMatchObject({ ok: true, duplicate: true });
-    expect(applyOne(tickets, order('confirm', 'c2', '2.1', 2, 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(applyOne(tickets, order('print', 'p2', '2.1', 2))).toMatchObject({ ok: true, copies: [1] });
+    expect(applyOne(tickets, printCommand('confirm', 'early', '2.1', 1))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(applyOne(tickets, printCommand('print', 'p1', '2.1', 1, 2))).toMatchObject({ ok: true, copies: [0, 0] });
+    expect(applyOne(tickets, printCommand('confirm', 'c1', '2.1', 2))).toEqual({ ok: true, op: 'confirm', sale: '2.1', slot: 5 });
+    expect(applyOne(tickets, printCommand('confirm', 'c1', '2.1', 2))).toMatchObject({ ok: true, duplicate: true });
+    expect(applyOne(tickets, printCommand('confirm', 'c2', '2.1', 2, 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(applyOne(tickets, printCommand('print', 'p2', '2.1', 2))).toMatchObject({ ok: true, copies: [1] });
     const expected = [{ printed: [1, 2, 0], confirmed: [false, true, false] }];
     expect(marks(tickets)).toEqual(expected);
     expect(marks(new Tickets(tickets.snapshot()))).toEqual(expected);
-    expect(applyOne(tickets, order('confirm', 'c3', '2.1', 7))).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(applyOne(tickets, printCommand('confirm', 'c3', '2.1', 7))).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });
 
   it('have a receipt with claims of its own: one original, also for a voided sale', () => {
@@ -163,7 +156,7 @@ describe('printed tickets (S23)', () => {
     expect(applyOne(tickets, receipt('p1'))).toEqual({ ok: true, op: 'print', sale: '2.1', copies: [0], slot: 3 });
     expect(applyOne(tickets, receipt('p1'))).toMatchObject({ ok: true, copies: [0], duplicate: true });
     expect(applyOne(tickets, receipt('p2'))).toMatchObject({ ok: true, copies: [1] });
-    expect(applyOne(tickets, order('print', 'p2', '2.1', 1))).toMatchObject({ ok: false, reason: 'id_reused' });
+    expect(applyOne(tickets, printCommand('print', 'p2', '2.1', 1))).toMatchObject({ ok: false, reason: 'id_reused' });
     // The receipt was printed, so the sale can only be voided. None of its tickets was printed.
     const undo = { requestId: 'undo', kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
     expect(applyOne(tickets, commandSchema.parse({ op: 'cancel', ...undo, target: 'a' }))).toMatchObject({ ok: false, reason: 'printed' });
@@ -173,14 +166,15 @@ describe('printed tickets (S23)', () => {
     expect(applyOne(tickets, receipt('p3'))).toMatchObject({ ok: true, copies: [2] });
     for (const table of [tickets, new Tickets(tickets.snapshot())]) {
       expect(table.sale('2.1')).toMatchObject({ status: 'void', receipts: 3 });
-      const found = table.sales.search(new SaleMatcher({ status: 'void' }), table.sales.count, 9, 100).sales;
-      expect(found.map((sale) => table.view(sale).sale)).toEqual(['2.1']);
+      const voidSales = table.sales.search(new SaleMatcher({ status: 'void' }), table.sales.count, 9, 100).sales;
+      expect(voidSales.map((sale) => table.view(sale).sale)).toEqual(['2.1']);
     }
     for (let n = 3; n < 80; n += 1) run(tickets, receipt(`more-${n}`));
     expect(tickets.sale('2.1')).toMatchObject({ status: 'void', receipts: 63 });
     expect(applyOne(tickets, receipt('p9', '9.9'))).toMatchObject({ ok: false, reason: 'unknown_sale' });
     const neither = { ...receipt('x'), receipt: undefined };
-    for (const wrong of [neither, { ...receipt('x'), tickets: named(1) }]) expect(commandSchema.safeParse(wrong).success).toBe(false);
+    for (const invalid of [neither, { ...receipt('x'), tickets: toTickets(1) }])
+      expect(commandSchema.safeParse(invalid).success).toBe(false);
   });
 });
 
@@ -247,9 +241,8 @@ describe('change', () => {
     expect(tickets.knownResult(add)).toBeNull();
     expect(tickets.apply(2, configuration)).toEqual([{ ok: true, op: 'change', slot: 2 }]);
     expect(tickets.apply(3, configuration)).toEqual([{ ok: true, op: 'change', slot: 2, duplicate: true }]);
-    expect(tickets.knownResult(change('c', 'add', 4, { change: { kind: 'add', kiosk: 4, host: '127.0.0.1', port: 7404 } }))).toMatchObject({
-      ok: true,
-    });
+    const withAddress = change('c', 'add', 4, { change: { kind: 'add', kiosk: 4, host: '127.0.0.1', port: 7404 } });
+    expect(tickets.knownResult(withAddress)).toMatchObject({ ok: true });
   });
 
   it('is refused while another change is not yet in force', () => {
@@ -281,12 +274,7 @@ describe('change', () => {
     const results = run(tickets, ...outcomes.map((outcome) => change(outcome, 'remove', 7, { outcome })));
     expect(results).toMatchObject([
       { ok: true, op: 'change', slot: 2 },
-      {
-        ok: false,
-        op: 'change',
-        reason: 'change_pending',
-        message: 'another membership change is still pending; try again later',
-      },
+      { ok: false, op: 'change', reason: 'change_pending', message: 'another membership change is still pending; try again later' },
       { ok: false, op: 'change', reason: 'unknown_kiosk', message: 'kiosk 7 is not a member of this site; status lists the members' },
       { ok: false, op: 'change', reason: 'not_allowed', message: "kiosk 7 is the last member and can't be removed; add another one first" },
     ]);
@@ -300,15 +288,11 @@ describe('resolve', () => {
   it('fills in the first event and its first category', () => {
     const tickets = openOffice(['match', 3], ['gala', 3]);
     expect(tickets.resolve([{ n: 2 }], 0)).toEqual({ ok: true, items: [{ event: 'match', category: 'adult', n: 2 }] });
-    expect(
-      tickets.resolve(
-        [
-          { n: 1, event: 'gala' },
-          { n: 3, category: 'child' },
-        ],
-        0,
-      ),
-    ).toEqual({
+    const requested = [
+      { n: 1, event: 'gala' },
+      { n: 3, category: 'child' },
+    ];
+    expect(tickets.resolve(requested, 0)).toEqual({
       ok: true,
       items: [
         { event: 'gala', category: 'adult', n: 1 },
@@ -321,26 +305,19 @@ describe('resolve', () => {
     const tickets = new Tickets();
     const [first, second] = ['2026-11-28T19:00:00-08:00', '2026-12-02T19:00:00-08:00'];
     tickets.apply(1, bootstrap({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second }));
-    const chosen = (now: string) => tickets.resolve([{ n: 1 }], Date.parse(now));
-    expect(chosen('2026-11-28T21:59:59-08:00')).toMatchObject({ items: [{ event: 'match' }] });
-    expect(chosen('2026-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
-    expect(chosen('2027-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
+    const resolveAt = (now: string) => tickets.resolve([{ n: 1 }], Date.parse(now));
+    expect(resolveAt('2026-11-28T21:59:59-08:00')).toMatchObject({ items: [{ event: 'match' }] });
+    expect(resolveAt('2026-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
+    expect(resolveAt('2027-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
   });
 
   it('lists the known ones if something is unknown', () => {
     const tickets = openOffice(['match', 3], ['gala', 3]);
-    expect(tickets.resolve([{ n: 1, event: 'opera' }], 0)).toMatchObject({
-      ok: false,
-      refusal: { message: 'there is no event "opera"; events: match, gala' },
-    });
-    expect(tickets.resolve([{ n: 1 }, { n: 1, event: 'gala', category: 'vip' }], 0)).toMatchObject({
-      ok: false,
-      refusal: { message: 'event gala has no category "vip"; categories: adult, child' },
-    });
-    expect(new Tickets().resolve([{ n: 1 }], 0)).toMatchObject({
-      ok: false,
-      refusal: { message: 'this site has no events yet; ask a manager to add one' },
-    });
+    const refusal = (message: string) => ({ ok: false, refusal: { message } });
+    expect(tickets.resolve([{ n: 1, event: 'opera' }], 0)).toMatchObject(refusal('there is no event "opera"; events: match, gala'));
+    const withVip = [{ n: 1 }, { n: 1, event: 'gala', category: 'vip' }];
+    expect(tickets.resolve(withVip, 0)).toMatchObject(refusal('event gala has no category "vip"; categories: adult, child'));
+    expect(new Tickets().resolve([{ n: 1 }], 0)).toMatchObject(refusal('this site has no events yet; ask a manager to add one'));
     const many = openOffice(...Array.from({ length: 30 }, (_, index): [string, number] => [`e${index}`, 1]));
     expect(many.resolve([{ n: 1, event: 'x' }], 0)).toMatchObject({ refusal: { message: expect.stringMatching(/e10, e11 and 18 more$/) } });
   });
@@ -354,8 +331,8 @@ describe('the hash chain', () => {
       return tickets.hash;
     };
     const command = buy('a', '1 match');
-    const turned = Object.fromEntries(Object.entries(command).reverse()) as unknown as Command;
-    expect(sell(turned)).toBe(sell(command));
+    const reversedKeys = Object.fromEntries(Object.entries(command).reverse()) as unknown as Command;
+    expect(sell(reversedKeys)).toBe(sell(command));
     const hashes = [
       openOffice(['match', 9]).hash,
       openOffice(['match', 8]).hash,
@@ -369,17 +346,17 @@ describe('the hash chain', () => {
   });
 
   it('is the same whenever it is computed', () => {
-    const [asked, later] = [openOffice(['match', 9]), openOffice(['match', 9])];
+    const [eager, lazy] = [openOffice(['match', 9]), openOffice(['match', 9])];
     const hashes: string[] = [];
-    const promised: (() => string)[] = [];
+    const lazyHashes: (() => string)[] = [];
     for (const id of ['a', 'b', 'c', 'd', 'e']) {
-      run(asked, buy(id, '1 match'));
-      hashes.push(asked.hash);
-      run(later, buy(id, '1 match'));
-      promised.push(later.lazyHash());
+      run(eager, buy(id, '1 match'));
+      hashes.push(eager.hash);
+      run(lazy, buy(id, '1 match'));
+      lazyHashes.push(lazy.lazyHash());
     }
-    for (const at of [1, 0, 3, 4, 2]) expect(promised[at]!()).toBe(hashes[at]);
-    expect(later.hash).toBe(asked.hash);
+    for (const at of [1, 0, 3, 4, 2]) expect(lazyHashes[at]!()).toBe(hashes[at]);
+    expect(lazy.hash).toBe(eager.hash);
   });
 
   it('is the same in every version, because kiosks are updated one after another', () => {
@@ -390,17 +367,17 @@ describe('the hash chain', () => {
     run(tickets, buy('a', '2 match'), buy('b', '2 match'));
     tickets.apply(3, NO_OP);
     // Written by hand: sorted keys, no ballots, no messages.
-    const opening =
+    const bootstrapJson =
       '{"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"founding",' +
       '"locality":{"currency":"USD","place":"Harder Stadium","timeZone":"America/Los_Angeles"},' +
       '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","kiosk":1,"name":"One","port":7401,"priority":0}],"uid":"uid00000"}';
-    const asked = (id: string) =>
+    const buyJson = (id: string) =>
       `{"at":0,"clerk":"operator","issued":0,"items":[{"category":"adult","event":"match","n":2}],"kiosk":1,"op":"buy","requestId":"${id}"}`;
     const results =
       '[{"items":[{"category":"adult","event":"match","n":2,"tickets":[1,2]}],"ok":true,"op":"buy","payment":{"change":0,"given":2400,"kind":"cash","rounding":0},"remaining":1,"sale":"2.1","shift":null,"slot":2,"total":2400},' +
       '{"message":"","ok":false,"op":"buy","reason":"not_enough","remaining":1}]';
-    const hash1 = sha256(`${sha256('quorum-kiosk')} 1 ${opening} []`);
-    const hash2 = sha256(`${hash1} 2 {"at":0,"commands":[${asked('a')},${asked('b')}],"kind":"batch"} ${results}`);
+    const hash1 = sha256(`${sha256('quorum-kiosk')} 1 ${bootstrapJson} []`);
+    const hash2 = sha256(`${hash1} 2 {"at":0,"commands":[${buyJson('a')},${buyJson('b')}],"kind":"batch"} ${results}`);
     expect(tickets.hash).toBe(sha256(`${hash2} 3 {"kind":"no-op"} []`));
   });
 });

@@ -71,7 +71,7 @@ export function commandFingerprint(command: Command): string {
   return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
 }
 
-interface AskedItem {
+interface RequestedItem {
   readonly n: number;
   readonly event?: string | undefined;
   readonly category?: string | undefined;
@@ -99,7 +99,7 @@ export class Tickets implements State {
   private version: number;
   private siteLocality: Locality | null;
 
-  /** Starts empty or from a snapshot. @throws InvariantError if the snapshot is invalid */
+  /** Starts empty or from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
     const head: SnapshotHead = snapshot === null ? EMPTY : unpackHead(snapshot);
     const rows = (kind: TableKind) =>
@@ -131,16 +131,17 @@ export class Tickets implements State {
 
   /** Returns a snapshot of the state after the last applied slot. Applying more slots does not affect it. */
   snapshot(): Snapshot {
+    const { permanent, recent } = this.requests;
     const tables: Readonly<Record<TableKind, { freeze(): readonly Uint8Array[] }>> = {
       sales: this.sales,
       undone: this.reversals,
       admissions: this.admissions,
       shifts: this.shifts,
-      lasting: this.requests.permanent,
-      refusals: this.requests.recent,
+      lasting: permanent,
+      refusals: recent,
     };
     const kinds = Object.keys(tables) as TableKind[];
-    const frozen = kinds.flatMap((kind) => tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
+    const tableParts = kinds.flatMap((kind) => tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
     const reserves = this.reserves.state();
     const reportedSince = [...this.shifts.reportedSince];
     const head: SnapshotHead = {
@@ -156,14 +157,9 @@ export class Tickets implements State {
       lastShift: this.shifts.newest,
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
-      firstRows: {
-        ...EMPTY.firstRows,
-        sales: this.sales.first,
-        lasting: this.requests.permanent.first,
-        refusals: this.requests.recent.first,
-      },
+      firstRows: { ...EMPTY.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
     };
-    return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...frozen] };
+    return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
   }
 
   /** The configurations, oldest first. A replica that starts from a snapshot needs them. */
@@ -175,18 +171,16 @@ export class Tickets implements State {
     return this.membership.at(-1)?.members.some((member) => member.incarnation === incarnation) === true;
   }
 
-  /** The owner is the incarnation that was the member with the id of the sale's kiosk when the sale entered the log. */
+  /** Returns the owner of a sale: the incarnation that its kiosk had when the sale entered the log. It is null if the sale has none. */
   findOwner({ own, slot, kiosk }: Sale): string | null {
     const members = own ? this.membership.findLast((entry) => entry.slot <= slot)!.members : [];
     return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
   }
 
-  /** Version of the commands that the log may contain. */
   get commandsVersion(): number {
     return this.version;
   }
 
-  /** The site's currency, time zone and place; null before slot 1. */
   get locality(): Locality | null {
     return this.siteLocality;
   }
@@ -200,7 +194,7 @@ export class Tickets implements State {
     return this.time;
   }
 
-  /** When the log next needs an entry with the time, so that sales, a hold or a recall can end. It is in ms since 1970, or null if never. */
+  /** The next time at which sales, a hold or a recall expire, in ms since 1970, or null. The leader then proposes an empty batch. */
   get deadline(): number | null {
     const next = Math.min(this.inventory.deadline, this.reserves.findDeadline(this.time));
     return Number.isFinite(next) ? next : null;
@@ -242,18 +236,16 @@ export class Tickets implements State {
     return since !== undefined && since(command as never) > this.version;
   }
 
-  /** Returns all events in the order in which they were added. */
   events(): readonly EventState[] {
     return this.inventory.pools.map((pool) => pool.view());
   }
 
-  /** A committed sale by its id, for example 2.1; null for none. */
+  /** Returns the committed sale with this id, such as 2.1, or null. */
   sale(id: string): SaleView | null {
     const sale = this.sales.find(id);
     return sale === null ? null : this.view(sale);
   }
 
-  /** The secret in the codes of a sale's tickets; null if there is no such sale. */
   saleSecret(id: string): number | null {
     return this.sales.find(id)?.secret ?? null;
   }
@@ -285,7 +277,7 @@ export class Tickets implements State {
    * @param now the time in ms since 1970
    * @param before the items of the first attempt, if this is a retry
    */
-  resolve(items: readonly AskedItem[], now: number, before: readonly BuyItem[] | null = null): Resolved {
+  resolve(items: readonly RequestedItem[], now: number, before: readonly BuyItem[] | null = null): Resolved {
     const resolved: BuyItem[] = [];
     for (const [index, { n, event, category }] of items.entries()) {
       const first = before?.length === items.length ? before[index] : undefined;
@@ -295,14 +287,14 @@ export class Tickets implements State {
       }
       const pool = event === undefined ? this.inventory.defaultPool(now) : this.inventory.get(event);
       if (pool === undefined) return { ok: false, refusal: unknownEvent(event ?? '', this.inventory.ids) };
-      const found = category ?? pool.categories[0]?.id;
-      if (found === undefined || pool.indexOf(found) === -1) return { ok: false, refusal: unknownCategory(pool, found ?? '') };
-      resolved.push({ event: pool.spec.id, category: found, n });
+      const categoryId = category ?? pool.categories[0]?.id;
+      if (categoryId === undefined || pool.indexOf(categoryId) === -1)
+        return { ok: false, refusal: unknownCategory(pool, categoryId ?? '') };
+      resolved.push({ event: pool.spec.id, category: categoryId, n });
     }
     return { ok: true, items: resolved };
   }
 
-  /** The items of the buy with this id, if the log has it. */
   findItems(id: RequestId): readonly BuyItem[] | null {
     return this.requests.findItems(id, this.slot);
   }
@@ -349,8 +341,8 @@ export class Tickets implements State {
    * @param changed false if the entry was chosen while another change was pending, and so has no effect
    */
   private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
-    const known = this.requests.lookup(command, slot);
-    if (known !== null) return { ...known, duplicate: true };
+    const storedResult = this.requests.lookup(command, slot);
+    if (storedResult !== null) return { ...storedResult, duplicate: true };
     if (changed) this.reserves.membershipChanged(command.change.kiosk);
     const result: CommandResult = change.apply(this, { ...command, outcome: changed ? 'done' : 'change_pending' }, slot, 1);
     this.requests.add(slot, command, result);
@@ -361,8 +353,8 @@ export class Tickets implements State {
   private applyOnce(slot: Slot, index: number, command: Command): CommandResult {
     // These two are idempotent, and they must not expire, because a kiosk may be offline for days.
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
-    const known = this.requests.lookup(command, slot);
-    if (known !== null) return { ...known, duplicate: true };
+    const storedResult = this.requests.lookup(command, slot);
+    if (storedResult !== null) return { ...storedResult, duplicate: true };
     const request = offlineRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? expired(command) : this.applyCommand(command, slot, index);
@@ -376,9 +368,9 @@ export class Tickets implements State {
    * before it went offline. That attempt and the report share one result, whichever of them comes first.
    */
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
-    const known = this.requests.lookup(request, slot);
-    const result = known?.ok ? { ...known, duplicate: true as const } : findHandler(report).apply(this, report, slot, index);
-    if (known === null) this.requests.add(slot, request, result);
+    const storedResult = this.requests.lookup(request, slot);
+    const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : findHandler(report).apply(this, report, slot, index);
+    if (storedResult === null) this.requests.add(slot, request, result);
     this.requests.add(slot, report, result);
     return result;
   }
@@ -399,7 +391,6 @@ export class Tickets implements State {
   }
 }
 
-/** The state before the log. */
 const EMPTY: SnapshotHead = {
   slot: 0,
   time: 0,

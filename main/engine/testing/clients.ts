@@ -6,18 +6,19 @@ import { ENGINE_RULES } from '../rules';
 
 /** Returns pending requests for which the test plays the rest of the engine, and a function that makes a request as a client. */
 export function makeRequests({ soldOffline = false } = {}) {
-  const world = { now: 0, proposed: [] as string[], withdrawn: [] as string[], known: new Map<string, CommandResult>() };
+  const fakeEngine = { now: 0, proposed: [] as string[], withdrawn: [] as string[], known: new Map<string, CommandResult>() };
   const clients: ((outcome: Outcome) => void)[] = [];
   const requests = new PendingRequests(
     {
       rules: ENGINE_RULES,
-      now: () => world.now,
-      submit: (input) => (input.type === 'propose' ? world.proposed.push(input.command.requestId) : world.withdrawn.push(input.requestId)),
+      now: () => fakeEngine.now,
+      submit: (input) =>
+        input.type === 'propose' ? fakeEngine.proposed.push(input.command.requestId) : fakeEngine.withdrawn.push(input.requestId),
       emit: (effect) => effect.type === 'response' && clients[effect.handle]!(effect.outcome),
     },
-    { findResult: ({ requestId }) => world.known.get(requestId) ?? null, wasServedOffline: () => soldOffline },
+    { findResult: ({ requestId }) => fakeEngine.known.get(requestId) ?? null, wasServedOffline: () => soldOffline },
   );
   const start = (command: Command, timeoutMs: number) =>
     new Promise<Outcome>((resolve) => requests.start({ type: 'request', handle: clients.push(resolve) - 1, command, timeoutMs }));
-  return { world, requests, start };
+  return { fakeEngine, requests, start };
 }

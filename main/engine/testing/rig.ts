@@ -10,7 +10,6 @@ import { ENGINE_RULES } from '../rules';
 
 export const BEGUN: LedgerRecord = { t: 'begun', uid: 'uid00000' };
 
-/** A command of kiosk 1 with these contents. */
 export function command(requestId: string, contents: object): Command {
   return commandSchema.parse({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...contents });
 }
@@ -44,7 +43,7 @@ export class Rig {
   /** The ids that the escrow has reported as in flight, and the results that it has given. */
   readonly inFlight: string[] = [];
   readonly results: CommandResult[] = [];
-  readonly inputs: Parameters<EngineDeps['tell']>[0][] = [];
+  readonly inputs: Parameters<EngineDeps['enqueueInput']>[0][] = [];
   readonly effects: Effect[] = [];
   readonly escrow: Escrow;
   private now = 0;
@@ -61,7 +60,7 @@ export class Rig {
         replica: this.replica as unknown as EngineDeps['replica'],
         tickets: () => this.office.tickets,
         now: () => this.now,
-        tell: (input) => this.inputs.push(input),
+        enqueueInput: (input) => this.inputs.push(input),
         submit: (input) => this.inputs.push(input),
         emit: (effect) => this.effects.push(effect),
       },
@@ -69,7 +68,7 @@ export class Rig {
       {
         onInFlight: (id) => this.inFlight.push(id),
         onLedgerResult: (_command, result) => this.results.push(result),
-        isBeingCancelled: (id) => this.pending.some((one) => cancelledBy(one) === id),
+        isBeingCancelled: (id) => this.pending.some((candidate) => cancelledBy(candidate) === id),
       },
       this.guard,
       this.fences,
@@ -77,24 +76,22 @@ export class Rig {
     this.wait(0);
   }
 
-  /** The records that were given to the disk. */
   get records(): readonly LedgerRecord[] {
     return this.effects.flatMap((effect) => (effect.type === 'record' ? effect.records : []));
   }
 
-  /** The commands that the escrow itself has proposed. */
   get proposed(): readonly Command[] {
     return this.inputs.flatMap((input) => (input.type === 'propose' ? [input.command] : []));
   }
 
-  /** @returns true if the event is kept from the replica */
+  /** Passes an event to the escrow. Returns true if the escrow intercepts it. */
   step(event: Event): boolean {
-    const isKept = this.escrow.intercepts(event);
+    const isIntercepted = this.escrow.intercepts(event);
     this.escrow.tick();
-    return isKept;
+    return isIntercepted;
   }
 
-  ask(command: Command): boolean {
+  propose(command: Command): boolean {
     return this.step({ type: 'propose', command });
   }
 
@@ -103,19 +100,19 @@ export class Rig {
     this.step({ type: 'tick' });
   }
 
-  /** Ends the running write to the ledger. */
+  /** Completes the ledger write that is in progress. */
   sync(): void {
     this.step({ type: 'recorded' });
   }
 
   /** Asks for one ticket, and waits long enough for an offline sale and its write. */
   sell(requestId: string): void {
-    this.ask(order(requestId));
+    this.propose(order(requestId));
     this.wait(500);
     this.sync();
   }
 
-  /** Reaches a leader. */
+  /** Simulates reaching a leader. */
   connect(): void {
     this.replica.canPropose = true;
     this.wait(0);
@@ -127,7 +124,7 @@ export class Rig {
     this.escrow.tick();
   }
 
-  /** The log no longer has this incarnation as a member. */
+  /** Simulates the removal of this kiosk from the members. */
   remove(): void {
     this.office.tickets.isMember = () => false;
   }

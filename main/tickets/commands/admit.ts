@@ -11,18 +11,16 @@ import type { SaleItem } from '../sales';
 import { findTicketIndex } from '../sales';
 import type { CommandHandler, State } from './handler';
 
-/** A ticket as it was scanned at a gate. */
-export type Scanned = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager'>;
+export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager'>;
 
-/** What a gate knows of the last admission with a ticket. */
-type Last = Omit<LastAdmission, 'row'>;
+type KnownAdmission = Omit<LastAdmission, 'row'>;
 
 interface FoundTicket<L = LastAdmission> {
   readonly ok: true;
   readonly pool: Pool;
   readonly key: TicketKey;
   /** The refusal to give if the ticket was refunded or its sale was cancelled; null if it is valid. */
-  readonly returned: Refused | null;
+  readonly reversalRefusal: Refused | null;
   /** The fields that the response to the gate includes. */
   readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
   readonly last: L | null;
@@ -38,12 +36,12 @@ export const admit: CommandHandler<AdmitCommand> = {
   apply(state, command, slot) {
     const { action, sale, event, number, kiosk, clerk, at } = command;
     const isReport = command.offline !== undefined;
-    const found = findTicket(state, command);
-    const wasAdmittedHere = found.ok && found.last?.admission.kiosk === kiosk;
-    // If the log has refused the scan that is undone, the admission at the other gate stands.
+    const lookup = findTicket(state, command);
+    const wasAdmittedHere = lookup.ok && lookup.last?.admission.kiosk === kiosk;
+    // Undoing a scan that the log refused only withdraws its alarm. The admission at the other gate remains.
     if (isReport && action === 'undo' && !wasAdmittedHere && withdrawAlarm(state, command))
       return refused('admit', 'not_inside', messageFields('not_inside', number, event));
-    const ticket = judge(state, found, command);
+    const ticket = checkScan(state, lookup, command);
     if (!ticket.ok) {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
       return ticket;
@@ -58,34 +56,34 @@ export const admit: CommandHandler<AdmitCommand> = {
 };
 
 /**
- * Decides a scan without changing anything, as a gate does that can't ask the log. A ticket that was sold after the last applied slot is
- * admitted on the strength of its signature.
+ * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is admitted on its
+ * signature alone.
  * @param earlier the scans of this ticket that the applied log does not have, oldest first
  */
-export function checkAtGate(state: State, scanned: Scanned, earlier: readonly AdmitCommand[]): AdmitResult | Refused {
-  const { action, sale, event, number } = scanned;
+export function checkAtGate(state: State, scan: Scan, earlier: readonly AdmitCommand[]): AdmitResult | Refused {
+  const { action, sale, event, number } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
-  const found = isNewer ? unreportedTicket(state, event, number) : findTicket(state, scanned);
-  const ticket = judge<Last>(state, found.ok ? { ...found, last: earlier.reduce(afterScan, found.last) } : found, scanned);
+  const lookup = isNewer ? unreportedTicket(state, event, number) : findTicket(state, scan);
+  const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: earlier.reduce(afterScan, lookup.last) } : lookup, scan);
   if (!ticket.ok) return ticket;
   return { ok: true, op: 'admit', action, sale, event, number, ...ticket.details, inside: ticket.pool.inside, slot: state.applied };
 }
 
 /** Returns the last admission with a ticket after one more scan of it has succeeded. */
-function afterScan(last: Last | null, { action, issued: slot, at, kiosk, clerk }: AdmitCommand): Last | null {
-  if (action === 'in') return { presence: 'in', again: last !== null, admission: { slot, at, kiosk, clerk } };
-  return last !== null && (action === 'out' || last.again) ? { ...last, presence: 'out' } : null;
+function afterScan(last: KnownAdmission | null, { action, issued: slot, at, kiosk, clerk }: AdmitCommand): KnownAdmission | null {
+  if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk } };
+  return last !== null && (action === 'out' || last.isReentry) ? { ...last, presence: 'out' } : null;
 }
 
 /** Returns the ticket if the scan is allowed, and otherwise the refusal. */
-function judge<L extends Last>(state: State, ticket: FoundTicket<L> | Refused, scanned: Scanned): FoundTicket<L> | Refused {
+function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L> | Refused, scan: Scan): FoundTicket<L> | Refused {
   if (!ticket.ok) return ticket;
-  const { action, event, number, clerk, at, manager } = scanned;
-  const { pool, returned, last } = ticket;
-  if (action === 'in') return refusalAtGate(state, ticket, scanned) ?? ticket;
+  const { action, event, number, clerk, at, manager } = scan;
+  const { pool, reversalRefusal, last } = ticket;
+  if (action === 'in') return refusalAtGate(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true) return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
   // A used ticket that was refunded keeps its number out of sale, so its admission can't be undone. Its holder can still leave.
-  if (action === 'undo' && returned !== null) return returned;
+  if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
   if (last?.presence !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
   if (action === 'out' || manager === true) return ticket;
   if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', messageFields('undo_late'));
@@ -95,11 +93,11 @@ function judge<L extends Last>(state: State, ticket: FoundTicket<L> | Refused, s
 
 /** Tells the manager that an offline gate has admitted somebody whom the log refuses. */
 function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
-  const scanned = { sale, event, number, scan: { kiosk, at } };
+  const fields = { sale, event, number, scan: { kiosk, at } };
   const note: Note =
     first === undefined
-      ? { kind: 'admitted_invalid', ...scanned }
-      : { kind: 'admitted_twice', ...scanned, otherScan: { kiosk: first.kiosk, at: first.at } };
+      ? { kind: 'admitted_invalid', ...fields }
+      : { kind: 'admitted_twice', ...fields, otherScan: { kiosk: first.kiosk, at: first.at } };
   reserves.alarms.push({ note, at: now });
 }
 
@@ -113,36 +111,36 @@ function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, k
 }
 
 /** Looks up a scanned ticket, and refuses it if it was never sold. */
-function findTicket(state: State, scanned: Scanned): FoundTicket | Refused {
-  const { sale: id, event, number, secret = 0 } = scanned;
+function findTicket(state: State, scan: Scan): FoundTicket | Refused {
+  const { sale: id, event, number, secret = 0 } = scan;
   const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
-  if (sale === null) return findUnreportedTicket(state, scanned);
+  if (sale === null) return findUnreportedTicket(state, scan);
   // The code has a valid signature, but whoever made it did not know the sale's secret.
   if (sale.secret !== secret) return refused('admit', 'bad_code', messageFields('ticket_forged', id));
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
   if (item === undefined) return refused('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
   const ticketIndex = findTicketIndex(sale, event, number);
   const key = { sale: sale.row, ticketIndex };
-  const returned = sale.status !== 'live' ? notLive('admit', sale) : sale.returned[ticketIndex] ? refunded('admit', sale) : null;
-  return { ok: true, pool: item.pool, key, returned, details: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
+  const reversalRefusal = sale.status !== 'live' ? notLive('admit', sale) : sale.returned[ticketIndex] ? refunded('admit', sale) : null;
+  return { ok: true, pool: item.pool, key, reversalRefusal, details: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
 }
 
 /**
  * Looks up a ticket that was sold offline and is not reported yet. Its number must be in the reserve that its sale id refers to. The log
  * does not know the sale's secret yet, so the code's signature is the only proof.
  */
-function findUnreportedTicket(state: State, { sale, event, number }: Scanned): FoundTicket | Refused {
+function findUnreportedTicket(state: State, { sale, event, number }: Scan): FoundTicket | Refused {
   const reserve = state.reserves.get(reserveOfSale(sale));
   if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
   if (reserve.state === 'stolen') return refused('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
   return unreportedTicket(state, event, number);
 }
 
-/** Returns a ticket whose sale is not in the applied log. Its event must be. */
+/** Returns a ticket whose sale is not in the applied log. The event must exist. */
 function unreportedTicket(state: State, event: string, number: number): FoundTicket {
   const key = unreportedKey(state, event, number);
   const pool = state.inventory.get(event)!;
-  return { ok: true, pool, key, returned: null, details: { check: null, unreported: true }, last: state.admissions.find(key) };
+  return { ok: true, pool, key, reversalRefusal: null, details: { check: null, unreported: true }, last: state.admissions.find(key) };
 }
 
 /**
@@ -159,12 +157,13 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function refusalAtGate(state: State, { pool, returned, last }: FoundTicket<Last>, { event, number, gate, at }: Scanned): Refused | null {
-  if (returned !== null) return returned;
+function refusalAtGate(state: State, ticket: FoundTicket<KnownAdmission>, { event, number, gate, at }: Scan): Refused | null {
+  const { pool, reversalRefusal, last } = ticket;
+  if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
   if (cancelled) return refused('admit', 'cancelled', messageFields('event_cancelled', spec.name));
-  const isHere = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
-  if (!isHere) return { ...refused('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
+  const isRightGate = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
+  if (!isRightGate) return { ...refused('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
   if (last?.presence === 'out' && spec.reentry === true) return null;
   const first = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (first === undefined) return null;
@@ -189,6 +188,6 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
  * category, which is the full price.
  */
 function categoryToCheck({ pool, categoryIndex }: SaleItem): string | null {
-  const full = pool.spec.categories.findIndex(({ retired }) => !retired);
-  return categoryIndex > full ? pool.spec.categories[categoryIndex]!.name : null;
+  const fullPriceIndex = pool.spec.categories.findIndex(({ retired }) => !retired);
+  return categoryIndex > fullPriceIndex ? pool.spec.categories[categoryIndex]!.name : null;
 }

@@ -20,42 +20,43 @@ export const buy: CommandHandler<BuyCommand> = {
     const { inventory, shifts, sales, locality } = state;
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
-    const { wanted, lines, total } = order;
-    const held = command.hold === undefined ? null : inventory.hold(command.hold);
-    if (command.hold !== undefined && (held === null || !wanted.has(held.pool))) return unknownHold('buy', command.hold);
-    const demands = [...wanted].map(([pool, n]) => ({
+    const { quantities, lines, total } = order;
+    const heldTickets = command.hold === undefined ? null : inventory.hold(command.hold);
+    if (command.hold !== undefined && (heldTickets === null || !quantities.has(heldTickets.pool))) return unknownHold('buy', command.hold);
+    const demands = [...quantities].map(([pool, n]) => ({
       pool,
       n,
-      available: pool === held?.pool ? pool.availableWith(held.hold) : pool.available,
+      available: pool === heldTickets?.pool ? pool.availableWith(heldTickets.hold) : pool.available,
     }));
     for (const demand of demands) {
       const refusal = checkAvailability(state, command, demand);
       if (refusal !== null) return refusal;
     }
     for (const { pool, categoryIndex } of lines) {
-      const left = pool.remainingIn(categoryIndex);
-      if (left === null) continue;
+      const quotaRemaining = pool.remainingIn(categoryIndex);
+      if (quotaRemaining === null) continue;
       const { name } = pool.spec.categories[categoryIndex]!;
       const n = command.items.reduce((sum, item, position) => {
         const line = lines[position]!;
         return line.pool === pool && line.categoryIndex === categoryIndex ? sum + item.n : sum;
       }, 0);
-      if (left === 0) return refused('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
-      if (n > left) return refused('buy', 'not_enough', messageFields('category_not_enough', name, pool.spec.name, left, n));
+      if (quotaRemaining === 0) return refused('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
+      if (n > quotaRemaining)
+        return refused('buy', 'not_enough', messageFields('category_not_enough', name, pool.spec.name, quotaRemaining, n));
     }
     const { currency } = locality!;
     const payment = paymentFor(command, total, currency);
     if ('ok' in payment) return payment;
     const { requestId, kiosk, clerk, at, shift = null, secret = 0, own } = command;
     if (shift !== null && !shifts.isOpen(shift)) return notOpen('buy', shift, shifts.view(shift));
-    const recalled = recall(state, command, demands);
-    if (recalled !== null) return recalled;
-    if (held !== null) {
-      held.pool.holds.take(held.hold, wanted.get(held.pool));
+    const recallResult = recall(state, command, demands);
+    if (recallResult !== null) return recallResult;
+    if (heldTickets !== null) {
+      heldTickets.pool.holds.take(heldTickets.hold, quantities.get(heldTickets.pool));
       inventory.updateDeadline();
     }
     const items = lines.map((line, i): SaleItem => ({ ...line, tickets: line.pool.take(command.items[i]!.n, line.categoryIndex) }));
-    const remaining = items[0]!.pool.left;
+    const remaining = items[0]!.pool.remaining;
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items };
     sales.add(sale);
     if (shift !== null)
@@ -66,8 +67,7 @@ export const buy: CommandHandler<BuyCommand> = {
 
 /** The items of a buy, resolved to pools and current prices. */
 interface Order {
-  /** Number of tickets of each event. */
-  readonly wanted: ReadonlyMap<Pool, number>;
+  readonly quantities: ReadonlyMap<Pool, number>;
   /** One line for each item of the buy. */
   readonly lines: readonly Omit<SaleItem, 'tickets'>[];
   /** The total price in cents. */
@@ -76,7 +76,7 @@ interface Order {
 
 /** Resolves the items of a buy, and refuses it if an event or a category is not on sale. */
 export function resolveOrder({ inventory }: State, command: BuyCommand): Order | Refused {
-  const wanted = new Map<Pool, number>();
+  const quantities = new Map<Pool, number>();
   const lines: Omit<SaleItem, 'tickets'>[] = [];
   let total = 0;
   for (const { event, category, n } of command.items) {
@@ -87,11 +87,11 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
     const categoryIndex = pool.indexOf(category);
     if (categoryIndex === -1) return refused('buy', 'unknown_category', unknownCategory(pool, category));
     const { price } = pool.spec.categories[categoryIndex]!;
-    wanted.set(pool, (wanted.get(pool) ?? 0) + n);
+    quantities.set(pool, (quantities.get(pool) ?? 0) + n);
     lines.push({ pool, categoryIndex, price });
     total += price * n;
   }
-  return { wanted, lines, total };
+  return { quantities, lines, total };
 }
 
 /** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */

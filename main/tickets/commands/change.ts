@@ -7,7 +7,7 @@ import { lentResult } from './recall';
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
   // The address of an added kiosk is left out, because each kiosk fills in the address that it knows, and a retry may differ.
-  fingerprint: ({ change: what }) => [what.kind, what.kiosk, ...(what.kind === 'address' ? [what.host, what.port] : [])],
+  fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply({ reserves, now }, { change: { kind, kiosk }, outcome }, slot) {
     switch (outcome) {

@@ -9,7 +9,7 @@ import { refused, unknownCategory, unknownEvent } from '../refusals';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recall } from './recall';
 
-/** The maximum number of events of a site, including past ones. */
+/** This limit includes past events. */
 const MAX_EVENTS = 1_000;
 /** The maximum number of categories of an event, including retired ones. */
 const MAX_CATEGORIES = 200;
@@ -59,16 +59,16 @@ type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 /** Returns a refusal unless the capacity covers the tickets that are sold or held. It recalls the reserves if they are in the way. */
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
-  const refuse = (least: number, code: 'below_lent' | 'below_sold') =>
-    refused('event', 'not_allowed', messageFields(code, least, pool.spec.name));
+  const refuse = (minCapacity: number, code: 'below_lent' | 'below_sold') =>
+    refused('event', 'not_allowed', messageFields(code, minCapacity, pool.spec.name));
   if (state.commandsVersion < OFFLINE_VERSION) {
-    // Until then, the capacity was also the highest ticket number.
-    const least = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
-    return capacity < least ? refuse(least, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
+    // Before version 3, the capacity was also the highest ticket number.
+    const minCapacity = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
+    return capacity < minCapacity ? refuse(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
   }
   const remaining = checkAvailability(state, command, demand)?.remaining;
   if (remaining === undefined) return recall(state, command, [demand]);
-  return refuse(pool.spec.capacity - remaining, remaining < pool.left ? 'below_lent' : 'below_sold');
+  return refuse(pool.spec.capacity - remaining, remaining < pool.remaining ? 'below_lent' : 'below_sold');
 }
 
 /** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
@@ -79,8 +79,9 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
   if (times.length > 0 && endsBeforeStart({ ...pool.spec, ...Object.fromEntries(times) }))
     return refused('event', 'not_allowed', messageFields('ends_first'));
-  const known = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
-  if (known.size > MAX_CATEGORIES) return refused('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
+  const categoryIds = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
+  if (categoryIds.size > MAX_CATEGORIES)
+    return refused('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
   const forSale = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
   for (const { category: id, price } of prices ?? []) {
     const category = forSale.get(id);
@@ -102,16 +103,11 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
   return null;
 }
 
-/** Whether an event ends before it starts. */
 function endsBeforeStart({ starts, ends }: Pick<EventChange, 'starts' | 'ends'>): boolean {
   return typeof starts === 'string' && typeof ends === 'string' && parseTime(ends) <= parseTime(starts);
 }
 
 function findDuplicateId(categories: readonly CategorySpec[]): string | null {
-  const seen = new Set<string>();
-  for (const { id } of categories) {
-    if (seen.has(id)) return id;
-    seen.add(id);
-  }
-  return null;
+  const ids = categories.map(({ id }) => id);
+  return ids.find((id, index) => ids.indexOf(id) < index) ?? null;
 }

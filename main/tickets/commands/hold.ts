@@ -5,7 +5,6 @@ import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
 import type { CommandHandler } from './handler';
 import { checkAvailability, recall } from './recall';
 
-/** The maximum number of holds that an event can have at the same time. */
 const MAX_HOLDS = 200;
 
 export const hold: CommandHandler<HoldCommand> = {
@@ -16,21 +15,13 @@ export const hold: CommandHandler<HoldCommand> = {
     const { inventory, now } = state;
     const { action } = command;
     if (action.kind === 'release') {
-      const found = inventory.hold(action.hold);
-      if (found === null) return unknownHold('hold', action.hold);
-      const { pool, hold: released } = found;
+      const match = inventory.hold(action.hold);
+      if (match === null) return unknownHold('hold', action.hold);
+      const { pool, hold: released } = match;
       pool.holds.take(released);
       inventory.updateDeadline();
-      return {
-        ok: true,
-        op: 'hold',
-        hold: released.id,
-        event: pool.spec.id,
-        n: released.n,
-        until: released.until,
-        remaining: pool.left,
-        slot,
-      };
+      const { id, n, until } = released;
+      return { ok: true, op: 'hold', hold: id, event: pool.spec.id, n, until, remaining: pool.remaining, slot };
     }
     const { event, n, until } = action;
     const pool = inventory.get(event);
@@ -42,11 +33,11 @@ export const hold: CommandHandler<HoldCommand> = {
     if (parseTime(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
       return refused('hold', 'too_late', messageFields('hold_after_sales', pool.spec.name));
     if (pool.holds.all.length >= MAX_HOLDS) return refused('hold', 'not_allowed', messageFields('holds_full', pool.spec.name, MAX_HOLDS));
-    const recalled = recall(state, command, [demand]);
-    if (recalled !== null) return recalled;
+    const recallResult = recall(state, command, [demand]);
+    if (recallResult !== null) return recallResult;
     const id = `${slot}.${index}`;
     pool.holds.add({ id, n, for: action.for, until });
     inventory.updateDeadline();
-    return { ok: true, op: 'hold', hold: id, event, n, until, remaining: pool.left, slot };
+    return { ok: true, op: 'hold', hold: id, event, n, until, remaining: pool.remaining, slot };
   },
 };

@@ -13,7 +13,7 @@ import type { CommandHandler } from './handler';
  * shift never changes, and a refund uses the recorded payment.
  */
 export const payment: CommandHandler<PaymentCommand> = {
-  fingerprint: ({ sale, payment: how }) => [sale, how],
+  fingerprint: ({ sale, payment: method }) => [sale, method],
 
   apply({ sales, shifts, locality }, command, slot) {
     const sale = sales.find(command.sale);
@@ -26,7 +26,8 @@ export const payment: CommandHandler<PaymentCommand> = {
     const total = totalPrice(sale);
     const paid = pay('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
-    const toTransaction = (how: Paid) => ({ kind: how.kind, tickets: countTickets(sale), takings: computeTakings(how, total, currency) });
+    const tickets = countTickets(sale);
+    const toTransaction = (method: Paid) => ({ kind: method.kind, tickets, takings: computeTakings(method, total, currency) });
     const [before, after] = [toTransaction(sale.payment), toTransaction(paid)];
     if (shift !== null && !shifts.hasCash(shift, before.takings.cash - after.takings.cash))
       return refused('payment', 'not_allowed', messageFields('drawer_short'));

@@ -22,17 +22,18 @@ export function checkAvailability(state: State, { op, without = [] }: Recalling,
   if (n <= available) return null;
   const { id, name } = pool.spec;
   const unreachable = findReservesWith(state, [pool]).filter((reserve) => without.includes(reserve.id));
-  const held = unreachable.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
-  const remaining = available + pool.lent - held;
+  const blocked = unreachable.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
+  const remaining = available + pool.lent - blocked;
   if (n <= remaining) return null;
   const kiosks = [...new Set(unreachable.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
-  if (remaining === 0)
-    return {
-      ...refused(op, 'sold_out', held === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, held)),
-      remaining,
-    };
+  if (remaining === 0) {
+    const message = blocked === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, blocked);
+    return { ...refused(op, 'sold_out', message), remaining };
+  }
   const message =
-    held === 0 ? messageFields('not_enough', name, remaining, n) : messageFields('not_enough_but_lent', name, remaining, kiosks, held);
+    blocked === 0
+      ? messageFields('not_enough', name, remaining, n)
+      : messageFields('not_enough_but_lent', name, remaining, kiosks, blocked);
   return { ...refused(op, 'not_enough', message), remaining };
 }
 

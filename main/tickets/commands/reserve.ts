@@ -45,8 +45,8 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
     const lastSold = new Map<string, number>();
     for (const { event, first, tickets } of reserve.items) {
       if (isStolen || tickets.length === 0) continue;
-      const given = soldUpTo.filter((one) => one.event === event);
-      const upTo = given.length === 1 ? given[0]!.upTo : undefined;
+      const limits = soldUpTo.filter((limit) => limit.event === event);
+      const upTo = limits.length === 1 ? limits[0]!.upTo : undefined;
       // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
       if (upTo === undefined || (upTo > 0 && upTo < first))
         return refused('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
@@ -62,7 +62,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
   },
 };
 
-/** Notes that somebody has to act on. */
+/** The kinds of notes that raise an alarm for the manager. */
 const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
 
 /** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. It is idempotent. */
@@ -73,17 +73,12 @@ export const settle: CommandHandler<SettleCommand> = {
     const mayOwn = state.isMember(command.incarnation);
     const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? asPrinted(sale) : sale, slot, index));
     const reserve = state.reserves.get(command.reserve);
-    const ends = command.last && reserve?.incarnation === command.incarnation;
+    const endsReserve = command.last && reserve?.incarnation === command.incarnation;
     const isUnsold = (event: string, number: number) => reserve?.state !== 'stolen' && !wasAdmittedUnreported(state, event, number);
-    const freed = ends ? state.reserves.end(reserve, 'settled', isUnsold) : [];
-    return {
-      ok: true,
-      op: 'settle',
-      sales: reports.flatMap(({ sales }) => sales),
-      notes: reports.flatMap(({ notes }) => notes),
-      freed,
-      slot,
-    };
+    const freed = endsReserve ? state.reserves.end(reserve, 'settled', isUnsold) : [];
+    const sales = reports.flatMap((report) => report.sales);
+    const notes = reports.flatMap((report) => report.notes);
+    return { ok: true, op: 'settle', sales, notes, freed, slot };
   },
 };
 
@@ -99,9 +94,9 @@ export const importSale: CommandHandler<ImportCommand> = {
 function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): Report {
   const { sales, inventory, shifts, reserves } = state;
   if (sales.reported(offlineSale) !== null) return { sales: [], notes: [] };
-  const lost = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
-  if (lost !== undefined) {
-    const note: Note = { kind: 'event_lost', sale: offlineSale.sale, event: lost.event };
+  const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
+  if (unknownItem !== undefined) {
+    const note: Note = { kind: 'event_lost', sale: offlineSale.sale, event: unknownItem.event };
     if (!reserves.alarms.some((alarm) => alarm.note.sale === offlineSale.sale)) reserves.alarms.push({ note, at: state.now });
     return { sales: [], notes: [note] };
   }
@@ -112,22 +107,22 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const keys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
   );
-  const name = sales.recordedId(offlineSale);
-  const { requestId, notes } = claimRequest(state, offlineSale, name, slot, index);
+  const recordedId = sales.recordedId(offlineSale);
+  const { requestId, notes } = claimRequest(state, offlineSale, recordedId, slot, index);
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = inventory.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
     pool.tally(categoryIndex, tickets.length);
     for (const number of tickets) {
       const other = claimNumber(state, pool, number);
-      if (other !== null) notes.push({ kind: 'sold_twice', sale: name, other: saleId(other), event, number });
+      if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: saleId(other), event, number });
     }
     return { pool, categoryIndex, price, tickets };
   });
   // After a recovery, the shift may be lost, and its number given to another one.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
   const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
-  const sale = sales.addReported({ ...offlineSale, name, requestId, slot, index, shift, items }, offlineSale.marks);
+  const sale = sales.addReported({ ...offlineSale, name: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
   const total = totalPrice(sale);
 
   for (const [ticketIndex, key] of keys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
@@ -137,7 +132,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   }
   notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARMS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
-  return { sales: [{ sale: name, requestId: offlineSale.requestId, items: soldItems(sale), total }], notes };
+  return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: soldItems(sale), total }], notes };
 }
 
 /** Chooses the request id under which an offline sale is recorded. This is its own id, unless another command has already used it. */
@@ -149,20 +144,20 @@ function claimRequest(
   index: number,
 ): { requestId: string; notes: Note[] } {
   const { requestId, kiosk, clerk } = offlineSale;
-  const spareId = `reserve:${sale}:${offlineSale.secret}`;
+  const altId = `reserve:${sale}:${offlineSale.secret}`;
   const earlier = state.sales.findByRequest(requestId);
-  if (earlier === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? spareId : requestId, notes: [] };
+  if (earlier === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? altId : requestId, notes: [] };
   if (earlier.status === 'never' || earlier.status === 'cancelled')
-    return { requestId: spareId, notes: [{ kind: 'request_cancelled', sale }] };
+    return { requestId: altId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = saleId(earlier);
   // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If that first attempt was applied
   // too, it is cancelled here, because a separate `cancel` command could expire.
   const wasGivenUp =
     offlineSale.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(offlineSale));
   const incarnation = state.findOwner(earlier) ?? undefined;
-  const command = { op: 'cancel', target: requestId, requestId: spareId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
+  const command = { op: 'cancel', target: requestId, requestId: altId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
   if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
-  return { requestId: spareId, notes: [{ kind: 'repeated', sale, other }] };
+  return { requestId: altId, notes: [{ kind: 'repeated', sale, other }] };
 }
 
 /**
@@ -182,10 +177,10 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
   return other ?? null;
 }
 
-/** What has happened to the events, the prices, the shift and the clerk of a sale since its kiosk went offline. */
-function describeChanges({ shifts, clerks, commandsVersion }: State, sold: Sale): Note[] {
-  const { items, shift } = sold;
-  const sale = saleId(sold);
+/** Returns notes on what has changed about a sale's events, prices, shift and clerk since its kiosk went offline. */
+function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): Note[] {
+  const { items, shift } = record;
+  const sale = saleId(record);
   const cancelled = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
   const notes = [...cancelled].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
@@ -194,11 +189,11 @@ function describeChanges({ shifts, clerks, commandsVersion }: State, sold: Sale)
   if (commandsVersion < OFFLINE_VERSION) return notes;
   for (const pool of new Set(items.map((item) => item.pool))) {
     const event = pool.spec.id;
-    const wasClosed = pool.ended ? sold.at >= (salesEndTime(pool.spec) ?? 0) : !pool.open && !pool.cancelled;
+    const wasClosed = pool.ended ? record.at >= (salesEndTime(pool.spec) ?? 0) : !pool.open && !pool.cancelled;
     if (wasClosed) notes.push({ kind: 'event_closed', sale, event });
     if (items.some((item) => item.pool === pool && pool.exceedsQuota(item.categoryIndex)))
       notes.push({ kind: 'quota_exceeded', sale, event });
   }
-  if (clerks.get(sold.clerk)?.active === false) notes.push({ kind: 'clerk_disabled', sale });
+  if (clerks.get(record.clerk)?.active === false) notes.push({ kind: 'clerk_disabled', sale });
   return notes;
 }

@@ -23,7 +23,7 @@ export const cancel: CommandHandler<CancelCommand> = {
   apply(state, command, slot, index) {
     const { sales, requests, locality } = state;
     const { requestId, target, kiosk, clerk, at } = command;
-    const done = (cancelled: Sale | null): CommandResult => ({
+    const succeed = (cancelled: Sale | null): CommandResult => ({
       ok: true,
       op: 'cancel',
       target,
@@ -34,17 +34,17 @@ export const cancel: CommandHandler<CancelCommand> = {
     if (target === requestId) return notCancellable(target);
     const sale = sales.findByRequest(target);
     if (sale === null) {
-      const settled = requests.findResult(target, slot);
-      if (settled?.result.ok) return notCancellable(target);
-      if (settled === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
-      return done(null);
+      const storedResult = requests.findResult(target, slot);
+      if (storedResult?.result.ok) return notCancellable(target);
+      if (storedResult === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
+      return succeed(null);
     }
-    if (sale.status === 'cancelled' || sale.status === 'never') return done(null);
+    if (sale.status === 'cancelled' || sale.status === 'never') return succeed(null);
     if (sale.status === 'void') return notLive('cancel', sale);
     if (sale.returned.includes(true)) return refused('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
     const ticketIndexes = validTicketIndexes(sale);
-    const unseen = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
-    if (!unseen) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
+    const isUnissued = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
+    if (!isUnissued) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
       return refused('cancel', 'printed', messageFields('may_be_printed', saleId(sale), sale.kiosk));
@@ -53,7 +53,7 @@ export const cancel: CommandHandler<CancelCommand> = {
       return refused('cancel', 'not_allowed', messageFields('refund_short'));
     reverseTickets(state, slot, sale, ticketIndexes, command);
     removeFromShift(state, sale);
-    return done(sale);
+    return succeed(sale);
   },
 };
 
@@ -62,7 +62,6 @@ export function cancelledBy(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
 }
 
-/** Only sales can be cancelled. */
 function notCancellable(target: string): CommandResult {
   return refused('cancel', 'not_allowed', messageFields('not_cancellable', target));
 }
@@ -81,15 +80,16 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const { clerk, kiosk, at } = command;
     if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_MS))
       return refused('void', 'too_late', messageFields('void_late'));
-    const named = command.tickets?.map(({ event, number }) => findTicketIndex(sale, event, number));
-    const ticketIndexes = named === undefined ? validTicketIndexes(sale) : [...new Set(named)];
+    const requestedIndexes = command.tickets?.map(({ event, number }) => findTicketIndex(sale, event, number));
+    const ticketIndexes = requestedIndexes === undefined ? validTicketIndexes(sale) : [...new Set(requestedIndexes)];
     if (ticketIndexes.includes(-1)) return refused('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
     if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refunded('void', sale);
-    const used = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
-    if (used.length > 0 && command.manager !== true) return refused('void', 'already_used', messageFields('used_refund', command.sale));
+    const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
+    if (usedIndexes.length > 0 && command.manager !== true)
+      return refused('void', 'already_used', messageFields('used_refund', command.sale));
     const part = selectTickets(sale, ticketIndexes);
-    const [left, total] = [totalPrice(selectTickets(sale, validTicketIndexes(sale))), totalPrice(part)];
-    const refund = computeRefund(sale.payment, left, left - total, locality!.currency);
+    const [validTotal, total] = [totalPrice(selectTickets(sale, validTicketIndexes(sale))), totalPrice(part)];
+    const refund = computeRefund(sale.payment, validTotal, validTotal - total, locality!.currency);
     const { expects, shift } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
       return refused('void', 'price_changed', messageFields('refund_changed', command.sale));
@@ -102,7 +102,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
       op: 'void',
       sale: saleId(sale),
       items: soldItems(part),
-      used: soldItems(selectTickets(sale, used)),
+      used: soldItems(selectTickets(sale, usedIndexes)),
       total,
       refund,
       slot,
@@ -123,15 +123,15 @@ function reverseTickets(
   ticketIndexes: readonly number[],
   command: CancelCommand | VoidCommand,
 ): void {
-  const { sales, shifts, reversals: cancelled } = state;
+  const { sales, shifts, reversals } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
-  const free = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex));
-  for (const { pool, tickets, categoryIndex } of selectTickets(sale, free).items) pool.giveBack(tickets, categoryIndex);
+  const unusedIndexes = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex));
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, unusedIndexes).items) pool.giveBack(tickets, categoryIndex);
   sales.giveBack(sale, ticketIndexes, status);
   const { at, kiosk, clerk, approver = null } = command;
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
   const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
-  cancelled.add({ sale: sale.row, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason });
+  reversals.add({ sale: sale.row, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason });
 }
 
 /** Removes a cancelled sale from the totals of its shift. */

@@ -143,8 +143,8 @@ export class Model {
     this.position = position;
     // These two are idempotent, so their request ids are not recorded.
     if (command.op === 'lend' || command.op === 'settle') return this.run(command, actual);
-    const known = this.resultsOf(command).at(-1);
-    if (known !== undefined) return { ...known.result, duplicate: true };
+    const latest = this.resultsOf(command).at(-1);
+    if (latest !== undefined) return { ...latest.result, duplicate: true };
     // The report of an offline command and the client's request take effect only once between them.
     const requestId = ('offline' in command && command.offline) || command.requestId;
     const attempt = this.resultsOf({ ...command, requestId }).at(-1)?.result;
@@ -204,17 +204,17 @@ export class Model {
 
   private buy(command: CommandOf<'buy'>): Expected {
     const { requestId, kiosk, items, hold: holdId = '', shift = null, without } = command;
-    const wanted = new Map<ModelEvent, number>();
+    const quantities = new Map<ModelEvent, number>();
     for (const item of items) {
       const event = this.events.get(item.event);
       if (event === undefined) return refuse('unknown_event');
       if (event.status !== 'open') return refuse('closed');
       if (!event.categories.has(item.category)) return refuse('unknown_category');
-      wanted.set(event, (wanted.get(event) ?? 0) + item.n);
+      quantities.set(event, (quantities.get(event) ?? 0) + item.n);
     }
-    if (holdId !== '' && ![...wanted.keys()].some(({ holds }) => holds.has(holdId))) return refuse('unknown_hold');
+    if (holdId !== '' && ![...quantities.keys()].some(({ holds }) => holds.has(holdId))) return refuse('unknown_hold');
     const available = (event: ModelEvent) => event.available(event.holds.get(holdId)?.n);
-    for (const [event, n] of wanted) {
+    for (const [event, n] of quantities) {
       const remaining = available(event) + this.countLent(event, without);
       if (n > remaining) return { ...refuseShortage(remaining), remaining };
     }
@@ -228,9 +228,9 @@ export class Model {
     const payment = this.pay(command.payment, total);
     if (payment === null) return refuse('not_paid');
     if (shift !== null && !this.shifts.get(shift)?.open) return refuse('no_shift');
-    if ([...wanted].some(([event, n]) => n > available(event))) return refuse('lent');
+    if ([...quantities].some(([event, n]) => n > available(event))) return refuse('lent');
 
-    for (const [{ holds }, n] of wanted) {
+    for (const [{ holds }, n] of quantities) {
       const hold = holds.get(holdId);
       if (hold !== undefined && hold.n > n) hold.n -= n;
       else holds.delete(holdId);
@@ -299,12 +299,13 @@ export class Model {
     return this.succeed({ target, sale: id, items: toItems(tickets) });
   }
 
-  private refund({ sale: id, tickets: named, manager, shift }: CommandOf<'void'>): Expected {
+  private refund({ sale: id, tickets: requested, manager, shift }: CommandOf<'void'>): Expected {
     const sale = this.sales.get(id);
     if (sale?.status !== 'live') return refuseNotLive(sale);
-    if (named?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
+    if (requested?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
     const valid = sale.tickets.filter(({ returned }) => !returned);
-    const tickets = named === undefined ? valid : sale.tickets.filter((ticket) => named.some((one) => findTicket(sale, one) === ticket));
+    const matched = requested?.map((ticket) => findTicket(sale, ticket));
+    const tickets = matched === undefined ? valid : sale.tickets.filter((ticket) => matched.includes(ticket));
     if (tickets.some(({ returned }) => returned)) return refuse('already_void');
     const used = tickets.filter((ticket) => this.isUsed(id, ticket));
     if (used.length > 0 && !manager) return refuse('already_used');
@@ -454,7 +455,7 @@ export class Model {
     return this.succeed({ shift: action.shift, expected: shift.cash, closed });
   }
 
-  /** Checks what a command did to a reserve, and does the same. */
+  /** Validates the actual result of a reserve command, and applies it to the model. */
   private followReserve(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): Expected {
     if (!actual.ok) return command.op === 'write-off' ? refuse('not_allowed') : { ok: true };
     if (actual.op === 'lend' && actual.reserve !== null) {
@@ -591,11 +592,10 @@ export function fingerprint(command: Command): string {
   if (command.op === 'hold') return canonicalJson(['hold', { ...command.action, until: undefined }]);
   if (command.op === 'change') return canonicalJson(['change', command.change.kind, command.change.kiosk]);
   const fields: Readonly<Record<string, unknown>> = command;
-  const compared = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson(compared.map((key) => fields[key] ?? null));
+  const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
+  return canonicalJson(keys.map((key) => fields[key] ?? null));
 }
 
-/** Lists the tickets of some items one by one. */
 export function listTickets(items: readonly Numbers[]): { event: string; number: number }[] {
   return items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
 }
@@ -606,8 +606,9 @@ function fingerprintItems(items: readonly Omit<SoldItem, 'tickets'>[]): string {
 
 function toItems(tickets: readonly Ticket[]): SoldItem[] {
   return [...new Set(tickets.map(({ item }) => item))].map((index) => {
-    const own = tickets.filter(({ item }) => item === index);
-    return { event: own[0]!.event, category: own[0]!.category, n: own.length, tickets: own.map(({ number }) => number) };
+    const group = tickets.filter(({ item }) => item === index);
+    const { event, category } = group[0]!;
+    return { event, category, n: group.length, tickets: group.map(({ number }) => number) };
   });
 }
 

@@ -25,7 +25,7 @@ export class ModelEvent {
   readonly sold = new Map<number, string>();
   /** The reserve that has each lent number. This includes the numbers that stay held back after their reserve has ended. */
   readonly lent = new Map<number, string>();
-  /** The numbers below the highest one that a lower capacity has removed. */
+  /** The numbers that were removed by lowering the capacity, and that lie below `highest`. */
   private readonly gaps = new Set<number>();
   /** No number below this one is free. It only speeds up the search. */
   private lowest = 1;

@@ -10,11 +10,11 @@ import { Tickets } from '../tickets';
 export const RESERVE = '3.1';
 const HOLDER = { incarnation: 'incarnation1' };
 
-/** Kiosk 1 holds 1-10 of a hundred tickets. After each entry the state goes through a snapshot. */
+/** A test site with 100 tickets, of which 1-10 are in kiosk 1's reserve. The state is restored from a snapshot after every entry. */
 export class Office {
   tickets = new Tickets();
   readonly ledger = new Ledger(() => this.tickets, []);
-  /** What kiosk 1 knew when it was cut off. */
+  /** A copy of the reserve as it was when kiosk 1 went offline. */
   private readonly reserve;
 
   constructor() {
@@ -34,40 +34,40 @@ export class Office {
     return result;
   }
 
-  give(fingerprint: object) {
+  execute(fields: object) {
     return this.apply(
-      batch(commandSchema.parse({ requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...fingerprint })),
+      batch(commandSchema.parse({ requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...fields })),
     );
   }
 
   change(settings: object) {
-    return this.give({ op: 'event', action: { kind: 'change', event: 'match', ...settings } });
+    return this.execute({ op: 'event', action: { kind: 'change', event: 'match', ...settings } });
   }
 
   lend(after: string | null) {
-    return this.give({ op: 'lend', ...HOLDER, certificate: 'A', after });
+    return this.execute({ op: 'lend', ...HOLDER, certificate: 'A', after });
   }
 
-  plan(id: string, items: string, more: Partial<BuyCommand> = {}) {
-    return this.ledger.planSale({ ...buy(id, items), secret: 7, ...more }, this.reserve, 5_000);
+  plan(id: string, items: string, overrides: Partial<BuyCommand> = {}) {
+    return this.ledger.planSale({ ...buy(id, items), secret: 7, ...overrides }, this.reserve, 5_000);
   }
 
-  sellOffline(id: string, items: string, more: Partial<BuyCommand> = {}): ReserveSale {
-    const record = this.plan(id, items, more);
+  sellOffline(id: string, items: string, overrides: Partial<BuyCommand> = {}): ReserveSale {
+    const record = this.plan(id, items, overrides);
     if ('ok' in record) throw new Error(record.message);
     this.ledger.add(record);
     return record.sale;
   }
 
   settle(sales = this.ledger.unreported()) {
-    return this.give({ op: 'settle', ...HOLDER, reserve: RESERVE, sales, last: true });
+    return this.execute({ op: 'settle', ...HOLDER, reserve: RESERVE, sales, last: true });
   }
 
   writeOff(upTo: number) {
-    return this.give({ op: 'write-off', reserve: RESERVE, soldUpTo: [{ event: 'match', upTo }] });
+    return this.execute({ op: 'write-off', reserve: RESERVE, soldUpTo: [{ event: 'match', upTo }] });
   }
 
   admit(sale: string, number: number, secret = 7) {
-    return this.give({ op: 'admit', action: 'in', sale, event: 'match', number, secret, gate: 'match' });
+    return this.execute({ op: 'admit', action: 'in', sale, event: 'match', number, secret, gate: 'match' });
   }
 }
