@@ -125,6 +125,8 @@ test(
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
     await sell(buy, 1);
     await expect(result(buy)).toContainText('Ticket 3');
+    const later = dialog.getByRole('button', { name: 'Later' });
+    await later.click();
     await step(kiosks, 'Restart').click();
     const restartedPage = await windowOf(2);
     await expect(restartedPage.locator('.log-state')).toContainText('1,197 of 1,200 left');
@@ -136,6 +138,7 @@ test(
     await next.click();
     await sell(buy, 1);
     await expect(result(buy)).toContainText('not yet reported');
+    await later.click();
     await savePicture([buy, restartedPage, kiosks], info.outputPath('unplugged.png'));
     await step(buy, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /1 sale reported/i })).toBeVisible();
