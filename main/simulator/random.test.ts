@@ -5,8 +5,8 @@ import { Random } from './random';
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 100);
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/** All messages except the three for the archive and the printers, which are not part of the consensus. */
-const MESSAGE_TYPES = messageSchema.options.length - 3;
+/** All messages except the four for the archive, the printers and the addresses, which are not part of the consensus. */
+const MESSAGE_TYPES = messageSchema.options.length - 4;
 const SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 describe('random runs', () => {

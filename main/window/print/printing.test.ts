@@ -8,7 +8,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
   const subscribe = vi.fn<(listener: (view: KioskView) => void) => void>();
   const printers = vi.fn(async () => []);
   const queue = setupPrinting({
-    kiosk: { service: { view, subscribe, sale: () => null } },
+    kiosk: { service: { view, subscribe, sale: () => null }, owns: () => false },
     savedQueue: { jobs: [], choice: null, records: { add: async () => {}, save: async () => {} } },
     system: { spooler: { printers } },
     log: expect.unreachable,
