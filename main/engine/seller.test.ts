@@ -58,6 +58,20 @@ describe('an offline kiosk', () => {
     expect(rig.records).toEqual([]);
   });
 
+  it('serves all waiting claims of a sale together, so that none overtakes the report of the first', () => {
+    const rig = new Rig();
+    rig.connect();
+    rig.office.execute({ ...order('a'), own: true });
+    const print = (id: string) => rig.propose(command(id, { op: 'print', sale: '4.1', tickets: [{ event: 'match', number: 11 }] }));
+    print('first');
+    rig.wait(300);
+    rig.replica.canPropose = false;
+    print('second');
+    rig.wait(200);
+    rig.sync();
+    expect(rig.results).toMatchObject([{ copies: [0] }, { copies: [1] }]);
+  });
+
   it('records whether the request was already in flight', () => {
     const rig = new Rig();
     rig.propose(order('a'));

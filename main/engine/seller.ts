@@ -216,7 +216,9 @@ export class Seller {
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
-    if (Math.max(this.leaderlessMs, now() - since) < OFFLINE_MS || !this.isCutOff) return false;
+    // If the ledger has served an earlier command with this subject, a returning leader must not get this one before that report.
+    const isDue = Math.max(this.leaderlessMs, now() - since) >= OFFLINE_MS || (command.op !== 'buy' && this.ledger.decides(command));
+    if (!isDue || !this.isCutOff) return false;
     // It may have been cancelled.
     if (tickets().knownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
