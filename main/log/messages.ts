@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { PRINTER_STATES } from '../../shared/api/printing';
 import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
+import { portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
 import { SHOP_SCHEMAS } from './values';
 
@@ -24,9 +25,7 @@ export const messageSchema = z.discriminatedUnion('t', [
   /** The addresses of the sender's linked peers. They let two peers connect that can't discover each other directly. */
   z.object({
     t: z.literal('addresses'),
-    addresses: z
-      .array(z.object({ kiosk: kioskIdSchema, host: z.string().min(1).max(253), port: z.int().min(1).max(65_535) }))
-      .max(2 * KIOSK_ID_MAX),
+    addresses: z.array(z.object({ kiosk: kioskIdSchema, host: z.string().min(1).max(253), port: portSchema })).max(2 * KIOSK_ID_MAX),
   }),
 ]);
 export type Message = z.infer<typeof messageSchema>;
@@ -58,7 +57,7 @@ export const helloSchema = logStatusSchema.extend({
   incarnation: z.string().max(32),
   /** Where the kiosk listens, according to its site file. */
   host: z.string().max(253),
-  port: z.int(),
+  port: portSchema,
   name: z.string().max(80),
   priority: z.int().min(0).max(255),
   version: z.string().max(40),

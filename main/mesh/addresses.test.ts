@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SiteFile } from '../../shared/domain/site';
+import { helloSchema } from '../log/messages';
 import { Addresses, listenHost } from './addresses';
 
 const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port: 7_400 + id, priority: 0 });
@@ -28,6 +29,12 @@ it('an address heard on the network is dialled, but not shown', () => {
     [3, true],
   ]);
   expect(addresses.all().map(({ kiosk }) => kiosk)).toEqual([1, 2]);
+});
+
+it("a peer can't make a kiosk dial unknown kiosks, or a port that would make the call throw", () => {
+  const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
+  expect([2, 3].map((kiosk) => addresses.fromPeer([{ kiosk, host: '10.0.0.9', port: 1 }]))).toEqual([true, false]);
+  expect([7_400, 70_000].map((port) => helloSchema.shape.port.safeParse(port).success)).toEqual([true, false]);
 });
 
 it('a kiosk listens on all addresses, unless the whole site is on one machine', () => {

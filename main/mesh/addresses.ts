@@ -58,6 +58,11 @@ export class Addresses {
     return true;
   }
 
+  /** The addresses that another kiosk has shared. Those of unknown kiosks are ignored, because each would be probed until a restart. */
+  fromPeer(addresses: readonly PeerAddress[]): boolean {
+    return addresses.filter((address) => this.trustedAddresses.has(address.kiosk) && this.fromNetwork(address)).length > 0;
+  }
+
   fromCommand(command: Command): boolean {
     if (command.op !== 'change' || (command.change.kind !== 'add' && command.change.kind !== 'address')) return false;
     const { kiosk, host, port } = command.change;

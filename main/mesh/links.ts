@@ -119,8 +119,7 @@ export class Links {
       onMessage: (from, message) => {
         // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (message.t === 'addresses')
-          return this.dial(message.addresses.filter((candidate) => this.addresses.fromNetwork(candidate)).length > 0);
+        if (message.t === 'addresses') return this.dial(this.addresses.fromPeer(message.addresses));
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
