@@ -116,7 +116,7 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
     const { incarnation } = store;
     const heldBack = tickets.inventory.heldBack(lastSeenTickets);
     const withReserves = heldBack.map(({ event, upTo }) => {
-      const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.memberships.at(-1)!.members.length;
+      const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.maxReserves(tickets.memberships.at(-1)!);
       return { event, upTo, inReserves };
     });
     const value: Recovery = {

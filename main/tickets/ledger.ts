@@ -111,9 +111,10 @@ export class Ledger {
     return asPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
 
-  /** Stops reporting a sale that the log can't record. It is tried again after the next start. */
+  /** Stops reporting a sale that the log can't record, and its print claims. They are tried again after the next start. */
   skip(name: string): void {
     this.salesToReport.delete(name);
+    this.commandsToReport.delete(subjectOf({ op: 'print', sale: name }));
   }
 
   /** The commands that the log does not have. Those with the same subject are in order. */

@@ -333,14 +333,14 @@ export class Pool {
   /**
    * Adapts the pool to a recovery, after which other kiosks may have sold tickets that this log lacks. Reverses the selling order.
    * @param soldTo the last number that others may have sold, in selling order. All free numbers up to it are held back
-   * @param kiosks the number of members. Each may have a reserve that this log lacks, so one more reserve per member is held back
+   * @param reserves how many reserves this log may lack. That many more are held back
    * @returns a function that reports whether others may have sold a number
    */
-  recover(soldTo: number | undefined, kiosks: number): (number: number) => boolean {
+  recover(soldTo: number | undefined, reserves: number): (number: number) => boolean {
     const { downward, freeCount: previousCount } = this;
     this.downward = !downward;
     if (soldTo === undefined) return () => false;
-    const margin = (this.spec.keep ?? 0) * kiosks;
+    const margin = (this.spec.keep ?? 0) * reserves;
     const [first, last] = downward ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
     this.remove(first, last);
     this.heldBack += previousCount - this.freeCount;

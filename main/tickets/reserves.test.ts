@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { LedgerRecord } from '../log/ledger';
 import { bootstrap, buy } from './fixtures';
 import { EXPIRY_SLOTS } from './requests';
 import { Office, RESERVE } from './testing/office';
@@ -201,9 +202,36 @@ describe('a lost reserve', () => {
     const office = new Office();
     expect(office.tickets.inventory.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
     office.apply({ kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
-    expect(office.match).toMatchObject({ lent: 10, heldBack: 15 });
+    expect(office.match).toMatchObject({ lent: 10, heldBack: 25 });
     office.sellOffline('a', '3 match');
     expect(office.settle()).toMatchObject({ freed: [] });
-    expect(office.match).toMatchObject({ sold: 3, heldBack: 22, remaining: 75 });
+    expect(office.match).toMatchObject({ sold: 3, heldBack: 32, remaining: 65 });
+  });
+
+  it('is held back after a recovery that has lost it, even if it was borrowed on top of another', () => {
+    const [lost, recovered] = [new Office(), new Office()];
+    lost.sellOffline('a', '1 match');
+    lost.execute({ op: 'lend', incarnation: 'incarnation1', certificate: 'A', after: RESERVE, wanted: [{ event: 'match', n: 10 }] });
+    lost.settle();
+    recovered.apply({ kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, heldBack: [{ event: 'match', upTo: 1 }] });
+    const highest = lost.tickets.reserves.open[0]!.items[0]!.tickets.at(-1)!;
+    expect(recovered.tickets.inventory.get('match')!.takeIfFree(highest)).toBe(false);
+  });
+});
+
+describe('a report', () => {
+  const print = { op: 'print' as const, sale: '3.1001', tickets: [{ event: 'match', number: 1 }] };
+
+  it('does not stop the state machine if it names itself as its request', () => {
+    expect(new Office().execute({ ...print, requestId: 'same', offline: 'same' })).toMatchObject({ reason: 'unknown_sale' });
+  });
+
+  it('of a claim waits for its sale, also if the log has lost the event', () => {
+    const office = new Office();
+    const { ledger } = office;
+    office.sellOffline('a', '1 match');
+    ledger.add(ledger.plan({ ...print, requestId: 'p', kiosk: 1, clerk: 'ann', issued: 0, at: 0 }, 0, []) as LedgerRecord);
+    ledger.skip(print.sale);
+    expect(ledger.nextReports(1)).toEqual([]);
   });
 });

@@ -3,6 +3,7 @@ import type { Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
+import { OFFLINE_VERSION } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Locality } from '../../shared/domain/site';
@@ -177,6 +178,11 @@ export class Tickets implements State {
     return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
   }
 
+  /** Returns how many reserves the members may hold at once. Since version 3, each borrows the next before it returns the last. */
+  maxReserves({ members }: MembershipEntry): number {
+    return members.length * (this.version >= OFFLINE_VERSION ? 2 : 1);
+  }
+
   get commandsVersion(): number {
     return this.version;
   }
@@ -313,7 +319,7 @@ export class Tickets implements State {
       case 'recovery':
         for (const pool of this.inventory.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
-          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, before!.members.length));
+          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(before!)));
         }
         return [];
       case 'version':
@@ -370,7 +376,7 @@ export class Tickets implements State {
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
     const storedResult = this.requests.lookup(request, slot);
     const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : findHandler(report).apply(this, report, slot, index);
-    if (storedResult === null) this.requests.add(slot, request, result);
+    if (storedResult === null && request.requestId !== report.requestId) this.requests.add(slot, request, result);
     this.requests.add(slot, report, result);
     return result;
   }
