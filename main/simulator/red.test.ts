@@ -194,7 +194,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
       },
     },
     faults: { otherRequestChance: 1 },
-    caughtBy: /cancel should be refused as printed/,
+    caughtBy: /printed stays sold/,
   },
   {
     name: 'admits two people with one ticket',
