@@ -60,6 +60,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },
   { t: 'printer', label: 'Office', state: 'ready' },
+  { t: 'addresses', addresses: [{ kiosk: 2, host: '127.0.0.1', port: 1 }] },
 ];
 
 const EDGE_CASE_STRINGS = [

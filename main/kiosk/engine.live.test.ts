@@ -26,7 +26,9 @@ async function journal(kiosk: number): Promise<readonly JournalRecord[]> {
 describe('a sale', () => {
   it('S22: cancel and void return its tickets to the pool once', async () => {
     const sale = (await site.buy(2, 'three', { n: 3 })) as BuyResponse;
-    expect(await site.command(3, 'cancel three --id x1')).toEqual({
+    // Only the kiosk that sold knows whether it has printed.
+    expect(await site.command(3, 'cancel three')).toMatchObject({ ok: false, reason: 'printed', said: { code: 'may_be_printed' } });
+    expect(await site.command(2, 'cancel three --id x1')).toEqual({
       exit: 0,
       ok: true,
       line: 1,
@@ -113,7 +115,7 @@ describe('a repeated request', () => {
     const [leader, follower, laggard] = await site.byRole('leader');
     for (let round = 0; round < 5; round += 1) {
       const id = `repeated-${round}`;
-      const sold = await site.buy(laggard, id, { n: 2 });
+      const sold = await site.buy(follower, id, { n: 2 });
       expect(sold).toMatchObject({ ok: true });
       await expect.poll(() => site.buy(laggard, id, { n: 2 })).toEqual(sold);
       // It hears of the cancel late: the leader's messages wait in its socket.
