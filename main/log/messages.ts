@@ -56,7 +56,7 @@ export const helloSchema = logStatusSchema.extend({
   kiosk: kioskIdSchema,
   incarnation: z.string().max(32),
   /** Where the kiosk listens, according to its site file. */
-  host: z.string().max(253),
+  host: z.string().min(1).max(253),
   port: portSchema,
   name: z.string().max(80),
   priority: z.int().min(0).max(255),

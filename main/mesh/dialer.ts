@@ -119,6 +119,8 @@ export class Dialer {
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
     this.dialAfter(PROBE_MS);
+    // Anybody on the network can announce addresses. Each gets one socket at a time, so that they can't use up the file descriptors.
+    if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isMissing(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
     if (isUnverified !== true) for (const address of addresses) this.callbacks.onFound(address);
