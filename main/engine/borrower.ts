@@ -47,7 +47,7 @@ export class Borrower {
   get hasReturnedAll(): boolean {
     const { ledger } = this;
     const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
-    return !holdsReserve && ledger.unreported().length === 0 && ledger.nextReports(1).length === 0;
+    return !holdsReserve && this.inFlight === null && ledger.unreported().length === 0 && ledger.nextReports(1).length === 0;
   }
 
   onApplied(command: Command, result: CommandResult): void {
