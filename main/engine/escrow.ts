@@ -69,6 +69,7 @@ export class Escrow {
     return this.seller.findRefusal(command);
   }
 
+  /** Adds what only the ledger knows to a client's command. A buy gets `own`, which lets this kiosk print the sale offline. */
   complete(command: Command): Command {
     return this.seller.complete(command);
   }
@@ -91,7 +92,10 @@ export class Escrow {
     return [...byId.values()].filter((command) => !isAutomatic(command) && !this.ledger.has(command.requestId));
   }
 
-  /** Handles an event before the replica does. Returns true if the event must not be passed on. */
+  /**
+   * Handles an event before the replica does. Returns true if the event must not be passed on. That is only so for a command that
+   * depends on offline work or is already being retried. Any other buy is noted, in case no leader responds, and passes.
+   */
   intercepts(event: Event): boolean {
     if (event.type === 'propose') return this.seller.intercepts(event.command) || this.recalls.intercepts(event.command);
     if (event.type === 'withdraw') {

@@ -484,8 +484,9 @@ export class Leadership {
   }
 
   /**
-   * Sends the new commit index to the nodes that need it at once, whether or not they are members. The others get it with the next
-   * Accept or from `tick`. A Commit to every node for every slot would double the traffic of a lightly loaded cluster.
+   * Sends the new commit index to the nodes that need it at once, whether or not they are members. For the application's most common
+   * commands, those are only the nodes that submitted them. The others get it with the next Accept or from `tick`. A Commit to every
+   * node for every slot would double the traffic of a lightly loaded cluster.
    */
   private announceCommits(): void {
     const { log } = this.core;

@@ -13,7 +13,7 @@ export type SubmitResult =
   | { readonly kind: 'unclear' };
 
 export interface Submission {
-  /** The job's id in the queue. Spoolers reuse their own job numbers. */
+  /** Our print queue's id for the job. It serves as the job's name, because spoolers reuse their job numbers. */
   readonly name: string;
   readonly printer: string;
   readonly paper: Paper;

@@ -32,6 +32,7 @@ export interface Desktop {
 }
 
 export interface RouteDeps {
+  /** Its `service` is the `Requests` of `requests.ts`. */
   readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions'>;
   readonly exportFolder: string;
   readonly queue: PrintQueue;

@@ -5,8 +5,8 @@ import { Random } from './random';
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 100);
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/** All messages except the four for the archive, the printers and the addresses, which are not part of the consensus. */
-const MESSAGE_TYPES = messageSchema.options.length - 4;
+/** The number of message types, except the four for the archive, the printers and the addresses, which are not part of Paxos. */
+const MESSAGE_TYPE_COUNT = messageSchema.options.length - 4;
 const SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 describe('random runs', () => {
@@ -46,7 +46,7 @@ describe('random runs', () => {
     expect(branches.total).toBeGreaterThan(250);
     expect(branches.run / branches.total).toBeGreaterThan(0.75);
     expect(slots).toBeGreaterThan(SEEDS * 10);
-    expect(seenTypes.size).toBe(MESSAGE_TYPES);
+    expect(seenTypes.size).toBe(MESSAGE_TYPE_COUNT);
   });
 
   it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {

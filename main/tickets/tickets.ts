@@ -266,7 +266,7 @@ export class Tickets implements State {
     return index === -1 ? undefined : index;
   }
 
-  /** The event with this index, with all categories that it ever had. */
+  /** The event with this index, including its retired categories. */
   event(index: number): PoolSpec {
     return this.inventory.pools[index]!.spec;
   }

@@ -141,7 +141,7 @@ export function useReportNotices(latest: Report | null): readonly NoticeItem[] {
     sessionStorage.setItem(dismissalKey(report), 'seen');
     setReports((old) => old.filter((other) => other !== report));
   };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each view has a new object, and a long report grows in parts
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `latest` is a new object in every view, so only its fields count
   useEffect(() => {
     if (latest === null || sessionStorage.getItem(dismissalKey(latest)) !== null) return undefined;
     setReports((old) => [latest, ...old.filter(({ reserve, notes }) => reserve !== latest.reserve && notes.length > 0)]);

@@ -25,7 +25,7 @@ const EXTRA_FAULTS_MS = 3_000;
 const FLAP_MS = [50, 700] as const;
 /** Few enough for one buy, and enough for a reserve at every kiosk. */
 const LAST_TICKETS = 90;
-/** More slots than it takes to sell all reserves. */
+/** How many recent slots are searched for a recall. That is more than it takes to sell all reserves. */
 const LAST_SLOTS = 100;
 
 interface Round {

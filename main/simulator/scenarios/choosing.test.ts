@@ -23,7 +23,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     const site = openSite(seed, { kiosks: 5 });
     awaitResult(site, site.change(1, 'add', 4));
     awaitConvergence(site);
-    const added = site.change(1, 'add', 5);
+    const addRequest = site.change(1, 'add', 5);
     // The change is chosen but not yet in force when kiosks 3 and 5 fail.
     expect(site.until(() => site.checker.members.length === 5, 10_000)).toBe(true);
     site.isolate(3);
@@ -38,7 +38,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     // Kiosks 1 and 2 were a majority of the old three members, but are not a majority of the new five.
     expect(blockedSale.result).toBeNull();
     site.heal();
-    awaitResult(site, added);
+    awaitResult(site, addRequest);
     awaitResult(site, blockedSale);
     awaitConvergence(site);
     expect(site.sold(5)).toBe(2);
