@@ -13,7 +13,7 @@ files:
   - "!node_modules/**"
   - package.json
 asar: true
-# The licences can be read without unpacking the archive.
+# Also put the licences next to the executable, so that they can be read without unpacking the asar archive.
 extraFiles: [{ from: release/.made/licences.md, to: licences.md }]
 electronLanguages: [en-US, de]
 npmRebuild: false
@@ -31,7 +31,7 @@ electronFuses:
   enableEmbeddedAsarIntegrityValidation: true
   onlyLoadAppFromAsar: true
   loadBrowserProcessSpecificV8Snapshot: false
-  # The page comes over app://, never over file://.
+  # The app's page is loaded over app://, never over file://.
   grantFileProtocolExtraPrivileges: false
   # Changing a fuse invalidates Electron's signature, and Apple silicon refuses to run a program with an invalid one.
   resetAdHocDarwinSignature: true
@@ -51,7 +51,7 @@ linux:
       StartupNotify: "true"
       SingleMainWindow: "true"
 appImage:
-  # The builder's default is --no-sandbox.
+  # Pass no arguments, because electron-builder's default is --no-sandbox.
   executableArgs: []
 deb:
   compression: zst

@@ -3,10 +3,10 @@ import { findChromium } from './scripts/setup/libraries.mjs';
 import { isFallback } from './scripts/setup/runtime.mjs';
 import './scripts/test/state.mjs';
 
-/** The fallback runtime's Chromium is old, so with it a current one shows the pages, except in exploit, package and @electron tests. */
+/** A current Chromium that shows the pages if Electron is the old fallback runtime. Exploit, package and @electron tests don't use it. */
 const chromium: string | null = isFallback() ? findChromium() : null;
 
-// Tests don't use this machine's printers. One that needs a printer starts its own.
+// Keep the tests away from this machine's print server. A test that needs a printer starts its own.
 delete process.env.CUPS_SERVER;
 
 /**
@@ -22,9 +22,9 @@ export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
   workers: Math.max(1, displays.length),
-  // scripts/test.mjs runs failed tests again, and reports them as flaky.
+  // Playwright does not retry, because scripts/test.mjs reruns failed tests itself and reports those that then pass as flaky.
   retries: 0,
-  // Up to ten windows share two cores. Only a test that hangs should time out.
+  // The timeouts are generous, because up to ten windows share two cores. Only a test that hangs should time out.
   timeout: 300_000,
   expect: { timeout: 60_000 },
   forbidOnly: Boolean(process.env.CI),

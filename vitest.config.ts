@@ -4,7 +4,7 @@ import './scripts/test/state.mjs';
 
 /** Tests that start real kiosks. They take minutes. */
 const LIVE = '**/*.live.test.ts';
-/** Checks that the simulator finds faults that are put in on purpose. It computes while the live tests wait. */
+/** The test that the simulator finds deliberately injected bugs. It is CPU-bound, so it runs alongside the mostly idle live tests. */
 const RED = 'main/simulator/red.test.ts';
 /** Tests that need Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
@@ -23,7 +23,7 @@ const ISOLATED = [
 /** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
 const SLOWEST = /\/(random|red|store|runtime)\.test|(kills|disks|slowLinks|engine|processes)\.live/;
 
-/** Runs the slowest files first. The files that share workers follow without a gap, because any other file would end a shared worker. */
+/** Runs the slowest files first, then all files that share workers in one block, because an isolated file would end a shared worker. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId, project }: TestSpecification) => (SLOWEST.test(moduleId) ? 0 : project.config.isolate ? 2 : 1);

@@ -26,7 +26,7 @@ type Display = Awaited<ReturnType<typeof startDisplay>>;
 export class App extends Program {
   private output = '';
 
-  /** `startedAt` is in ms since 1970. */
+  /** `startedAt` is the time of the launch, in ms since 1970. */
   private constructor(
     command: readonly string[],
     env: NodeJS.ProcessEnv,
@@ -46,7 +46,7 @@ export class App extends Program {
     const electron = createRequire(import.meta.url)('electron') as unknown as string;
     const command = [...wrapper, electron, ...switches, ...sandboxArguments(electron), ...args];
     const display = await startDisplay({ endsWithLastWindow: true });
-    // Without this machine's printers, tickets are PDF files.
+    // Hide this machine's printers from the kiosk, so that it prints its tickets to PDF files.
     return new App(command, { ...windowEnvironment(display), CUPS_SERVER: '/nowhere', LANGUAGE: 'en', ...env }, display);
   }
 
@@ -58,7 +58,7 @@ export class App extends Program {
     });
   }
 
-  /** Waits until the window is visible and its page is idle. This is seen from outside, so the app needs no debugger. */
+  /** Waits until the window is visible and its page is idle. Both are observed from outside, so the app needs no debugger. */
   async waitForWindow(): Promise<void> {
     const query = (...args: string[]) => run('xwininfo', '-display', this.display.name, ...args);
     const findWindow = () => /(0x\w+) ".*Kiosk \d/.exec(query('-root', '-children'));

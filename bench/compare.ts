@@ -15,7 +15,7 @@ import { progress } from './system';
 const KIOSKS = 3;
 const SETTLE_MS = 500;
 const BETWEEN_TAPS_MS = 200;
-/** Sales per kiosk before the evening is measured. An evening lasts for hours, so V8's compiling in its first minute is left out. */
+/** Unmeasured sales per kiosk before the `evening` bench. A real evening lasts hours, so V8's initial compilation should not count. */
 const WARM_UP_SALES = 20;
 const PRINT_DRAIN_MS = 2_000;
 
@@ -64,7 +64,7 @@ export async function latency(folder: string, { passes, seconds }: Options): Pro
   ];
 }
 
-/** Measures how long nothing can be sold after the leader is killed or paused, next to etcd. */
+/** Measures how long nothing can be sold after the leader is killed or paused, compared with etcd. */
 export async function outage(folder: string, { rounds, seconds }: Options): Promise<Row[]> {
   const clusters = await startClusters(folder);
   // Fill the log first, so that the failover does not happen in an empty cluster.
@@ -95,9 +95,9 @@ export async function outage(folder: string, { rounds, seconds }: Options): Prom
   ];
 }
 
-/** Measures the processor time of a kiosk while its site prints one sale per second, next to the baseline if there is one. */
+/** Measures a kiosk's processor time while its site prints one sale per second, compared with the baseline checkout if there is one. */
 export async function evening(folder: string, options: Options): Promise<Row[]> {
-  // An installed kiosk prints at once unless it is set up otherwise. The demo shows the print dialog.
+  // Measure both ways of printing: by default an installed kiosk prints at once, whereas the demo shows the print dialog.
   return [
     ...(await measureEvening(path.join(folder, 'a'), options, true)),
     ...(await measureEvening(path.join(folder, 'b'), options, false)),
@@ -130,7 +130,7 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
     await site.kill();
   }
   const samples = compareSamples('baseline', results);
-  // At one sale per second, 10 ms per sale are 1 % of a core.
+  // The site makes one sale per second, so 10 ms per sale equals 1% of a core.
   const time = (type: keyof ProcessorTime) => ({
     unit: 'ms/sale',
     ...samples(({ used: usage }) => sum(usage.map((kiosk) => kiosk[type])) / KIOSKS / sales),
@@ -146,7 +146,7 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
   ];
 }
 
-/** Begins a sale every second, in one window after another. */
+/** Starts one sale every second, using the windows in turn. */
 async function sellInTurns(pages: readonly Page[], salesPerPage: number, serve: (page: Page) => Promise<void>): Promise<void> {
   const start = performance.now();
   const untilSecond = (second: number) => sleep(Math.max(0, start + 1_000 * second - performance.now()));

@@ -28,7 +28,7 @@ export async function durability(folder: string): Promise<Row[]> {
   const countSyncs = () => site.nodes.map((kiosk) => readFileSync(trace(kiosk), 'utf8').split(/journal-\d+\.db>/).length);
   const before = countSyncs();
   await sell(site, leader, 1, { sales: SINGLE_SALES });
-  // Each sale may have a different majority, and a kiosk that is behind syncs several sales at once.
+  // Count the syncs of all kiosks, at most one per sale each: any majority may store a sale, and a lagging kiosk syncs several at once.
   const syncs = countSyncs().map((after, index) => Math.min(after - before[index]!, SINGLE_SALES));
 
   const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, copy));

@@ -6,7 +6,7 @@ import { Program } from './processes';
 import { install, progress, run, waitFor } from './system';
 
 const PROGRAM = '/usr/bin/etcd';
-/** The faster of etcd's recommended settings, for the fastest failover on one machine. */
+/** The shortest timeouts that etcd recommends, which give it its fastest failover on one machine. */
 const TIMING = ['--heartbeat-interval', '50', '--election-timeout', '500'];
 /** A value of the same size as a sale's command in the log. */
 const VALUE = 'x'.repeat(200);
@@ -17,7 +17,7 @@ interface Status {
   readonly raftIndex?: string;
 }
 
-/** Three nodes of etcd on this machine, with fsync and without TLS. */
+/** A three-node etcd cluster on this machine, with fsync and without TLS. */
 export class Etcd implements Cluster {
   readonly nodes = [1, 2, 3];
   private readonly programs = new Map<number, Program>();
@@ -62,7 +62,7 @@ export class Etcd implements Cluster {
 
   async openClient(node: number): Promise<Client> {
     const client = new EtcdClient(this.url(node));
-    // This makes the connection before anything is measured.
+    // This first write opens the connection before anything is measured.
     await client.put('hello', VALUE);
     return {
       sell: async () => {

@@ -1,6 +1,6 @@
 import http2 from 'node:http2';
 
-/** Fields 1 (key) and 2 (value) of etcdserverpb.PutRequest, after gRPC's header of five bytes. */
+/** Encodes an etcdserverpb.PutRequest: gRPC's five-byte header, followed by the protobuf fields 1 (key) and 2 (value). */
 function putRequest(key: string, value: string): Buffer {
   const field = (number: number, text: string) => {
     const bytes = Buffer.from(text);
@@ -19,7 +19,7 @@ function varint(value: number): number[] {
 const OK = '0';
 const REQUEST = { ':method': 'POST', ':path': '/etcdserverpb.KV/Put', 'content-type': 'application/grpc', te: 'trailers' };
 
-/** A minimal etcd client on Node's HTTP/2. The gRPC library uses twice the processor time, and would take it from the servers. */
+/** A minimal etcd client on Node's HTTP/2. The gRPC library would use twice the processor time, leaving less for the servers. */
 export class EtcdClient {
   private readonly session: http2.ClientHttp2Session;
 

@@ -15,7 +15,7 @@ const DOWN_MS = 5_000;
 const UP_MS = [2_000, 3_000, 2_500];
 const POLL_MS = 25;
 
-/** For each pattern: whose packets are dropped, and in which of the firewall's chains. */
+/** The fault patterns. Each says whose packets are dropped, and in which iptables chains. */
 const PATTERNS = {
   "a follower's link": ['follower', ['INPUT', 'OUTPUT']],
   'packets to a follower': ['follower', ['INPUT']],
@@ -32,7 +32,7 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
   await site.files.placeOn(hosts);
   await site.files.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: RESERVE_SIZE })) }));
   const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk, { wrapper: hosts.on(kiosk) })));
-  // The first sale loads the code for printing.
+  // Make one unmeasured sale at each kiosk, because the first sale loads the printing code.
   await Promise.all(pages.map(serve));
   const rows: Row[] = [];
   for (const [name, pattern] of Object.entries(PATTERNS)) {
@@ -55,7 +55,7 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
   return rows;
 }
 
-/** Cuts and restores links until `end`. Returns the time that the kiosks took to use each restored link. */
+/** Cuts and restores links until `end`. Returns, for each restoration, the ms until the affected kiosks could reach a leader again. */
 async function flap(site: Site, hosts: Hosts, [target, chains]: (typeof PATTERNS)[keyof typeof PATTERNS], end: number): Promise<number[]> {
   const resumeMs: number[] = [];
   let leader = await site.waitForLeader();
@@ -92,7 +92,7 @@ async function serveQueue(page: Page, customers: number, firstMs: number): Promi
   return waits;
 }
 
-/** Sells one ticket and prints it. Returns when the window said that it was printed. */
+/** Sells one ticket and prints it. Returns the time at which the window reported the ticket as printed. */
 async function serve(page: Page): Promise<number> {
   await page.tap('.key', '1', POLL_MS);
   await page.tap('.sell-button', '', POLL_MS);

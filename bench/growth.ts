@@ -8,12 +8,12 @@ import { Site } from './site';
 import { progress } from './system';
 
 const KIOSK = 1;
-/** The bound for a search applies up to this many sales. */
+/** The time limit for a search is only enforced for logs with up to this many sales. */
 const SEARCH_BOUND_SALES = 100_000;
-/** The oldest ticket, a ticket that nobody has, a clerk and an event without sales, a sale, and a request. */
+/** The timed searches: the oldest ticket, an unsold ticket, a clerk and an event that have no sales, a sale id, and a request id. */
 const QUERIES = [{ text: '1' }, { text: '999999' }, { clerk: 'nobody' }, { event: 'gala' }, { text: '50.1' }, { text: 'bench:700' }];
 
-/** Measures a single kiosk at a tenth of `count` sales, and at all of them. */
+/** Measures a single kiosk twice: after a tenth of `count` sales, and after all of them. */
 export async function growth(folder: string, { count, passes }: Options): Promise<Row[]> {
   const site = await Site.create(folder, 1);
   const rows: Row[] = [];

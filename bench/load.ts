@@ -47,7 +47,7 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
   return { latencies, perSecond: (1_000 * latencies.length) / (performance.now() - start) };
 }
 
-/** Begins sales at a constant rate, without waiting for their responses. */
+/** Starts sales at a constant rate, without waiting for earlier ones to complete. */
 export async function sellAtRate(cluster: Cluster, node: number, perSecond: number, seconds: number): Promise<void> {
   const client = await cluster.openClient(node);
   const sellLater = (index: number) => sleep((1_000 * index) / perSecond).then(() => mustSell(client));

@@ -11,7 +11,7 @@ export const PRINTED_SELECTOR = '[data-testid="print-job"][data-stage="printed"]
 const POLL_MS = 200;
 
 /**
- * Drives a kiosk's page by the DevTools protocol. Unlike Playwright, it subscribes to no events, leaves no script in the page and does
+ * Drives a kiosk's page via the DevTools protocol. Unlike Playwright, it subscribes to no events, leaves no script in the page and does
  * not attach to the print page, so it adds little work to the measured processes.
  */
 export class Page {

@@ -5,7 +5,7 @@ import { waitFor } from './system';
 
 const MS_PER_TICK = 10;
 
-/** "short-lived" stands for all processes that ended during a measurement. */
+/** The process types by which processor time is broken down. "short-lived" covers all processes that ended during a measurement. */
 export const PROCESS_TYPES = ['main', 'renderer', 'gpu-process', 'utility', 'other', 'short-lived'] as const;
 type ProcessType = (typeof PROCESS_TYPES)[number];
 /** Processor time in ms. */
@@ -16,7 +16,7 @@ process.on('exit', () => {
   for (const program of livePrograms) program.killNow();
 });
 
-/** Reads a file in /proc. It is empty if the process has ended. */
+/** Reads one of a process's files in /proc. Returns an empty string if the process has ended. */
 function readProc(pid: number, file: string): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
@@ -25,7 +25,7 @@ function readProc(pid: number, file: string): string {
   }
 }
 
-/** Returns the memory of one process in MB. Shared pages are divided between their users if the kernel can tell. */
+/** Returns a process's memory in MB: its PSS, which splits shared pages among the processes using them, or its RSS if there is no PSS. */
 export function memoryMb(pid: number): number {
   const match = /^Pss:\s+(\d+)/m.exec(readProc(pid, 'smaps_rollup')) ?? /^VmRSS:\s+(\d+)/m.exec(readProc(pid, 'status'));
   return Number(match?.[1] ?? 0) / 1_024;
@@ -58,7 +58,7 @@ export class Program {
     return sum(this.processes().map(({ pid }) => memoryMb(pid)));
   }
 
-  /** Kills all its processes, and resolves when they have ended. */
+  /** Kills all of the program's processes, and resolves when they have exited. */
   async kill(): Promise<void> {
     if (!livePrograms.has(this)) return;
     const hasExited = () => this.child.exitCode !== null || this.child.signalCode !== null;
@@ -66,14 +66,14 @@ export class Program {
     livePrograms.delete(this);
   }
 
-  /** Sends SIGKILL to all its processes, and returns their number. */
+  /** Sends SIGKILL to all of the program's processes, and returns how many there were. */
   killNow(): number {
     const liveProcesses = this.processes().filter(({ state }) => state !== 'Z');
     for (const { pid } of liveProcesses) {
       try {
         process.kill(pid, 'SIGKILL');
       } catch {
-        // It has ended meanwhile.
+        // The process has exited in the meantime.
       }
     }
     return liveProcesses.length;
@@ -91,7 +91,7 @@ export class Program {
       .filter(Number.isInteger)
       .flatMap((pid) => {
         const stat = readProc(pid, 'stat');
-        // See proc_pid_stat(5). These are the fields after the name, which may contain anything.
+        // Skip the process name, which may contain spaces and parentheses, and split the remaining fields. See proc_pid_stat(5).
         const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
         const [state, , , session] = fields;
         if (Number(session) !== this.pid) return [];

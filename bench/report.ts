@@ -48,7 +48,7 @@ function ratios({ samples, reference }: Row): number[] | undefined {
   return reference?.samples.map((theirs, pass) => samples[pass]! / theirs);
 }
 
-/** Reports whether a row is within its bound. "ahead" means that it also reaches the aim: to be at least as good as its reference. */
+/** Reports whether a row is within its bound. "ahead" means that it is also at least as good as its reference. */
 export function checkBound(row: Row): '' | 'holds' | 'ahead' | 'MISSED' {
   const bound = row.atMost ?? row.atLeast;
   if (bound === undefined) return '';

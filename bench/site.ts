@@ -5,7 +5,7 @@ import { App, type LaunchOptions, ROOT } from './app';
 import type { Client, Cluster } from './load';
 import { waitFor } from './system';
 
-/** An event has at most a million tickets, so clients buy from two in turns. */
+/** An event has at most a million tickets, so the clients alternate between two events to avoid selling out. */
 const EVENTS = ['cup', 'league'];
 
 /** The kiosks of one site on this machine. Each is the Electron app with its window open. */

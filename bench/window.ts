@@ -8,9 +8,9 @@ import { Page, PRINTED_SELECTOR, SOLD_SELECTOR } from './page';
 import { compareSamples, median, quantile, type Row, sum, takeTurns } from './report';
 import { Site } from './site';
 
-/** The measured kiosk, and the one at which others sell. */
+/** The kiosk that is measured, and the kiosk at which the background sales are made. */
 const [KIOSK, OTHER_KIOSK] = [1, 2];
-/** Chromium writes its code cache some time after the page was loaded. */
+/** How long to wait for Chromium to write its code cache, which it does some time after the page has loaded. */
 const CACHE_WRITE_MS = 3_000;
 /** The pause before memory is measured, in which V8 releases what it no longer needs. */
 const GC_PAUSE_MS = 20_000;
@@ -31,7 +31,7 @@ async function prepareSite(folder: string, size = 3, checkout = ROOT): Promise<S
   return site;
 }
 
-/** Returns a part that also measures the baseline, if there is one. Its rows have no bounds: they show how fast this machine is. */
+/** Wraps a part so that it also measures the baseline checkout, if any. Baseline rows have no bounds: they show this machine's speed. */
 export function withBaseline(part: (folder: string, options: Options, checkout: string) => Promise<Row[]>) {
   return async (folder: string, options: Options): Promise<Row[]> => {
     const rows = await part(folder, options, ROOT);
@@ -40,7 +40,7 @@ export function withBaseline(part: (folder: string, options: Options, checkout: 
   };
 }
 
-/** Measures the time until a kiosk can sell, next to the time until an empty window is drawn. */
+/** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn. */
 export async function start(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
   const site = await prepareSite(folder, 3, checkout);
   const file = (name: string) => path.join(ROOT, 'bench', 'start', name);
@@ -111,7 +111,7 @@ function recordTaps({ what, button, text, result }: Record<'what' | 'button' | '
 
 /** Measures the memory of all processes of a kiosk that has made one sale, before and after clients make `count` sales. */
 export async function memory(folder: string, { count }: Options): Promise<Row[]> {
-  // Other kiosks on this machine would share Electron's pages with it.
+  // Run only one kiosk: others on this machine would share Electron's memory pages with it and lower the result.
   const site = await prepareSite(folder, 1);
   const page = await Page.open(site, KIOSK);
   await page.tap('.key', '2');
@@ -125,7 +125,7 @@ export async function memory(folder: string, { count }: Options): Promise<Row[]>
   return [{ what: `memory after ${count} sales`, unit: 'MB', samples, reference, atMost: 1.3 }];
 }
 
-/** Counts how many more frames each screen drops while others sell than while nobody does. */
+/** Counts the extra frames that each screen drops while another kiosk is selling, compared with an idle site. */
 export async function frames(folder: string, { seconds }: Options): Promise<Row[]> {
   const site = await prepareSite(folder);
   const page = await Page.open(site, KIOSK);

@@ -5,11 +5,11 @@ import { auditLog, readWholeLog } from './helpers/books';
 import { numbersIn } from './helpers/boxOffice';
 import { sellAndDismiss } from './helpers/clerk';
 
-/** Takes about 20 seconds. `npm run nightly` repeats it 45 times. */
+/** The number of random actions in one run, which takes about 20 seconds. `npm run nightly` repeats the run 45 times. */
 const STEPS = 300;
 const REACTION_TIMEOUT_MS = 5_000;
 
-/** The next action. A click has the index of its target, modulo the number of targets. */
+/** Generates one random action. `click` is an index into the clickable targets, taken modulo their number. */
 const step = fc.oneof(
   { weight: 30, arbitrary: fc.record({ click: fc.nat() }) },
   { weight: 3, arbitrary: fc.record({ type: fc.stringMatching(/^\d{1,4}$/) }) },
@@ -66,7 +66,7 @@ test('random clicks never break the page: each has an effect, and everything sho
 function scanPage(timeoutMs: number) {
   const answered = new Promise<boolean>((resolve) => {
     const changes = new MutationObserver((records) => {
-      // These change without a click: the time, and React's generated ids.
+      // Ignore attributes that change without a click: the time, and React's generated ids.
       if (records.every(({ attributeName }) => attributeName === 'datetime' || attributeName === 'name')) return;
       changes.disconnect();
       resolve(true);
@@ -74,7 +74,7 @@ function scanPage(timeoutMs: number) {
     changes.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
     for (const event of ['input', 'focusin'])
       document.addEventListener(event, ({ target }) => target instanceof HTMLInputElement && resolve(true), { once: true });
-    // The browser's own message about a half-typed date is not part of the page.
+    // The browser's validation message (for a half-typed date, say) does not change the DOM, but it also counts as a reaction.
     document.addEventListener('invalid', () => resolve(true), { once: true, capture: true });
     setTimeout(() => resolve(false), timeoutMs);
   });
@@ -85,7 +85,7 @@ function scanPage(timeoutMs: number) {
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     if (element.matches(inertSelector) || !element.contains(document.elementFromPoint(x, y))) return [];
     const name = element.getAttribute('aria-label') ?? (element.textContent || element.outerHTML);
-    // An extra digit only highlights its key.
+    // Expect no reaction from the keypad: once a field is full, another digit only highlights its key.
     return [{ name, x, y, answers: element.closest('.keys-pad') === null }];
   });
   const result = document.querySelector('[data-testid="result"][data-state="sold"]');

@@ -67,7 +67,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
     await expectTidy(page, name);
   };
 
-  // The page must be ready to receive keys.
+  // Wait until an event is selected, which shows that the page is ready to receive keys.
   await expect(page.locator('.event[aria-pressed="true"]')).toBeVisible();
   for (let event = 1; event < EVENTS; event += 1) await page.keyboard.press('ArrowDown');
   await expect(page.locator('.event[aria-pressed="true"]')).toContainText(`Spieltag ${EVENTS - 1}`);

@@ -42,12 +42,12 @@ import {
 import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
 
 /**
- * A whole evening of a box office in three windows, with many things going wrong. The test keeps its own record of each drawer. At
- * the end, cash, tickets, log, reports and printed pages have to match it. `docs/clerks.md` shows its pictures.
+ * Plays a whole evening at a box office with three windows, while many things go wrong. The test keeps its own record of each drawer. At
+ * the end, cash, tickets, log, reports and printed pages must match that record. `docs/clerks.md` uses this test's screenshots.
  */
 
 const SALES = 40;
-/** This many of them are sold in the manager's console and printed from the list of unfinished sales. */
+/** How many of the `SALES` are made in the manager's console and then printed from the list of unfinished sales. */
 const CONSOLE_SALES = 4;
 const MANAGER: Clerk = { id: 'mia', name: 'Mia', pin: '471100' };
 const CLERKS = {
@@ -69,7 +69,7 @@ interface RecordedSale extends ShownSale {
   readonly order: Order;
 }
 
-/** The test's own record of a kiosk's drawer: float, cash put in, refunds. In cents. */
+/** The test's own record of a kiosk's drawer. `cash` is the float plus cash sales minus cash refunds, in cents. */
 interface Till {
   cash: number;
   shift: number;
@@ -122,7 +122,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     for (const order of [
       { lines: [line(CUP, 'Adult', 2)], pay: 'card' },
       { lines: [line(CUP, 'Guest', 1)], pay: 'free' },
-      // This amount is not among the suggested notes, so it has to be typed.
+      // The cash received is not one of the suggested amounts, so it has to be typed.
       { lines: [line(CUP, 'Child', 3), line(CUP, 'Adult', 1), line(MATCH, 'Adult', 1)], pay: 'cash', given: 5_725 },
     ] as const)
       day.recordSale(3, order, await sellAndPrint(page(3), order));
@@ -311,7 +311,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   await test.step('the log of every kiosk is the same, and says what the clerks were told', async () => {
-    // The last print may not be confirmed yet.
+    // Retry until the logs are equal, because the confirmation of the last print may still be on its way.
     await expect(async () => {
       const [first, ...others] = await Promise.all(KIOSKS.map((kiosk) => readWholeLog(cluster, kiosk)));
       for (const other of others) expect(other.log).toEqual(first!.log);
@@ -324,7 +324,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       expect(loggedSale).toMatchObject({ kiosk, clerk: CLERKS[kiosk].id, shift: day.tills[kiosk].shift, pay: order.pay, total, change });
       expect(loggedSale.tickets.map(({ number }) => number)).toEqual(tickets);
       expect(loggedSale.refunded.size).toBe(day.isRefunded(sale) ? tickets.length : 0);
-      // One original of each ticket, and one copy of the reprinted one.
+      // Each ticket was claimed for printing once, for its original. The reprinted sale has a second claim, for its copy.
       expect(loggedSale.claims).toBe(tickets.length * (sale === reprintedSale ? 2 : 1));
     }
     expect(sales.get(saleToVoid.sale)!.voided).toEqual({ clerk: 'ben', approver: 'mia', reason: 'Customer changed their mind' });
@@ -405,7 +405,7 @@ class Day {
     return this.refunds.some(({ sold }) => sold.sale === sale);
   }
 
-  /** Sums the sales and refunds, in cents, that `filter` accepts. It is passed the kiosk of the drawer and the sale. */
+  /** Sums the tickets and cents of the sales and refunds that `filter` accepts. Its `kiosk` is the one that took or paid the money. */
   totals(filter: (kiosk: KioskId, sold: RecordedSale) => boolean) {
     const sold = this.sold.filter((entry) => filter(entry.kiosk, entry));
     const refunds = this.refunds.filter((entry) => filter(entry.kiosk, entry.sold)).map((entry) => entry.sold);

@@ -7,7 +7,7 @@ import { go, press, print, printDialog } from './helpers/clerk';
 const KIOSKS = [1, 2, 3];
 const NEW_KIOSK = 4;
 const RESERVE_SIZE = 10;
-/** Time to read a sentence and look at three windows. */
+/** The pause after each step: long enough to read a sentence and look at three windows. */
 const READING_PAUSE_MS = 9_000;
 const CLICK_PAUSE_MS = 900;
 
@@ -117,7 +117,7 @@ export class Demo extends Cluster {
     return print(this.page(id), () => this.pause(CLICK_PAUSE_MS));
   }
 
-  /** Gives each kiosk a reserve of the selected event. Ends on the screen that lists them. */
+  /** Gives each kiosk a reserve of tickets for the selected event. Ends on the Kiosks screen, which lists the reserves. */
   private async setUpReserves(): Promise<void> {
     const page = this.page(1);
     const event = await page.locator('.event[aria-pressed=true] .event-name').textContent();

@@ -91,7 +91,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('printed');
   await closeWith('Done');
   await checkLayout('sold');
-  // If the ticket folder can't be written to, printing fails and the clerk is asked.
+  // Replace the ticket folder with a file, so that printing fails and the clerk is asked what to do.
   const tickets = path.join(soloSite.data(1), 'tickets');
   await rename(tickets, `${tickets}-before`);
   await writeFile(tickets, '');
@@ -157,7 +157,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('kiosk-refused');
 
   await go(page, 'Log');
-  // Concurrent requests share a log entry. They are sent from Electron's own page, so that they arrive together.
+  // Create a log entry with several commands. The requests are sent from Electron's own page, so that they arrive together.
   const electronPage = await app.firstWindow();
   await electronPage.evaluate(() =>
     Promise.all(
@@ -180,7 +180,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(chip(page, 'Tom Fischer')).toBeVisible();
-  // If there is no drawer for the refund, no manager is asked to approve it.
+  // Tom has no open shift to pay the refund from, so it is refused before a manager is asked to approve it.
   await selectSale(page);
   await refund(page);
   await expect(dialog.getByRole('alert')).toContainText('needs an open shift, and Tom Fischer has none');

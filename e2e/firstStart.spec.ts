@@ -134,7 +134,7 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await drop(page, await readFile(machine.file, 'utf8'));
   await expect(page.getByRole('heading', { name: 'Code for kiosk 1, Kiosk 1' })).toBeVisible();
   await page.getByRole('textbox', { name: 'Code' }).fill('AAAAA-AAAAA-AAAAA-AAAA');
-  // A new machine may have no keyboard.
+  // Type the last letter on the on-screen keyboard, because a new machine may have no physical one.
   await page.getByRole('textbox', { name: 'Code' }).click();
   await page.getByRole('button', { name: 'a', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Code' })).toHaveValue(/^(A{5}-?){4}$/i);
@@ -185,7 +185,7 @@ test('the test page is printed completely, and the kiosk then uses that printer'
     const picker = page.getByRole('combobox');
     const print = page.getByRole('button', { name: 'Print a test page' });
     await expect(picker).toHaveValue('front');
-    // A printer that was removed in the meantime is reported.
+    // If the chosen printer has been removed in the meantime, the assistant shows an error.
     await picker.selectOption('The back printer');
     await cups.remove('back');
     await print.click();
@@ -227,7 +227,7 @@ test(
     const crashed = page.waitForEvent('crash');
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.forcefullyCrashRenderer());
     await crashed;
-    // Playwright does not find a page after a crash, so use its window.
+    // Playwright loses the page after a crash, so reach it through its Electron window.
     const readWindowState = () =>
       app.evaluate(async ({ BrowserWindow, Menu }) => {
         const window = BrowserWindow.getAllWindows()[0]!;
@@ -352,7 +352,7 @@ test(
     const closed = await startWithDamaged(path.join(site, 'site.json'), 'the site file', 'e2e/kiosk-1');
     await closed.page.getByRole('button', { name: 'Close' }).click();
     expect(await closed.ended).toEqual([0, null]);
-    // Do what the message says.
+    // Provision the machine again, as the error message advises.
     await tool('provision', machine.file, '--code-file', machine.codeFile);
     await expectSelling((await machine.start()).page);
     await machine.kill();
@@ -370,7 +370,7 @@ test(
     test.skip(reason !== null, reason ?? '');
     const systemd = await UserManager.start(path.join(machine.home, 'run'));
     try {
-      // A kiosk that always fails at the start.
+      // This unit stands in for a kiosk that always fails at startup.
       await systemd.run('wrong.service', unitText(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
       const [port] = await freePorts(1);
       const words = ['--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];

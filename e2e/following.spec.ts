@@ -77,7 +77,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await expect(page.getByRole('dialog')).toContainText('already refunded');
   await page.keyboard.press('Escape');
 
-  // A gate that had to stop checking out does not start again by itself.
+  // Turning re-entry off puts the gate back into check-in mode, and it stays there when re-entry is turned on again.
   await go(page, 'Gate');
   await change({ reentry: true });
   await page.getByText('Check out').click();
@@ -120,13 +120,13 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await expect(call(page, 'sale', sale)).rejects.toThrow('nobody is signed in');
   await signIn(page, 'Ann', '1111');
   await openShift(page, 0);
-  // Repeating a colleague's request does not make it one's own.
+  // Repeating a colleague's request does not give Ann the right to cancel it.
   const [, cancelResponse] = await Promise.all([execute(page, buyRequest), execute(page, { op: 'cancel', target: buyRequest.id })]);
   expect(cancelResponse).toMatchObject({ said: { code: 'not_open' } });
   await soloSite.ask(1, { op: 'print', sale, tickets: [{ event: 'match', number: 1 }] });
   expect((await call(page, 'tickets', sale)).map(({ code }) => code === 'PREVIEW')).toEqual([true, false, false]);
   expect(await call(page, 'shifts', { before: null, limit: 9 })).toMatchObject([{ clerk: 'ann' }]);
-  // A sale that arrives during the count is in the Z report.
+  // A sale that completes while the drawer is being counted is included in the Z report.
   await page.getByRole('button', { name: 'Count and close' }).click();
   await execute(page, { op: 'buy', items: [{ n: 3 }] });
   await countAndClose(page, 3_600);

@@ -11,7 +11,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await resize(app, page, 1_024, 600);
   const keys = new Keys(page);
   const dialog = page.getByRole('dialog').last();
-  // Wait until the dialog is removed: its screen only learns of the close after that.
+  // Wait until the dialog has left the DOM, because only then does the screen behind it learn that it was closed.
   const expectClosed = () => expect(page.locator('dialog')).toHaveCount(0);
   const submit = () => keys.press('Enter').then(expectClosed);
   const dismiss = () => keys.press('Escape').then(expectClosed);
@@ -28,7 +28,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.press('Enter');
   await expect(chip(page, 'Maria')).toBeVisible();
 
-  // Language and appearance. Keys in a dialog must not change the cart.
+  // Fill the cart, and check that keys pressed in a dialog do not change it. Then change the theme and the language.
   await keys.press('2');
   await keys.use(/^Maria: shift/);
   await keys.expectFocusTrap('Maria');
@@ -160,7 +160,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1');
   await keys.tabTo('Committed log');
   await keys.press('Home');
-  // The list scrolls smoothly, and would carry a focused row out of sight.
+  // Wait until the list has reached the top: its smooth scrolling would otherwise carry the next focused row out of sight.
   await expect(page.getByRole('button', { name: 'Newest' })).toBeDisabled();
   await keys.use('Console');
   await keys.expectFocus('Command');

@@ -63,7 +63,7 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   await page.locator('.sell-button').click();
   const charge = page.getByRole('dialog', { name: 'CHF\u00a015.00 by card' });
   await inspect(page, 'charge');
-  // Enter alone neither sells nor goes back.
+  // Pressing Enter neither completes the sale nor closes the dialog.
   await page.keyboard.press('Enter');
   await expect(charge).toBeVisible();
   await charge.getByRole('button', { name: 'Approved: sell' }).click();

@@ -66,7 +66,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByTestId('sign-in-failure')).toContainText('Wrong PIN');
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  // Install it before the page loads: this clock could not stop an older timer.
+  // Install the fake clock and reload, because it can't control timers that were started before it.
   await page.clock.install();
   await page.reload();
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
@@ -82,14 +82,14 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  // The simulated clock is minutes ahead. Shortly before midnight, reports would show the next day.
+  // Reset the simulated clock. It is minutes ahead, so in a run just before midnight the reports would show the next day.
   await page.clock.setSystemTime(Date.now());
 
   await page.getByRole('button', { name: '$30.00 received' }).click();
   await page.locator('.sell-button').click();
   await expect(page.getByTestId('change-due')).toContainText('$6.00');
   await page.getByRole('button', { name: 'Later' }).click();
-  // The last sale also stays after a reload, but is not offered for printing again by itself.
+  // The last sale is still shown after a reload, but the print dialog does not open again.
   await page.reload();
   await expect(result(page)).toContainText('Tickets 1-2');
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -151,7 +151,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   const text = await readText(pdf);
   for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
   expect(text.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
-  // In dark or high-contrast colours the PDF is the same: those colours would not be visible on paper.
+  // The PDF keeps its light colours in the dark and high-contrast themes, whose colours would not be readable on paper.
   const lightColours = await readColours(pdf);
   for (const theme of ['dark', 'contrast'] as const) {
     await saveSettings(page, { theme });
@@ -196,7 +196,7 @@ test('the screen is locked after a long sleep, and the cart is kept', async ({ s
     await enterPin(page, 'Maria', '4711');
     await expect(cart).toContainText('2 × Adult');
   };
-  // Like sleep: time passes, but the page's timers stand still. Load the page with this clock.
+  // Simulate sleep: time passes, but the page's timers stand still. Reload, so that the page's timers use the fake clock.
   await page.clock.install();
   await page.reload();
   await expect(cart).toContainText('2 × Adult');
@@ -215,7 +215,7 @@ test('the screen is locked after a long sleep, and the cart is kept', async ({ s
   await expect(cart).toContainText('2 × Adult');
   await wake();
   await unlock();
-  // A touch that comes before the page's next check only locks it.
+  // Input that arrives after the sleep, but before the page's next idle check, locks the screen instead of counting as activity.
   await sleep(6);
   await page.keyboard.press('Shift');
   await unlock();
@@ -233,7 +233,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await sellAndDismiss(page, 3);
   const details = await selectSale(page);
   await expect(details).toBeVisible();
-  // Scan an unsold ticket. The previous sale must not stay selected, or it could be voided by mistake.
+  // Search for a sale that does not exist. The previous sale must not stay selected, or it could be voided by mistake.
   const scan = page.locator('.sales-text input');
   await scan.fill('99.9');
   await expect(details).toBeHidden();
@@ -304,7 +304,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await go(page, 'Shift');
   await page.getByRole('button', { name: 'Open a shift' }).click();
   await expectScanIgnored(amount, '0');
-  // Nobody has typed an amount yet.
+  // Enter does not confirm the dialog either, because nobody has typed an amount yet.
   await page.keyboard.press('Enter');
   await expect(dialog).toBeVisible();
   for (const key of ['1', '00', '00']) await dialog.getByRole('button', { name: key, exact: true }).click();
@@ -367,7 +367,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Already used');
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
-  // Signed with a stolen kiosk's key: everything is valid except the sale's secret.
+  // Forge a ticket with a key stolen from a kiosk: everything is valid except the sale's secret.
   const site = await loadSite(soloSite.siteFile);
   const key = await loadTicketKey(soloSite.siteFolder, 1, site.ok ? site.value.uid : '');
   const decoded = key.ok ? verifyCode(code, key.value) : null;
@@ -381,14 +381,14 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await page.getByTestId('verdict').click();
   await scan(code);
   await expect(verdict).toContainText('Already used');
-  // The code also finds its sale after any touch, even on a list of filters.
+  // On the Sales screen, a scan finds its sale wherever the focus is, even in a filter's drop-down list.
   await go(page, 'Sales');
   await page.getByLabel('Period').selectOption('All');
   await page.getByRole('combobox', { name: 'Event' }).focus();
   await scan(code);
   const details = page.getByTestId('sale-details');
   await expect(details).toHaveAttribute('data-sale', sale);
-  // A gate for another event refuses it, also after a restart of the window.
+  // A gate that is set to another event refuses the ticket, and keeps that setting after a reload.
   await go(page, 'Gate');
   await expect(page.getByTestId('gate-events')).toContainText('match');
   await page.getByLabel('Entry for').selectOption('final');
@@ -408,7 +408,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Checked in');
   await go(page, 'Sales');
   await scan(code);
-  // Void it by hand. The gate then says when and where.
+  // Refund the sale. The gate then says when and where it was refunded.
   await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');
   await go(page, 'Gate');

@@ -22,15 +22,15 @@ import {
 } from './helpers/clerk';
 import { expectTidy, inspect } from './helpers/looks';
 
-/** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
+/** Stalls the majority during each action of each screen. The action must take effect once, and show its outcome without another tap. */
 
 const NO_TICKET = 'not a ticket';
 const dialog = (page: Page) => page.getByRole('dialog').last();
 const checkingDialog = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
 
 /**
- * Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. The ledger stalls too, because a gate
- * would otherwise decide offline at once.
+ * Pauses kiosks 2 and 3 when the page sends its next change, and makes the first attempt time out early. Kiosk 1's offline ledger is
+ * stalled too, because the gate would otherwise decide a scan offline at once.
  */
 async function stallNextChange(cluster: Cluster): Promise<void> {
   await expect.poll(() => call(cluster.page(1), 'freshness')).toMatchObject({ confirmed: true });
@@ -81,7 +81,7 @@ async function tapDuringStall(cluster: Cluster, tap: Locator, outcome: Locator, 
   await expect(page.locator('body')).not.toContainText(/[wk]1-[0-9a-f]{8}/);
   await resume(cluster);
   await expect(outcome).toBeVisible({ timeout: 2 * CHANGE_TIMEOUT_MS });
-  // The outcome counts as seen once the clerk is back.
+  // Press a key, because the outcome only counts as seen once the clerk shows some activity.
   await page.keyboard.press('Shift');
   if ((await outcome.getAttribute('data-testid')) === 'delayed-action') await button(outcome, 'OK').click();
   await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
@@ -234,7 +234,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Remove kiosk 4').click();
   await tapDuringStall(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), progress);
 
-  // A leader that loses its majority would refuse its own waiting change.
+  // Make kiosk 2 the leader. If kiosk 1 led, it would refuse its own pending change as soon as it lost its majority.
   await cluster.makeLeader(2);
   // Kiosk 5 is not running, so this change waits until it is withdrawn.
   await button(page, 'Add kiosk 5').click();
@@ -275,7 +275,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await button(page, 'Later').click();
   await expect(result(page)).toContainText('Tickets 1-3');
 
-  // The manager's approval is saved with the refund. Nobody enters that PIN again.
+  // The manager's approval is saved with the refund, so nobody has to enter the PIN again after the crash.
   await (await fillRefundDialog(page)).click();
   await dialog(page).getByLabel('PIN').fill('4711');
   await stallNextChange(cluster);
@@ -290,7 +290,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   expect((await call(page, 'view')).session.shift).toMatchObject({ expected: 15_000 });
   await button(page, 'OK').click();
 
-  // The clerk has walked away, and the screen locks over the outcome.
+  // The clerk has walked away, and the screen locks before the outcome is seen. It is shown again after the next sign-in.
   await go(page, 'Shift');
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay in', 700)).click();

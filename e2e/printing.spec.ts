@@ -5,7 +5,7 @@ import { call, execute } from './helpers/api';
 import { eventTile, go, openSoloKiosk, printDialog, result, sell } from './helpers/clerk';
 import { readPages } from './helpers/paper';
 
-/** Printing with a difficult printer: the clerk's answers, the order of the rows, double taps. */
+/** Tests printing on an unreliable printer: the clerk's answers to failed jobs, the order of the listed jobs, and double taps. */
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
@@ -57,14 +57,14 @@ test('a page that was printed although the printer reported an error: "Already p
     await waitForFailedJobs(page, n);
     return sale;
   };
-  // Answer all pages at once in the dialog.
+  // In the print dialog, one answer covers all failed pages.
   const first = await sellAndJam(2);
   await printDialog(page).getByRole('button', { name: 'Already printed' }).click();
   await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
   await printDialog(page).getByRole('button', { name: 'Done' }).click();
   await expect.poll(() => readPrintState(page, first)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
 
-  // Or on the Printing screen, after the dialog was closed.
+  // The clerk can also answer on the Printing screen, after closing the dialog.
   const second = await sellAndJam(1);
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
   await go(page, 'Printing');
@@ -74,7 +74,7 @@ test('a page that was printed although the printer reported an error: "Already p
   await expect(page.getByText('Needs attention')).toBeHidden();
   await expect.poll(() => readPrintState(page, second)).toEqual([{ printed: [1], confirmed: [true] }]);
 
-  // They are not printed, and no question is asked again, when the printer works again or the kiosk restarts.
+  // When the printer works again and the kiosk restarts, these pages are not printed, and the clerk is not asked about them again.
   await cups.mode('ok');
   await soloSite.close(1);
   const { page: reopenedPage } = await openSoloKiosk(soloSite);

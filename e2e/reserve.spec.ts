@@ -36,7 +36,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   /** Serves a customer here while the other kiosks serve one each. */
   const serveEverywhere = async (serve: Promise<ShownSale>) => {
     const others = [2, 3].map((kiosk) => {
-      // Like any client, it repeats its request during an election.
+      // The request has a fixed id and is retried, as any client would do during an election.
       const line = `buy 2 --id rush-${kiosk}-${localSales.length}`;
       return expect(async () => remoteSales.push(await ask(cluster, kiosk, line))).toPass();
     });

@@ -10,7 +10,7 @@ const TITLE = 'without user namespaces, npm start opens the demo and says once t
 test(TITLE, onlyInElectron('it is about the start of Electron'), async ({ cluster }) => {
   // In a namespace without a mapping of user ids, a process is not root and can't create further user namespaces.
   test.skip(spawnSync('unshare', ['--user', 'true']).status !== 0, 'needs unshare --user');
-  // The same start also covers data and temporary folders that are too long for a socket, and a variable that editors pass on.
+  // This start also tests folder paths that are too long for a socket, and ELECTRON_RUN_AS_NODE, which editors' terminals pass on.
   const longFolder = path.join(cluster.folder, 'x'.repeat(100));
   await cp(cluster.siteFolder, path.join(longFolder, 'demo'), { recursive: true });
   const env = { ...process.env, QUORUM_HOME: longFolder, TMPDIR: longFolder, ELECTRON_RUN_AS_NODE: '1' };

@@ -27,7 +27,7 @@ const SCREENS: readonly ScreenName[] = [
 
 test.use({ site: SEASON });
 
-/** A busy evening: long amounts, a hold, a check-in, a partial refund and a pay-out. */
+/** Creates the data of a busy evening: large amounts, a hold, a check-in, a partial refund and a pay-out. */
 async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
   await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
@@ -97,7 +97,7 @@ test.describe(() => {
 
   test('a log of 100,000 entries draws only the visible rows, and does not load those that fly past', async ({ soloSite }) => {
     const FRAMES = 100;
-    /** Each frame lands on another page of the log. */
+    /** How far each frame scrolls: far enough to land on another page of the log. */
     const ROWS_PER_FRAME = 150;
     /** Rows that are drawn above and below the visible ones. */
     const SPARE_ROWS = 10;
@@ -125,7 +125,7 @@ test.describe(() => {
           const startedAt = performance.now();
           list.scrollTop += rowsPerFrame * rowPx;
           await new Promise(requestAnimationFrame);
-          // The list is at rest 150 ms after a scroll event. On a busy machine that may happen between two frames.
+          // Count slow frames as possible rests: the list loads its rows once it has not scrolled for 150 ms.
           if (performance.now() - startedAt > 100) stats.rests += 1;
           stats.mostRows = Math.max(stats.mostRows, list.querySelectorAll('.log-row').length);
         }
@@ -137,7 +137,7 @@ test.describe(() => {
     await expect(page.locator('.log-row', { hasText: `${ENTRIES - FRAMES * ROWS_PER_FRAME}.1` })).toBeVisible();
     const entries = await loadCounter.evaluate((counter) => counter.entries);
     expect(entries).toBeGreaterThan(0);
-    // The visible rows are on at most two pages of 25 entries, at the start and at each rest.
+    // At the start and at each rest, the list loads the visible rows, which span at most two pages of 25 entries.
     expect(entries).toBeLessThanOrEqual((1 + rests) * 50);
     await page.getByLabel('Go to slot').fill('50000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();

@@ -8,7 +8,7 @@ import { eventTile, go, openSoloKiosk, press, printDialog, result, runInConsole,
 import { Keys } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
-// `npm test` runs only this spec, so its tests are shared among the workers.
+// This is the only spec that `npm test` runs, so spread its tests over the workers.
 test.describe.configure({ mode: 'parallel' });
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
@@ -58,7 +58,7 @@ test("the leader's window is closed during sales: the others continue, and it ca
   await expect(dots('has')).toHaveCount(3);
   await expect(eventTile(cluster.page(leader), 'match')).toContainText('94 of 100 left');
   expect(await sellAndDismiss(cluster.page(leader), 1)).toBe('Ticket 7');
-  // A kiosk that hangs is still linked. Its dot fades, but it did agree to the sale before.
+  // A kiosk that hangs is shown as away, although its link is still open. It still counts as having agreed to the earlier sale.
   cluster.signal(third, 'SIGSTOP');
   await expect(dots('away')).toHaveAttribute('data-kiosk', String(third));
   await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 3 of 3');
@@ -88,7 +88,7 @@ test('two more kiosks are added from the window: one from the site file, and an 
   await expect(page.getByTestId('majority-bar')).toContainText('5 of 5 kiosks');
   const changes = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
   await expect(changes.first()).toContainText('Add kiosk 6Members 1 2 3 4 6');
-  // They know the earlier sales. Now three of five kiosks are needed.
+  // The new kiosks know the earlier sales. A majority is now three of five kiosks.
   expect(await cluster.askUntilOk(6, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [5] });
   await cluster.endAll([2, 3]);
   expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 6');
@@ -134,7 +134,7 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
     await page.getByRole('button', { name: '1', exact: true }).click();
     await expect(page.locator('.sell-button')).toBeEnabled();
   }
-  // Both clicks at the same time, so neither screen can know of the other's sale.
+  // Click in both windows at the same moment, so that neither screen can know of the other's sale.
   const at = Date.now() + 1_000;
   await Promise.all(
     pages.map((page) =>

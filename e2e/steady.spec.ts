@@ -25,7 +25,7 @@ function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const parts = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .till-amount, .sell-button';
     return [...document.querySelectorAll(parts)].map((part) => {
-      // The amount is as wide as its digits.
+      // The amount's width depends on its digits, so its right edge is recorded instead of its left edge and width.
       const { x, y, right, width, height } = part.getBoundingClientRect();
       const name = part.matches('.cart, .result') ? 'panel' : part.matches('.key') ? `key ${part.textContent}` : part.classList[0];
       return `${name}: ${Math.round(part.matches('.till-amount') ? right : x)} ${Math.round(y)} ${part.matches('.till-amount') ? '' : Math.round(width)} ${Math.round(height)}`;
@@ -70,7 +70,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   const expectSteady = async (when: string) => {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
-      // As if the window had opened at this size.
+      // Reset the scroll positions, as if the window had opened at this size.
       await page.evaluate(() => {
         document.querySelector('.event[aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' });
         document.querySelector('.cart')?.scrollTo(0, 0);
@@ -132,7 +132,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await expectSteady('sold out');
   for (const { id } of events) await changeEvent(id, { starts: '2020-11-28T19:00:00-08:00' });
   await expect(page.getByText('All events are over')).toBeVisible();
-  // The last customer may still wait for the change.
+  // The last sale stays on screen, because that customer may still be waiting for their change.
   await expect(result(page)).toContainText('Sold');
   await expectSteady('all events are over');
 });
@@ -163,7 +163,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await page.getByRole('button', { name: 'Open a shift' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  // The second tap of a double tap does not press what the dialog has uncovered.
+  // If the first tap of a double tap closes a dialog, the second must not press the button that was behind it.
   await page.getByRole('button', { name: '8', exact: true }).dispatchEvent('click', { detail: 2 });
   await expect(page.getByTestId('quantity')).toHaveText('0');
   const touch = async () => {

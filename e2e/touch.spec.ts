@@ -39,7 +39,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
       expect(box.y + box.height, `${width}x${height}`).toBeLessThanOrEqual(top);
     }
   }
-  // Enter leads to the next field. A number is replaced, and a date has keys of its own.
+  // Enter moves to the next field. Typing replaces the quantity, and the date field has its own keys.
   await press(page, 'Enter', '4', 'Enter', 'Delete', 'Day: later', 'Hour: earlier', 'Minutes: later');
   await expect(page.getByLabel('Quantity')).toHaveValue('4');
   await expect(page.getByLabel('Until')).toHaveValue(/T18:05$/);
@@ -48,7 +48,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy' })).toBeVisible();
   await expect(keyboard(page)).toBeHidden();
 
-  // Some touchscreens report themselves as a mouse.
+  // A mouse click also opens the on-screen keyboard, because some touchscreens report themselves as a mouse.
   await go(page, 'Console');
   const command = page.getByRole('textbox', { name: 'Command' });
   await command.click();

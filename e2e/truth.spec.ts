@@ -68,7 +68,7 @@ async function sellAndFailToPrint(cluster: Cluster): Promise<void> {
   await sell(page, 2);
   await press(printDialog(page), 'Print');
   await expect(printDialog(page).getByRole('alert')).toContainText('could not be saved');
-  // No paper came out, so the next print is no copy.
+  // No paper came out, so the next print is not marked as a copy.
   await expect(printDialog(page)).not.toContainText('COPY');
   await expect(page.locator('.dialog-warning')).toBeHidden();
 }
@@ -93,7 +93,7 @@ for (const seller of ['follower', 'leader'] as const) {
     const { page } = await cluster.restart(1);
     await expect(statusStrip(page)).toContainText('1 action is being checked');
     const dialog = await openMessages(page);
-    // Only that one. The kiosk's own log has the outcome of the earlier ones.
+    // Only the stalled sale is listed, because the kiosk's own log has the outcomes of the earlier actions.
     const row = dialog.getByTestId('delayed-action');
     await expect(row).toHaveAttribute('data-state', 'checking');
     await expect(row).toContainText('4 × match, Adult');
@@ -173,7 +173,7 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   await print(other);
   for (const copies of ['originals', 'copies'])
     await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
-  // Confirmed once. The copies change nothing.
+  // The log confirms the print only once: printing copies adds no second confirmation.
   await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 printed/ })).toHaveCount(1);
 });
 
@@ -344,7 +344,7 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
       await expectTidy(page, `${name}, ${width}x${height}`);
       await check?.(height);
     }
-    // The theme follows the system here.
+    // The theme setting is "system" here, so emulating the colour scheme switches it.
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await page.screenshot({ path: info.outputPath(`${name}-${colorScheme}.png`) });

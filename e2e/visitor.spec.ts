@@ -15,7 +15,7 @@ import { checkThemes, expectTidy } from './helpers/looks';
 
 const REAL_WINDOWS = onlyInElectron('it is about the windows of npm start');
 
-/** Loaded into the start script, so that each of its windows can be controlled. */
+/** A script that is preloaded into the start script. It gives each window a debugging port, through which the test controls it. */
 const REMOTE_CONTROL = `const processes = require('node:child_process');
 const { spawn } = processes;
 processes.spawn = (command, args, options) =>
@@ -58,7 +58,7 @@ function step(page: Page, name: string) {
   return page.getByRole('complementary').getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
-/** Checks that the windows share the screen, each with all screens and steps in sight. */
+/** Checks that the windows are side by side on the desktop, and that each shows all its tabs and demo buttons. */
 async function expectSideBySide(pages: readonly Page[], width: number, zoom: number): Promise<void> {
   for (const [index, page] of pages.entries()) {
     await expect
@@ -102,7 +102,7 @@ test(
     await print.click();
     await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
     expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(printBox);
-    // A touch beside the finished dialog is not lost.
+    // Once printing has finished, a tap outside the dialog both closes it and presses the button that was tapped.
     const next = buy.locator('.event').nth(1);
     await next.click({ force: true });
     await expect(dialog).toBeHidden();
@@ -117,7 +117,7 @@ test(
     await expect(activity).toContainText('Kiosk 2 leads');
     await step(show, 'Crash').click();
     await checkThemes(show, 'crash');
-    // The page dies before it can answer.
+    // The click may throw, because the page dies before it can acknowledge it.
     await show
       .getByRole('button', { name: 'Crash', exact: true })
       .click()

@@ -15,7 +15,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
     await expect(result(page)).toHaveAttribute('data-state', 'idle');
   }
-  // Keys that follow a scan this closely would count as part of it.
+  // Reload first, because keys that follow a scan this closely would count as part of it.
   await page.reload();
   await soloSite.selling(1);
   await page.keyboard.type('12', HUMAN_PACE);
@@ -32,7 +32,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
   expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
   expect(await runInConsole(page, 'status')).toContain('kiosk 1 is leader');
-  // The same text as from `npm run client`. A request with an id gets the same answer twice.
+  // The console prints the same text as `npm run client`. Changes carry an id, so that running them twice gives the same answer.
   for (const line of [
     'help',
     'status',

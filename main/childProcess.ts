@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 import { withTimeout } from './timeout';
 
-/** All child processes of the product start here, so that each has a time limit. Lint forbids `node:child_process` elsewhere. */
+/** The product starts all child processes here, so that each has a time limit. A lint rule forbids `node:child_process` elsewhere. */
 
 /**
  * Runs a program without a shell and without input, and resolves with its standard output.
@@ -16,7 +16,7 @@ export async function runCommand(program: string, args: readonly string[], limit
   try {
     return (await withTimeout(running, limitMs, program)).stdout;
   } finally {
-    // The `timeout` option of execFile would wait for the program to end, which one that is stuck on a disk never does.
+    // Kill the program without waiting for it. execFile's `timeout` option waits for the exit, which never comes if it is stuck on a disk.
     if (child.pid !== undefined) child.kill('SIGKILL');
     child.stdout?.destroy();
     child.stderr?.destroy();
@@ -24,14 +24,14 @@ export async function runCommand(program: string, args: readonly string[], limit
   }
 }
 
-/** Sends signal $3 to process $1 after $2 seconds. It ends early, without a signal, when that process has ended. */
+/** A shell script that sends signal $3 to process $1 after $2 seconds. If that process ends sooner, the script exits without signalling. */
 const WATCHDOG = 'sleep $2 & while kill -0 $1 && kill -0 $!; do sleep 0.1; done; kill $! || { wait $! && kill -s $3 $1; }';
 
 /**
- * Kills this process if it still runs after `limitMs` milliseconds.
+ * Kills this process if it is still running after `limitMs` milliseconds.
  *
- * Another process keeps the time, because no timer fires while Node and Chromium exit, and both then wait for threads that may be stuck
- * on a disk, a name server or a child process. Windows has no `sh`, and gets a timer.
+ * A separate watchdog process does the timing, because no timer fires while Node and Chromium are exiting, and both then wait for threads
+ * that may be stuck on a disk, a name server or a child process. Windows has no `sh`, so a plain timer is used there.
  */
 export function killSelfAfter(limitMs: number, signal: 'ALRM' | 'KILL'): void {
   const startTimer = () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), limitMs).unref();

@@ -1,2 +1,2 @@
-/** Version of the app, as package.json has it (a test compares them). */
+/** The app's version. A test checks that it matches package.json. */
 export const APP_VERSION = '0.1.0';

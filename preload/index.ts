@@ -1,7 +1,7 @@
 import { contextBridge, ipcRenderer } from 'electron';
 import { type Bridge, CALL_CHANNEL, UPDATE_CHANNEL, type Update } from '../shared/api/ipc';
 
-/** The bridge knows no routes. The main process looks each call up in the route table of its window. */
+/** The page's only link to the main process. It forwards any route name, which the main process looks up in the window's route table. */
 const bridge: Bridge = {
   call: (route, argument) => ipcRenderer.invoke(CALL_CHANNEL, route, argument),
   onUpdate(listener) {

@@ -27,7 +27,7 @@ async function main() {
   else if (existsSync(pictures) && readdirSync(pictures).length > 0)
     throw new SetupError(`${pictures} is not empty: choose another folder for the pictures`);
   mkdirSync(pictures, { recursive: true });
-  // The set-up has installed Vite, which can load TypeScript.
+  // Import Vite only now that the set-up has installed it. It is needed to load the demo, which is written in TypeScript.
   const { runnerImport } = await import('vite');
   /** @type {{ module: typeof import('../e2e/demo') }} */
   const { module } = await runnerImport(path.join(ROOT, 'e2e', 'demo.ts'), { configFile: false });
@@ -50,7 +50,7 @@ async function main() {
   try {
     await demo.play();
   } catch (error) {
-    // The windows were closed because the demo is being ended.
+    // An error is expected during a shutdown, because the demo's windows have been closed.
     if (shutdown !== null) return shutdown;
     throw error;
   } finally {

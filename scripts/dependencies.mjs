@@ -5,18 +5,18 @@ import { ROOT, readJson } from './setup/paths.mjs';
 import { resolveCommand } from './setup/processes.mjs';
 import { log } from './setup/report.mjs';
 
-/** Licences that are allowed in a program under MIT. Others need a decision. */
+/** The licences allowed for packages that ship in this MIT-licensed app. Any other licence has to be reviewed first. */
 const SHIPPED_LICENCES = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0', 'OFL-1.1'];
 /** Licences that are allowed for development tools, which don't ship. */
 const TOOL_LICENCES = [...SHIPPED_LICENCES, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
-/** Packages whose manifest has no valid licence field. Their LICENSE files were read. @type {Record<string, string>} */
+/** Licences of packages without a valid licence field, taken by hand from their LICENSE files. @type {Record<string, string>} */
 const LICENCE_OVERRIDES = { '@seald-io/binary-search-tree': 'MIT', 'xmlhttprequest-ssl': 'MIT' };
 const AUDIT_MS = 30_000;
 const AUDIT_BYTES_MAX = 64 * 1024 * 1024;
 const execute = promisify(execFile);
 
 /**
- * Whether an SPDX expression allows one of these licences.
+ * Reports whether an SPDX licence expression can be satisfied with the allowed licences.
  * @param {unknown} licence
  * @param {readonly string[]} allowed
  */
@@ -26,7 +26,7 @@ export function allows(licence, allowed) {
 }
 
 /**
- * Problems of the installed dependencies, one message each.
+ * Checks the dependencies' versions, checksums, install scripts and licences, and returns one message per problem.
  * @param {{ dependencies?: object, devDependencies?: object, optionalDependencies?: object, allowScripts?: Record<string, boolean> }} manifest
  * @param {{ lockfileVersion: number, packages: Record<string, any> }} lock package-lock.json
  * @param {(folder: string) => string | undefined} findLicence returns the licence of an installed package, where the lock file has none
@@ -75,14 +75,14 @@ const FAILING_SEVERITIES = ['high', 'critical'];
  */
 
 /**
- * Known vulnerabilities of the packages that ship, one message each; null if the registry does not answer. Those of development
- * tools are only printed.
+ * Returns one message for each serious known vulnerability in a package that ships, or null if the registry does not answer.
+ * Minor vulnerabilities, and those in development tools, are only printed.
  * @param {{ packages: Record<string, any> }} lock package-lock.json
  * @param {string} [registry] default: npm's own setting
  */
 export async function findVulnerabilities(lock, registry) {
   const args = ['audit', '--json', ...(registry === undefined ? [] : ['--registry', registry])];
-  // npm exits with 1 for any vulnerability.
+  // npm exits with status 1 if it finds any vulnerability, so take the output from the error in that case.
   const { stdout } = await execute(...resolveCommand('npm', args), { cwd: ROOT, timeout: AUDIT_MS, maxBuffer: AUDIT_BYTES_MAX }).catch(
     (error) => error,
   );

@@ -10,7 +10,7 @@ import { allows, findProblems, findVulnerabilities, installedLicence } from './d
 
 const root = path.resolve(import.meta.dirname, '..');
 const read = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
-/** These packages require a later Node but work on 20.19.0: Electron's download, and what the packager loads. */
+/** These packages declare a newer Node version but work on 20.19.0. They download Electron or are loaded by the packager. */
 const ENGINE_EXCEPTIONS = {
   'node_modules/electron': '>= 22.12.0',
   'node_modules/@electron/get': '>=22.12.0',
@@ -72,7 +72,7 @@ describe('known vulnerabilities', () => {
   let server: Server;
   let auditResponse: { readonly status: number; readonly body: unknown };
   beforeAll(async () => {
-    // Like npm: first all names with their versions, then the details of those with vulnerabilities.
+    // A fake registry. npm first sends all package names and versions to the bulk endpoint, then asks for details of the vulnerable ones.
     server = createServer((request, response) => {
       const { status, body } = request.url?.endsWith('/advisories/bulk') ? auditResponse : { status: 404, body: {} };
       request.resume();

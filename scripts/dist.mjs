@@ -25,7 +25,7 @@ const RELEASE = path.join(ROOT, 'release');
 const GENERATED_FOLDER = path.join(RELEASE, '.made');
 
 /**
- * The packages that can be made. An impossible one is an error if it was requested by name; else it is left out with a reason.
+ * Returns the names of the targets that can be built here. Any other is skipped with a message, or is an error if requested by name.
  * @param {import('./dist/targets.mjs').Target[]} targets
  * @param {boolean} wereRequested
  */
@@ -69,7 +69,7 @@ async function main() {
     publish: 'never',
     config: {
       extends: 'electron-builder.yml',
-      // This names the folder in /opt. Chromium's SUID sandbox helper can't start a program whose path has a space.
+      // `productName` becomes the folder name in /opt. It must have no space, or Chromium's SUID sandbox helper can't start the app.
       ...(process.platform === 'linux' ? { productName: 'quorum-kiosk' } : {}),
       electronVersion,
       electronDist: path.join(ROOT, 'node_modules', 'electron', 'dist'),

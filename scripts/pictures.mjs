@@ -31,7 +31,7 @@ async function main() {
   const target = path.join(ROOT, 'docs', 'pictures');
   mkdirSync(target, { recursive: true });
   for (const [test, names] of Object.entries(PICTURES)) {
-    // The folder has the name of the spec, and then that of the test.
+    // Playwright names each result folder after the spec file, followed by the test's title.
     const folder = readdirSync(results).find((name) => name.includes(`-${test.replaceAll(' ', '-').slice(0, 12)}`));
     if (folder === undefined) throw new Error(`no pictures of the test "${test} ..." in ${results}`);
     for (const name of names) {

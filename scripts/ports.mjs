@@ -4,11 +4,11 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { errorCode } from './setup/report.mjs';
 
-/** Below the ephemeral ports of every system: an outgoing connection could take one of those before the kiosk listens. */
+/** The range to pick ports from. It is below every system's ephemeral ports, so that no outgoing connection takes a kiosk's port first. */
 const [PORT_MIN, PORT_END] = [10_000, 32_768];
 
 /**
- * Finds different free ports on this machine.
+ * Finds `count` distinct free ports on this machine.
  * @param {number} count
  * @returns {Promise<number[]>}
  */

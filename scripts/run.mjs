@@ -34,7 +34,7 @@ async function runWithWindow(kiosk, siteFile) {
   const picture = pictureFile(siteFile, kiosk);
   if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
   const { command, args: electronArgs } = electronCommand();
-  // A kiosk of the demo returns to its place beside the others.
+  // A restarted kiosk of the demo site gets its old window position beside the others.
   const column = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
   const child = spawn(command, [...column, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],

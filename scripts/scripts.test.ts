@@ -83,7 +83,7 @@ describe('the set-up', () => {
     await once(child, 'exit');
     expect(isAlive(child.pid!)).toBe(false);
     expect(isAlive(process.pid)).toBe(true);
-    // The owner is dead, or its process id is used by another process now.
+    // Try two stale locks: one whose owner is dead, and one whose process id now belongs to another process.
     for (const owner of [`${child.pid} 1`, `${process.pid} 1`]) {
       await mkdir(path.join(folder, '.setup-lock'));
       await writeFile(path.join(folder, '.setup-lock', 'pid'), owner);
@@ -92,7 +92,7 @@ describe('the set-up', () => {
   });
 });
 
-/** Only dpkg must not be interrupted: it would have to be repaired by hand. */
+/** After Ctrl-C, npm is killed at once, but apt-get may finish cleanly, because a killed dpkg would have to be repaired by hand. */
 it.for([
   ['apt-get', true],
   ['npm', false],

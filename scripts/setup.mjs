@@ -19,8 +19,8 @@ import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
 /**
  * Installs and builds whatever is missing in this checkout. If another program is already doing so, it waits.
  * @param {{ window: boolean, virtualDisplay?: boolean, faults?: boolean, printing?: boolean, browser?: boolean, platforms?: boolean }} needs
- *   window: Electron and its system libraries; virtualDisplay: always a virtual display; faults, printing, platforms: the tools for these
- *   tests; browser: a current browser, if the runtime is the fallback
+ *   `window` installs Electron and its system libraries. `virtualDisplay` adds Xvfb, even if there is a real display. `faults`, `printing`
+ *   and `platforms` install the tools for those tests. `browser` installs a current Chromium if Electron is the old fallback runtime.
  */
 export async function setup({
   window,
@@ -58,7 +58,7 @@ function isReady(window, virtualDisplay) {
   return areDependenciesFresh() && isBuildFresh() && (!window || (isRuntimeFresh() && missingPackages(virtualDisplay).length === 0));
 }
 
-/** The lock is in out/, which exists before node_modules and is never deleted. @param {() => Promise<void>} work */
+/** Runs `work` under a lock in out/, a folder that exists before node_modules and is never deleted. @param {() => Promise<void>} work */
 async function withCheckoutLock(work) {
   try {
     await withLock(path.join(ROOT, 'out'), work, () => log('Another program is installing the dependencies; waiting ...'));

@@ -37,7 +37,7 @@ npm run dist                  make installers
 const READY_MS = 60_000;
 const STOP_MS = 6_000;
 const PICTURE_MS = 20_000;
-/** The columns that overlay the left, middle and right window. See main/window/layout.ts. */
+/** The column numbers that place a window on top of the left, middle and right window. See main/window/layout.ts. */
 const UPPER_COLUMNS = [4, 5, 6];
 
 /**
@@ -51,7 +51,7 @@ async function confirmReset() {
   if (!process.stdin.isTTY)
     throw new SetupError('--reset would delete all sales of the demo site; there is no terminal to ask, so use --reset --yes.');
   const prompt = createInterface({ input: process.stdin, output: process.stderr });
-  // Ctrl-C and Ctrl-D also mean no.
+  // Ctrl-C and Ctrl-D reject the promise, which counts as answering no.
   const answer = await prompt.question(`Forget all sales of the demo site in ${demoFolder()}? [y/N] `).catch(() => {
     log('');
     return '';
@@ -69,7 +69,7 @@ async function confirmReset() {
 function launch(id, column, site, display) {
   const { command, args } = electronCommand();
   const picture = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
-  // Separate process groups: Ctrl-C only reaches this script, which then shuts down the kiosks.
+  // Each kiosk gets its own process group, so that Ctrl-C only reaches this script, which then shuts down the kiosks.
   const child = spawn(
     command,
     ['--demo', `--window-column=${column}/${DEMO_KIOSKS.length}`, ...picture, ...args, String(id), '--site', site],
@@ -88,7 +88,7 @@ function launch(id, column, site, display) {
     /** @type {Promise<Exit>} */
     exited: new Promise((resolve) =>
       child.once('exit', (code, signal) => {
-        // Otherwise the old picture would still say "Selling".
+        // Delete the window's last screenshot, which would still say "Selling" although the kiosk has exited.
         rmSync(pictureFile(site, id), { force: true });
         resolve({ code, signal });
       }),
@@ -125,7 +125,8 @@ function filterRunning(kiosks) {
 }
 
 /**
- * Kiosks 1 to 3 have a column each. Any other kiosk overlays one of them, but not the window that started it.
+ * Chooses the screen column for a kiosk's window. Kiosks 1 to 3 have a column each. Any other kiosk is placed on top of one of them,
+ * but not on top of the window that started it.
  * @param {number} id
  * @param {Kiosk} requester
  * @param {Kiosk[]} kiosks
@@ -267,7 +268,7 @@ async function main() {
       },
       (error) => {
         kiosk.child.kill('SIGKILL');
-        // If one of the first three fails, the script ends with its error.
+        // Only log errors of kiosks that were opened later. If one of the first three fails, the script exits with its error.
         if (shutdown === null && kiosks.length > DEMO_KIOSKS.length) log(error.message);
       },
     );
@@ -299,7 +300,7 @@ async function main() {
       throw error;
     }
   }
-  // The list may grow meanwhile.
+  // Wait until all kiosks have exited, including any that are added to the list during this loop.
   for (const { exited } of kiosks) await exited;
   if (shutdown !== null) return shutdown;
   await display?.stop();

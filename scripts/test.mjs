@@ -47,7 +47,7 @@ async function runCheck(name, args) {
 }
 
 /**
- * A runner with a report file. If it crashes or runs nothing, it has failed.
+ * Runs a test runner and reads the counts from its report file. A runner that crashes or runs no tests counts as a failure.
  * @param {string[]} args
  * @param {string} file
  * @param {(report: any) => Counts} read
@@ -82,7 +82,7 @@ async function runWithRetry(runOn) {
   return mergeRetry(first, await runOn([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
 }
 
-/** Short nemesis runs. The runs of one group are concurrent, because they leave the processor mostly idle. */
+/** The arguments of the short nemesis runs, in groups. The runs of a group are concurrent, because they leave the processor mostly idle. */
 const NEMESIS_RUNS = [
   [['--runs', '2', '--seconds', '15', '--seed', '1']],
   [['--cuts', '5', '--most', '10', '--seed', '1']],

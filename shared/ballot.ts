@@ -5,17 +5,17 @@ import { KIOSK_ID_MAX } from './constants';
 export const kioskIdSchema = z.int().min(1).max(KIOSK_ID_MAX);
 export type KioskId = z.infer<typeof kioskIdSchema>;
 
-/** Random id of a data folder. A kiosk that lost its data becomes a new incarnation. */
+/** A random id that identifies a kiosk's data folder. A kiosk that has lost its data starts again with a new incarnation. */
 export const incarnationSchema = z.string().regex(/^[a-z0-9]{8,32}$/);
 export type Incarnation = z.infer<typeof incarnationSchema>;
 
-/** Position in the log, from 1. 0 means "before the log". */
+/** A position in the log, counted from 1. Slot 0 means "before the first entry". */
 export const slotSchema = z.int().min(0);
 export type Slot = number;
 
 /**
- * Identifies one attempt to become leader. Ballots are ordered by round, priority, kiosk and incarnation. Each kiosk campaigns only with its own id
- * and incarnation, so two kiosks or incarnations never share a ballot.
+ * Identifies one attempt to become leader. Ballots are ordered by round, priority, kiosk and incarnation. Each kiosk campaigns only with
+ * its own id and incarnation, so two kiosks or incarnations never share a ballot.
  */
 export const ballotSchema = z.strictObject({
   round: z.int().min(0),

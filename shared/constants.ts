@@ -10,18 +10,18 @@ export function isKioskId(value: unknown): value is number {
 /** The clerk of a demo site, and the initial cash in the drawer in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '1234', float: 10_000 };
 
-/** Ids of sites, events and categories. They are also used as file names. */
+/** The format of site, event and category ids. These ids are also used as file names. */
 export const NAME_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
 export const REQUEST_ID = /^[A-Za-z0-9._:-]{1,64}$/;
 
-/** The maximum number of bytes of JSON in one message between kiosks. Longer data are sent in pages. */
+/** The maximum number of bytes of JSON in one message between kiosks. Anything larger is split into pages. */
 export const PAGE_BYTES = 256 * 1024;
 
-/** Version of the protocol between kiosks. The handshake refuses others. */
+/** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
 export const PROTOCOL_VERSION = 1;
 
-/** The newest version of commands that this program supports. The log says which version may be proposed. */
+/** The newest command version that this program supports. The version that kiosks may actually use is recorded in the log. */
 export const COMMANDS_VERSION = 3;
 /** The command version that introduced reserves. */
 export const RESERVES_VERSION = 2;
@@ -35,7 +35,7 @@ export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;
 export const MAX_CAPACITY = 1_000_000;
 export const MAX_PRICE_CENTS = 10_000_000;
 
-/** The maximum number of tickets in a kiosk's reserve: of one event, and of all events together. */
+/** The maximum number of tickets in a kiosk's reserve: `MAX_KEEP` per event, and `MAX_RESERVE` across all events. */
 export const MAX_KEEP = 500;
 export const MAX_RESERVE = 999;
 
@@ -48,7 +48,7 @@ export const HOLDER_LENGTH_MAX = 80;
 
 export const CODE_LENGTH_MAX = 512;
 
-/** The permissions of clerks. A clerk with `clerks` is a manager, who can grant any permission. */
+/** The permissions that a clerk can have. A clerk with the `clerks` permission is a manager, and can grant any permission. */
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 

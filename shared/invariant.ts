@@ -1,4 +1,4 @@
-/** An internal error. Nobody may catch it and continue: the driver logs it and stops the kiosk. */
+/** Signals a bug. Code must never catch it and carry on; the driver logs it and stops the kiosk. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }

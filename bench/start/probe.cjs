@@ -1,4 +1,4 @@
-// Loaded into a measured window's process before its program. Reports on standard output when the page exists.
+// Preloaded into the measured Electron process. Runs a timing script in the page and writes the resulting time to standard output.
 const { readFileSync } = require('node:fs');
 const path = require('node:path');
 const { app, BrowserWindow } = require('electron');

@@ -1,5 +1,5 @@
-// Resolves with the time (ms since 1970) at which the kiosk's page showed that it sells. Then it sells a ticket at once, and only
-// resolves if that succeeds.
+// Resolves with the time (ms since 1970) at which the kiosk's page showed that it was ready to sell. To confirm that, the script
+// immediately sells tickets, and only resolves if the sale succeeds.
 new Promise((resolve) => {
   const find = (selector) => document.querySelector(selector);
   let step = 'wait';

@@ -11,7 +11,7 @@ export interface FrameShape {
   readonly reserved: number;
   readonly opcode: number;
   readonly masked: boolean;
-  /** The length in the header. In a valid frame it is that of the payload. */
+  /** The length to write into the header. In a valid frame it equals the length of the payload. */
   readonly length: number;
 }
 
@@ -30,7 +30,7 @@ export function frame(payload: Buffer, shape: Partial<FrameShape> = {}): Buffer 
   return Buffer.concat([head, mask, body]);
 }
 
-/** Decodes a server's frames, which are not masked, and returns the text ones. */
+/** Decodes a server's WebSocket frames, which are not masked, and passes the text frames to `onText`. */
 export class FrameReader {
   private rest: Buffer = Buffer.alloc(0);
 

@@ -8,7 +8,7 @@ export interface LinkOptions {
   readonly port: number;
   /** The certificate and key of the impersonated kiosk. */
   readonly bundle: Bundle;
-  /** The payload of its greeting. */
+  /** The payload of the greeting that the impersonated kiosk sends. */
   readonly hello: object;
 }
 
@@ -40,14 +40,14 @@ export class KioskLink {
           );
         });
         const onText = (text: string) => {
-          // engine.io: 0 open, 2 ping. socket.io inside of 4: 40 connected, 44 refused.
+          // Packet types: 0 is engine.io's "open" and 2 its "ping"; 40 is socket.io's "connected" and 44 its "refused".
           if (text.startsWith('0')) {
             if (sendHello) link.text(`40${JSON.stringify(hello)}`);
             else resolve();
           }
           if (text === '2') link.text('3');
           if (text.startsWith('40')) {
-            // Of two kiosks, the one with the lower id picks the connection to keep.
+            // Tell the kiosk to keep this connection. Of two kiosks, the one with the lower id makes that choice, and ours is lower.
             link.text('42["chosen"]');
             resolve();
           }

@@ -31,7 +31,7 @@ const COMMAND = {
 } as const;
 const NO_OP = { kind: 'no-op' } as const;
 
-/** A valid message of each type to start from. */
+/** One valid message of each type. The fuzzer makes malformed messages by mutating these. */
 export const SAMPLES: readonly Message[] = [
   { t: 'ping', round: 1, status: STATUS },
   { t: 'pong', round: 1, status: STATUS },

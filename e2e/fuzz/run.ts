@@ -11,14 +11,14 @@ import { ATTACKS } from './attacks';
 import { KioskLink, type LinkOptions } from './link';
 import { randomMalformed } from './messages';
 
-/** The attacker has the certificate of kiosk 1, which is not running. The others are the site. */
+/** The attacker uses the certificate of kiosk 1, which is not running. The other kiosks are the site's members. */
 const ROGUE_KIOSK = 1;
 export const MEMBERS = [2, 3, 4] as const;
-/** At most one in this many attacks makes a handshake, because those are slow for the sender too. */
+/** At most one in this many attacks opens a new connection, because TLS handshakes slow down the fuzzer too. */
 const ATTACKS_PER_HANDSHAKE = 100;
 const BATCH_SIZE = 500;
 const BASELINE_MS = 3_000;
-/** The time limit for a sale or a response. On a busy machine it is raised to `STALL_FACTOR` the slowest sale before the attacks. */
+/** The time limit for a sale or a response. It is raised to `STALL_FACTOR` times the slowest sale before the attacks, if that is more. */
 const STALL_MS = 5_000;
 const STALL_FACTOR = 3;
 const GROWTH_BYTES_MAX = 200 * 1024 * 1024;
@@ -84,7 +84,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   const after = await site.status(victim);
   if (after.pid !== pid || after.problem !== null)
     failures.push(`kiosk ${victim} is not well: process ${pid}, then ${after.pid}, ${after.problem}`);
-  // The attacker's previous link may still exist.
+  // Check only that no member is missing, because the attacker's last link may still be listed as well.
   const lostPeers = MEMBERS.filter((kiosk) => kiosk !== victim && !after.connected.includes(kiosk));
   if (lostPeers.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lostPeers.join(' ')}`);
   const memoryAfter = await readMemory(pid);
@@ -124,7 +124,7 @@ async function makeTarget(site: Site, kiosk: number): Promise<LinkOptions> {
   return { port: file.kiosks.find(({ id }) => id === kiosk)!.port, bundle: bundle.value, hello };
 }
 
-/** Sends an attack. Messages that a kiosk only ignores share one link. All others have their own connection. */
+/** Sends the attacks. Malformed messages, which a kiosk just ignores, share one link. Every other attack opens its own connection. */
 class Sender {
   sent = 0;
   handshakes = 0;
@@ -151,14 +151,14 @@ class Sender {
         continue;
       }
       const link = await this.ensureLink();
-      // An array or text in place of a message is also invalid.
+      // One time in ten, the socket.io event name is malformed too, not just the message.
       link.text(
         `42${JSON.stringify(this.random.chance(0.9) ? ['m', randomMalformed(this.random)] : [randomMalformed(this.random), randomMalformed(this.random)])}`,
       );
       this.count('a malformed message');
       await link.drained();
     }
-    // The response to a later request shows that the kiosk has read all of the batch, or nearly all.
+    // Time a status request. Its response shows that the kiosk has read all of the batch, or nearly all.
     const requestedAt = performance.now();
     await this.site.status(this.victim);
     this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - requestedAt);
@@ -177,7 +177,7 @@ class Sender {
     while (this.link === null || !this.link.isOpen) {
       this.handshakes += 1;
       this.link = await KioskLink.open(this.target).catch(() => null);
-      // The kiosk has refused too many connections from this address.
+      // Wait before retrying, because the kiosk limits the rate of TLS handshakes from one address.
       if (this.link === null) await sleep(200);
     }
     return this.link;
@@ -194,7 +194,7 @@ async function measureSales(site: Site, failures: string[], work: () => Promise<
       const startedAt = performance.now();
       const id = randomUUID();
       let response: Response;
-      // Repeat the request like a clerk. The total time counts.
+      // Retry after a transient failure, as a clerk would. The measured time includes all attempts.
       do response = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
       while (isTransient(response) && !isOver);
       times.push(performance.now() - startedAt);

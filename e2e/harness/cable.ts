@@ -4,8 +4,8 @@ import { Hosts } from './hosts';
 const HOST = 1;
 
 /**
- * The only connection between a kiosk on this machine and a private host for the other kiosks. The kiosk with the window stays here,
- * because Playwright could not reach it in another network namespace.
+ * A TCP relay that a test can cut. It is the only link between one kiosk on this machine and the other kiosks, which run in a network
+ * namespace. The kiosk with the window stays outside, because Playwright could not reach it in the namespace.
  */
 export class Cable {
   private readonly sockets = new Set<Socket>();
@@ -30,7 +30,7 @@ export class Cable {
     return new Cable(hosts, await hosts.openSocket<Server>(HOST, listen), port);
   }
 
-  /** The command prefix that runs a program at the other end. */
+  /** The command prefix that runs a program at the other end of the cable, in the network namespace. */
   get farEnd(): readonly string[] {
     return this.hosts.on(HOST);
   }

@@ -9,7 +9,7 @@ const FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');
 const ORIGIN = 'https://kiosk';
 
 type Listener = Parameters<Bridge['onUpdate']>[0];
-/** Globals that this file adds to both pages. Results travel as JSON, because Playwright's own serialization is slow. */
+/** Globals that this file adds to Electron's page and to Chromium's. Results travel as JSON, as Playwright's serialization is slow. */
 interface Globals {
   kiosk: Bridge;
   /** In Chromium's page: calls the bridge in Electron's page. */
@@ -20,13 +20,13 @@ interface Globals {
 
 let browser: Promise<Browser> | undefined;
 
-/** The page to test: Electron's own, or the same page in the Chromium of this project. */
+/** Returns the page to test: Electron's own or, if the Playwright project has launch options, the same page in a separate Chromium. */
 export async function pageOf(app: ElectronApplication, electron: Page): Promise<Page> {
-  // The demo runs outside of a test.
+  // The demo also calls this, but outside a test, where `test.info()` would throw.
   const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
   if (launchOptions === undefined) return electron;
-  // A window only becomes visible when something is drawn. If it is emptied before, it stays hidden.
-  // Repeat the whole call: V8 may collect the answer before it is sent.
+  // Wait until the window is visible. It is only shown after its first paint, so emptying it earlier would leave it hidden.
+  // The whole call is retried, because V8 may garbage-collect its result before Playwright receives it.
   await expect(async () => {
     const window = await app.browserWindow(electron);
     expect(await window.evaluate((it) => it.isVisible())).toBe(true);
@@ -35,13 +35,13 @@ export async function pageOf(app: ElectronApplication, electron: Page): Promise<
 }
 
 /**
- * Empties Electron's page but keeps its preload script. Through that, the real main process answers the page in Chromium. Two complete
- * pages would overwrite each other's cart.
+ * Shows the page in Chromium. Electron's page is emptied, because two live pages would overwrite each other's cart. Its preload script
+ * stays, and connects the page in Chromium to the real main process.
  */
 async function showInChromium(electron: Page, options: LaunchOptions): Promise<Page> {
   await electron.waitForURL((url) => [PAGE_URL, ASSISTANT_URL].includes(url.href));
   const address = electron.url();
-  // The preload script has run by then, but not the page's own scripts.
+  // Stop loading at the point where the preload script has run, but the page's own scripts have not.
   await electron.addInitScript(() => window.stop());
   await electron.reload({ waitUntil: 'commit' });
   browser ??= chromium.launch(options);
@@ -67,12 +67,12 @@ async function connect(electron: Page, page: Page): Promise<void> {
     const globals = globalThis as unknown as Globals;
     const listeners: Listener[] = [];
     globals.update = (route, result) => {
-      // As in Electron, an exception in a listener belongs to the page.
+      // Call each listener in its own microtask, so that an exception surfaces as an error of the page, as it does in Electron.
       for (const listener of listeners) queueMicrotask(() => listener(route, JSON.parse(result)));
     };
     globals.kiosk = { call: (...args) => globals.call(...args).then(JSON.parse), onUpdate: (listener) => void listeners.push(listener) };
   });
-  // As in Electron, it gets no updates while it is loading.
+  // Updates that arrive while Chromium's page is loading are dropped, as they are in Electron.
   await electron.exposeFunction('update', (...args: Parameters<Globals['update']>) =>
     page.evaluate(([route, result]) => (globalThis as unknown as Globals).update(route, result), args).catch(() => undefined),
   );

@@ -9,7 +9,7 @@ export function findClockLibrary(): string | null {
   return LIBRARIES.find((file) => existsSync(file)) ?? null;
 }
 
-/** The wall clock of one process, which can jump while it runs. Its monotonic clock is real. */
+/** A fake wall clock for one process, which a test can make jump at any time. The process's monotonic clock stays real. */
 export class Clock {
   private constructor(
     private readonly library: string,
@@ -27,14 +27,14 @@ export class Clock {
       LD_PRELOAD: this.library,
       FAKETIME_TIMESTAMP_FILE: this.file,
       FAKETIME_CACHE_DURATION: String(CACHE_S),
-      // A monotonic clock never goes back. If it did, the event loop would stop.
+      // Leave the monotonic clock alone: if it jumped back, the event loop would stall.
       FAKETIME_DONT_FAKE_MONOTONIC: '1',
     };
   }
 
   /** Sets the clock's offset from the real time. */
   async jump(seconds: number): Promise<void> {
-    // Write and rename, so that it is never read half-written.
+    // Write and rename, so that libfaketime never reads a half-written file.
     await writeFile(`${this.file}.new`, `${seconds < 0 ? '' : '+'}${seconds}s\n`);
     await rename(`${this.file}.new`, this.file);
   }

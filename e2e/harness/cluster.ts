@@ -12,10 +12,10 @@ import { launch } from './launch';
 import { ROOT, TestProcess } from './process';
 import { removeFolder, Site } from './site';
 
-/** Three windows may start at once on a busy machine with a cold disk cache. */
+/** The time limit for a window to start. It is long because three may start at once on a busy machine with a cold disk cache. */
 export const START_MS = 60_000;
 
-/** Waits as long as playwright.config.ts says, also in the demo, which runs without that file. */
+/** An `expect` with the same timeout as in playwright.config.ts. It is set here too, because the demo runs without that file. */
 export const expect = baseExpect.configure({ timeout: 60_000 });
 
 export interface Program {
@@ -69,7 +69,7 @@ export class Cluster extends Site {
     });
     const child = app.process();
     const electronPage = await app.firstWindow();
-    // Register it before waiting for the page, so that it is ended in any case.
+    // Register the window before waiting for its page, so that `remove` kills it even if the wait fails.
     this.windows.set(id, { id, app, page: electronPage, child });
     const page = await pageOf(app, electronPage);
     const kiosk = { id, app, page, child };
@@ -105,7 +105,7 @@ export class Cluster extends Site {
     this.windows.delete(id);
     const child = app.process();
     const ended = once(child, 'exit') as Promise<[number | null, string | null]>;
-    // There is no reply: the process is dead.
+    // This call may fail, because the process dies before it can reply.
     await app
       .evaluate(({ BrowserWindow }) =>
         BrowserWindow.getAllWindows()
@@ -190,7 +190,7 @@ export async function killApp(child: ChildProcess): Promise<void> {
   await ended;
 }
 
-/** A whole season, for pictures and for screens that scroll. */
+/** Arguments for `site create` that define a whole season of events, for screenshots and for screens that scroll. */
 export const SEASON = ['--from', seasonFile()];
 
 export const test = base.extend<{ cluster: Cluster; soloSite: Cluster; cups: PrivateCups; site: readonly string[] }>({
@@ -236,7 +236,7 @@ export function runInPage(app: ElectronApplication, script: string): Promise<unk
     .catch(() => null);
 }
 
-/** For tests that need Electron's own window or process. They can't run in another Chromium. */
+/** Returns the tag for a test that needs Electron's own window or process, and so can't run in a separate Chromium. */
 export function onlyInElectron(reason: string) {
   return { tag: '@electron', annotation: { type: 'only in Electron', description: reason } };
 }

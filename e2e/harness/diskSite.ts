@@ -56,7 +56,7 @@ export class DiskSite extends LiveSite {
     this.frozenKiosk = null;
   }
 
-  /** Mounts the folder again. The kiosk must not be running. */
+  /** Undoes `failDisk`, which may involve remounting the data folder. The kiosk must not be running. */
   async repairDisk(kiosk: number, failure: Failure): Promise<void> {
     await this.mounts!.run(DISKS[failure].repair, this.backingFolder(kiosk), this.data(kiosk));
   }
@@ -67,7 +67,7 @@ export class DiskSite extends LiveSite {
     await this.mounts!.run(CUT_POWER, this.backingFolder(kiosk), this.data(kiosk));
   }
 
-  /** Kills a kiosk, and deletes its data folder and the sales that this site has recorded. */
+  /** Kills a kiosk, deletes its data folder, and forgets all sales that were recorded for this site. */
   async forget(kiosk: number): Promise<void> {
     await this.end(kiosk);
     await rm(this.data(kiosk), { recursive: true, force: true });
@@ -88,7 +88,7 @@ export class DiskSite extends LiveSite {
     return async () => {
       for (const name of await readdir(this.data(kiosk))) await rm(path.join(this.data(kiosk), name), { recursive: true });
       await cp(copy, this.data(kiosk), { recursive: true });
-      // Otherwise the kiosk would notice that its data were rolled back.
+      // Restore the high-water mark too. Otherwise the kiosk would notice that its data was rolled back.
       await writeFile(highWaterMark, savedMark);
       this.sold.clear();
       for (const [id, tickets] of sold) this.sold.set(id, tickets);

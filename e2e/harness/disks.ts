@@ -8,14 +8,14 @@ interface DiskScripts {
   readonly repair: string;
 }
 
-/** Fills the tmpfs, so that everything that needs a new page fails. dd itself must end with that error. */
+/** Fills the tmpfs, so that every write that needs a new page fails. `!` inverts the status, because dd is meant to run out of space. */
 const FILL = '! dd if=/dev/zero of=$1/filler bs=4k 2>/dev/null';
-/** e2fsck -p exits with 1 if it has corrected errors. */
+/** Repairs the image's file system. Exit status 1 is accepted, because it means that e2fsck has corrected errors. */
 const CHECK = 'e2fsck -p $1/image >/dev/null || [ $? = 1 ]';
 /**
- * An ext4 image of 16 MiB on a tmpfs. A file first fills the image, so that its data blocks have pages and ext4's own journal has none.
- * Once the tmpfs is full, ext4 can't commit, and fdatasync fails with EIO. If data blocks failed first, it would be ENOSPC. commit=300
- * prevents commits without fdatasync, whose errors nobody would see.
+ * Creates and mounts a sparse ext4 image of 16 MiB on a tmpfs. A temporary file fills the image once, so that the tmpfs allocates pages for
+ * the data blocks but not for ext4's own journal. Once the tmpfs is full, ext4 can't commit, and fdatasync fails with EIO. (If data blocks
+ * failed first, the error would be ENOSPC.) commit=300 prevents background commits, whose errors nobody would see.
  */
 const MAKE_IMAGE = `
   mount -t tmpfs -o size=32M,mode=0700 none $1
@@ -25,7 +25,7 @@ const MAKE_IMAGE = `
   ! dd if=/dev/zero of=$2/room bs=64k 2>/dev/null
   sync -f $2; rm $2/room; sync -f $2`;
 
-/** Mounts a copy of the image that was made before the unmount could write anything to it. */
+/** Simulates a power cut: copies the image before the unmount can flush anything to it, and then mounts the copy. */
 export const CUT_POWER = 'cp --sparse=always $1/image $1/copy; umount $2; mv $1/copy $1/image; mount -o loop,commit=300 $1/image $2';
 
 export const DISKS: Readonly<Record<Failure, DiskScripts>> = {
@@ -42,7 +42,7 @@ export const DISKS: Readonly<Record<Failure, DiskScripts>> = {
   },
   EROFS: {
     make: MAKE_IMAGE,
-    // ext4 does the same after an error. An ordinary read-only remount is refused while files are open for writing.
+    // Abort the file system, as ext4 itself does after an error. A plain read-only remount is refused while files are open for writing.
     fail: 'mount -o remount,abort $2',
     repair: `umount $2; ${CHECK}; mount -o loop,commit=300 $1/image $2`,
   },

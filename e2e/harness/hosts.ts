@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { Namespace } from './namespace';
 import type { Command } from './process';
 
-/** The key of the switch among the hosts. No kiosk has this id. */
+/** The id under which the network switch is stored among the hosts. No kiosk has this id. */
 const SWITCH = 0;
 
 /**
@@ -86,7 +86,7 @@ export class Hosts {
     const [program = '', ...args] = [...this.on(id), process.execPath, '-e', script];
     const helper = spawn(program, args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
     const [, handle] = await once(helper, 'message');
-    // While the helper lives, it receives a part of the traffic.
+    // Kill the helper, because it shares the socket and would receive some of the traffic.
     helper.kill('SIGKILL');
     await once(helper, 'exit');
     return handle;

@@ -4,8 +4,8 @@ import { _electron, type ElectronApplication } from '@playwright/test';
 const CRASH_PATTERN = /Process failed to launch[\s\S]*signal=SIGSEGV/;
 
 /**
- * Starts a program's window, and tries again once if the runtime crashes at once. It uses no printer of this machine, only one that the
- * test sets in CUPS_SERVER. By default tickets are PDF files.
+ * Starts an Electron app, and retries once if the runtime crashes on launch. The app sees none of this machine's printers, only those of a
+ * CUPS_SERVER that the test sets. Without one, tickets are saved as PDF files.
  */
 export async function launch(overrides: NonNullable<Parameters<typeof _electron.launch>[0]>): Promise<ElectronApplication> {
   // On Linux, Chromium takes its language from LANGUAGE, not from --lang.

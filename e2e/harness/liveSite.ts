@@ -11,12 +11,12 @@ import { type LaunchOptions, Site, type SiteOptions } from './site';
 export const THREE = [1, 2, 3] as const;
 /** A short timeout keeps sales flowing while a kiosk is killed. A request that times out is recorded as unknown. */
 const SHORT_TIMEOUT_MS = 500;
-/** Long enough for a new kiosk to catch up on a busy machine. */
+/** The time limit for a membership change. It is long enough for a new kiosk to catch up on a busy machine. */
 const CHANGE_TIMEOUT_MS = 60_000;
 
 export type Role = 'leader' | 'follower';
 
-/** Returns `value`, unless it is a string: that is the reason why the test can't run on this machine, and the test is skipped. */
+/** Returns `value`. If it is a string, it is the reason why the test can't run on this machine, and the test is skipped instead. */
 export function orSkip<T>(context: TestContext, value: T | string): T {
   return typeof value === 'string' ? skipBecause(context, value) : value;
 }
@@ -114,7 +114,7 @@ export class LiveSite extends Site {
     }
   }
 
-  /** Sells at these kiosks while `work` runs, or until a kiosk has stopped or died. Returns the result of `work`. */
+  /** Sells at each of these kiosks while `work` runs, unless that kiosk stops or dies first. Returns the result of `work`. */
   async whileSelling<T>(kiosks: readonly number[], work: () => Promise<T>): Promise<T> {
     let isOver = false;
     const sellers = kiosks.map(async (kiosk) => {

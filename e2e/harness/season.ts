@@ -12,13 +12,13 @@ import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */
 const ARCHIVE_BATCH_SIZE = 1_000;
-/** A sale every five seconds. */
+/** The time between the timestamps of two generated sales. */
 const SALE_INTERVAL_MS = 5_000;
 const SEASON_START = Date.UTC(2026, 8, 1);
 
 /**
- * Writes the data folder of a single kiosk with this many slots, one sale each. It uses the real application and store, but without an
- * fsync for each slot, which would take most of a minute.
+ * Writes the data folder of a single kiosk whose log has this many slots, with one sale in each after the first. It uses the real state
+ * machine and store, but skips the fsync for each slot, which would take most of a minute in total.
  */
 export async function writeSeason(files: Site, kiosk: KioskId, slots: number): Promise<void> {
   const site = await loadSite(files.siteFile);

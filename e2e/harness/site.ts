@@ -26,7 +26,7 @@ export interface SiteOptions {
   readonly kiosks?: number;
   /** How many of them are members at the start. Default: 3, or all if there are fewer. */
   readonly members?: number;
-  /** Each as `id=capacity:price`, with the price in cents. Default: `match=100:1200`. */
+  /** The site's events, each as `id=capacity:price`, with the price in cents. Default: `match=100:1200`. */
   readonly events?: readonly string[];
   /** Arguments for `site create` that replace `events`, for example `--from FILE`. */
   readonly args?: readonly string[];
@@ -49,8 +49,8 @@ export interface ProgramResult {
 }
 
 /**
- * A site with a folder and ports of its own, whose kiosks run as real processes without windows. Live tests, specs, the nemesis, the fuzzer
- * and the benchmarks all start from it. `Cluster` adds windows, and `DiskSite` adds failing disks.
+ * A site with its own folder and ports, whose kiosks run as real processes without windows. Live tests, specs, the nemesis (fault
+ * injector), the fuzzer and the benchmarks all build on it. `Cluster` adds windows, and `DiskSite` adds failing disks.
  */
 export class Site {
   /** Returns the command prefix for a kiosk, for example to run it on another host. */
@@ -115,7 +115,7 @@ export class Site {
   /** Starts a kiosk's process, and does not wait for it. */
   launch(kiosk: number, { wrapper = [], env = {}, args = [] }: LaunchOptions = {}): TestProcess {
     const command = [...programCommand('kiosk', this.programs), ...this.kioskArgs(kiosk), '--headless', ...args];
-    // The working directory is not the checkout, as when a service or an icon starts the kiosk.
+    // Run the kiosk outside the checkout, as it would run when started by a service or a desktop icon.
     const child = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], {
       cwd: this.folder,
       env: { ...process.env, ...env },

@@ -2,7 +2,7 @@ import type { Socket } from 'node:dgram';
 import os from 'node:os';
 import { Hosts } from './hosts';
 
-/** One direction of a kiosk's link. Without options it is like a LAN. */
+/** The quality of one direction of a kiosk's link. With no options set, the link behaves like a LAN. */
 export interface LinkQuality {
   readonly delayMs?: number;
   /** The maximum random delay that is added to each packet. */
@@ -16,10 +16,10 @@ export interface LinkQuality {
 const BUFFER_MS = 1_000;
 const VXLAN_PORT = 4_789;
 const VXLAN_HEADER_BYTES = 8;
-/** The host of the relay. No kiosk has this id. */
+/** The id of the host on which this process relays the packets. No kiosk has this id. */
 const RELAY = 99;
 
-/** Opens a socket on another host and passes it to this process. */
+/** A script that opens the relay's socket on the relay host and passes it to this process. */
 const LISTEN = `
   const socket = require('node:dgram').createSocket('udp4');
   socket.bind(${VXLAN_PORT}, () => process.send('socket', socket));
@@ -41,7 +41,7 @@ export class SlowNetwork {
       this.queues.set(`from ${kiosk}`, new PacketQueue((packet) => this.forward(kiosk, packet)));
       this.queues.set(`to ${kiosk}`, new PacketQueue((packet) => this.socket.send(packet, VXLAN_PORT, hosts.address(kiosk))));
     }
-    // A busy machine must not slow the network down.
+    // Raise this process's priority, so that a busy machine adds no delay of its own to the relayed packets.
     os.setPriority(-15);
     socket.on('message', (packet, { address }) => this.queue('from', Number(address.split('.')[3])).enqueue(packet));
   }
@@ -56,13 +56,13 @@ export class SlowNetwork {
         const others = kiosks.filter((other) => other !== kiosk);
         for (const command of [
           `ip link add line type vxlan id 1 remote ${relay} dstport ${VXLAN_PORT} dev cable${kiosk}`,
-          // Packets have a realistic size, and checksums.
+          // Turn off segmentation offload and fill in checksums, so that packets look as they would on a real wire.
           `ip link set line address ${macAddress(kiosk)} gso_max_segs 1 up`,
           'iptables -t mangle -A POSTROUTING -o line -j CHECKSUM --checksum-fill',
           `ip addr add ${addressOf(kiosk)}/24 dev line`,
           // Static neighbours keep ARP requests off the slow links.
           ...others.map((other) => `ip neigh add ${addressOf(other)} lladdr ${macAddress(other)} dev line nud permanent`),
-          // Multicast would let the kiosks bypass the links.
+          // Accept direct traffic only from the relay. Otherwise multicast would let the kiosks bypass the slow links.
           `iptables -A INPUT -i cable${kiosk} ! -s ${relay} -j DROP`,
         ])
           await hosts.run(kiosk, command);
@@ -103,7 +103,7 @@ export class SlowNetwork {
     return this.queues.get(`${direction} ${kiosk}`)!;
   }
 
-  /** Forwards a packet by its destination MAC address. The last byte of that is the kiosk's id, and an odd first byte means all kiosks. */
+  /** Forwards a packet by its destination MAC address, whose last byte is the kiosk's id. An odd first byte means all kiosks. */
   private forward(from: number, packet: Buffer): void {
     const isBroadcast = packet[VXLAN_HEADER_BYTES]! % 2 === 1;
     const to = packet[VXLAN_HEADER_BYTES + 5];

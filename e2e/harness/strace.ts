@@ -8,18 +8,18 @@ import type { LaunchOptions } from './site';
 
 /** strace counts calls per thread, so the kiosk does all file work in one thread. */
 const ONE_DISK_THREAD = { UV_THREADPOOL_SIZE: '1' };
-/** Delay between the start of a prevented call and the kill, so that messages that don't wait for the call get out. */
+/** How long a call is held before the kiosk is killed at its entry, so that messages that don't wait for the call still get out. */
 const KILL_DELAY_US = 50_000;
-/** Much longer than it takes to notice the end of the call and to kill the process. */
+/** How long strace holds the kiosk at the exit of a call. That is much longer than it takes to notice this and kill the process. */
 const EXIT_DELAY_US = 20_000_000;
 /** System calls that make data durable, or rename and delete files. */
 const STEP_CALLS = ['fsync', 'fdatasync', 'pwrite64', 'rename', 'unlink'] as const;
-/** State of a connected socket in /proc/net. */
+/** The state code of a connected socket in /proc/net/tcp (for peers) and in /proc/net/unix (for clients). */
 const CONNECTED = { peers: '01', clients: '03' } as const;
 
 /**
- * A point at which a running kiosk is killed: at the start of a system call, which then does not happen, or at its end, before anything
- * follows. The call is about the journal, a link to a peer, or a client's socket.
+ * A point at which a running kiosk is killed: on entry to a system call, which then does not run, or on exit, before any further code runs.
+ * `on` says what the call operates on: the journal, a link to a peer, or a client's socket.
  */
 export interface CrashPoint {
   readonly calls: string;
@@ -27,7 +27,7 @@ export interface CrashPoint {
   readonly at: 'enter' | 'exit';
 }
 
-/** The n-th call of this name since the kiosk's start, and the kind of file. */
+/** One system call: the n-th of this name since the kiosk started. `file` is the file's name, with each number replaced by `#`. */
 export interface Step {
   readonly call: string;
   readonly n: number;
@@ -62,12 +62,12 @@ export function slowFile(file: string, ms: number, when = '1+'): LaunchOptions {
   return underStrace(['-qq', '-o', '/dev/null', '-P', file, '-e', `trace=${calls}`, '-e', inject]);
 }
 
-/** Returns launch options that record the kiosk's steps in a file. */
+/** Returns launch options that record the kiosk's `STEP_CALLS` in a file. */
 export function recorded(file: string): LaunchOptions {
   return underStrace(['-qq', '-y', '-o', file, '-e', `trace=${STEP_CALLS.join(',')}`]);
 }
 
-/** -D makes the kiosk our child process. --seccomp-bpf keeps all other calls fast. */
+/** Returns launch options that run the kiosk under strace. -D keeps it our direct child, and --seccomp-bpf keeps untraced calls fast. */
 function underStrace(args: readonly string[]): LaunchOptions {
   return { wrapper: ['strace', '-D', '-f', '--seccomp-bpf', ...args], env: ONE_DISK_THREAD };
 }
@@ -90,7 +90,7 @@ export async function readSteps(file: string): Promise<readonly Step[]> {
   return steps;
 }
 
-/** Kills a running kiosk at its n-th such call from now on. Resolves when it has ended. */
+/** Kills a running kiosk the n-th time from now that it makes this system call. Resolves when it has ended. */
 export async function killAtCall(victim: TestProcess, { call, n }: Pick<Step, 'call' | 'n'>): Promise<void> {
   await trace(victim, call, [], `signal=KILL:when=${n}`);
 }

@@ -24,7 +24,7 @@ export class UserManager {
 
   static async start(folder: string): Promise<UserManager> {
     await mkdir(folder, { mode: 0o700 });
-    // systemd requires /run/systemd/system, which only exists on a machine that it has booted.
+    // Fake /run/systemd/system: systemd requires this folder, which only exists on a machine that was booted with systemd.
     const script = `mount -t tmpfs tmpfs /run/systemd && mkdir /run/systemd/system && exec ${SYSTEMD} --user`;
     const env = { ...process.env, XDG_RUNTIME_DIR: folder, HOME: folder };
     const child = spawn('unshare', ['--mount', 'sh', '-c', script], { env, stdio: 'ignore' });

@@ -26,7 +26,7 @@ export async function executeOk(page: Page, request: Request): Promise<void> {
   expect(await execute(page, request)).toMatchObject({ ok: true });
 }
 
-/** The page uses these settings after its next reload. */
+/** Saves settings through the main process. The page uses them after its next reload. */
 export async function saveSettings(page: Page, settings: Partial<Settings>): Promise<void> {
   for (const [name, value] of Object.entries(settings)) await call(page, 'setSetting', { [name]: value });
 }

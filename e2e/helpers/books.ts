@@ -19,7 +19,7 @@ export interface LoggedSale {
   /** The refunded tickets, each as "event/number". */
   readonly refunded: Set<string>;
   voided: { readonly clerk: string; readonly approver: string | undefined; readonly reason: string | undefined } | null;
-  /** Total number of print claims of its tickets. */
+  /** How many times its tickets were claimed for printing, summed over all tickets. */
   claims: number;
 }
 

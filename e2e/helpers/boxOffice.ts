@@ -13,14 +13,14 @@ export interface Clerk {
   readonly pin: string;
 }
 
-/** A line of a cart: names as on the screen, and the price of one ticket in cents. */
+/** A line of a cart: `n` tickets of one category, which is named as on the screen. */
 export interface Line {
   readonly event: PricedEvent;
   readonly category: string;
   readonly n: number;
 }
 
-/** An event. Prices in cents, by the name of the category. */
+/** An event with its prices in cents, keyed by category name. */
 export interface PricedEvent {
   readonly id: string;
   readonly name: string;

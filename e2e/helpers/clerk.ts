@@ -67,7 +67,7 @@ export async function runInConsole(page: Page, line: string): Promise<string> {
 }
 
 export async function openMessages(page: Page) {
-  // It may open by itself at any moment, and would then cover the button.
+  // Dispatch the click directly, because the dialog may open by itself at any moment and would then cover the button.
   await page.locator('.notices-open').dispatchEvent('click');
   return page.getByRole('dialog', { name: 'Messages' });
 }
@@ -125,7 +125,7 @@ export async function openShift(page: Page, cents: number): Promise<number> {
   return Number(/Shift (\d+) open/.exec((await status.textContent()) ?? '')![1]);
 }
 
-/** Types at a human pace. The page takes faster input for a barcode scanner. */
+/** Options for typing at a human pace. The page would mistake faster input for a barcode scanner. */
 export const HUMAN_PACE = { delay: 50 };
 
 export async function typeAmount(page: Page, label: string, cents: number): Promise<void> {
@@ -133,7 +133,7 @@ export async function typeAmount(page: Page, label: string, cents: number): Prom
   await page.keyboard.type(String(cents), HUMAN_PACE);
 }
 
-/** Counts the drawer as one amount, and closes the shift, also with a difference. */
+/** Enters the drawer's contents as one amount and closes the shift, confirming any difference from the expected amount. */
 export async function countAndClose(page: Page, cents: number): Promise<void> {
   const dialog = page.getByRole('dialog');
   await typeAmount(page, 'Other amount', cents);
@@ -180,11 +180,11 @@ export async function addClerk(page: Page, name: string, pin: string, permission
 
 /** Resizes the window, and waits until the page is drawn at that size. */
 export async function resize(app: ElectronApplication, page: Page, width: number, height: number): Promise<void> {
-  // The viewport is null in Electron, where the window has the size.
+  // In Electron the page has no viewport, so the window itself is resized.
   if (page.viewportSize() !== null) await page.setViewportSize({ width, height });
   else await (await app.browserWindow(page)).evaluate((window, size) => window.setContentSize(size.width, size.height), { width, height });
   await page.waitForFunction((size) => innerWidth === size.width && innerHeight === size.height, { width, height });
-  // The chart follows a new size one frame later.
+  // Wait two frames, because the reports chart adapts to a new size one frame late.
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
 }
 

@@ -30,7 +30,7 @@ export class Keys {
     for (let stop = 0; stop < STOPS_MAX; stop += 1) {
       await this.page.keyboard.press('Tab');
       const focus = await this.page.evaluate(readFocus);
-      // At the end of the page, Tab starts again.
+      // Nothing has the focus while Tab wraps around from the end of the page to its start.
       if (focus === null) continue;
       // The page may still be scrolling.
       if (!focus.isVisible || focus.isCovered)

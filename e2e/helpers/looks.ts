@@ -17,7 +17,7 @@ export const SIZES = [
 /** The minimum size of a touch target, and the minimum gap between two, in pixels. */
 export const TARGET_SIZE_PX = 56;
 export const TARGET_GAP_PX = 8;
-/** Amounts that are read out to a customer. */
+/** Selects the amounts that a clerk reads out to a customer. They must meet a stricter contrast rule. */
 const AMOUNT_SELECTOR =
   '.till-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .details-amount, .row-amount';
 
@@ -70,8 +70,8 @@ export async function expectTidy(page: Page, name: string): Promise<void> {
  * @param selector the elements to check, if there are any; by default, the whole page
  */
 export async function expectAccessible(page: Page, name: string, rule?: string, selector?: string): Promise<void> {
-  // The builder is only used to load axe, because it copies every element that passes out of the page, which is slow. In legacy mode it
-  // opens no second page, which Electron does not allow.
+  // AxeBuilder only serves to load axe: its own analysis is slow, as it copies every passing element out of the page. Legacy mode
+  // keeps it from opening a second page, which Electron does not allow.
   if (!(await page.evaluate(() => 'axe' in window))) await new AxeBuilder({ page }).setLegacyMode().withRules('html-has-lang').analyze();
   const findings = await page.evaluate(
     async ([rule, selector]) => {
@@ -85,7 +85,7 @@ export async function expectAccessible(page: Page, name: string, rule?: string, 
   expect.soft(findings, name).toEqual([]);
 }
 
-/** Finds touch targets that are too small or too close to each other. Ignores what is below a dialog. Runs in the page. */
+/** Finds touch targets that are too small or too close, and cut-off text. Ignores anything behind a dialog. Runs in the page. */
 function findCrowding({ target, minGap }: { target: number; minGap: number }): string[] {
   const selector = 'button, select, input:not([type="radio"]):not([type="checkbox"]), label.segment, label.check, [role="spinbutton"]';
   const root = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
@@ -106,7 +106,7 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
     for (const other of boxes.slice(index + 1)) {
       const gapX = Math.max(box.left, other.box.left) - Math.min(box.right, other.box.right);
       const gapY = Math.max(box.top, other.box.top) - Math.min(box.bottom, other.box.bottom);
-      // Scrolling lists can be below their neighbours, so only compare elements in the same container.
+      // A list's items can scroll underneath neighbouring controls, so only compare elements in the same container.
       if (
         element.parentElement?.closest('section, nav, header, form, ul, ol, dialog') !==
         other.element.parentElement?.closest('section, nav, header, form, ul, ol, dialog')

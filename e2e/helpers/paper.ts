@@ -77,7 +77,7 @@ export async function readColours(pdf: string): Promise<readonly string[]> {
     maxBuffer: 2 ** 26,
   });
   const counts = new Map<string, number>();
-  // P6, width, height and depth, separated by white space; then three bytes per pixel.
+  // Skip the PPM header: "P6", width, height and depth, separated by white space. Three bytes per pixel follow.
   const header = /^P6\s+\d+\s+\d+\s+\d+\s/.exec(stdout.toString('latin1', 0, 40))![0].length;
   for (let at = header; at + 2 < stdout.length; at += 3) {
     const colour = stdout.toString('hex', at, at + 3);

@@ -23,13 +23,13 @@ export interface Evidence {
   readonly events: readonly EventSpec[];
 }
 
-/** A run with less activity than this proves nothing. */
+/** The minimum activity of a run. A run with less proves nothing. */
 export interface Minimums {
   readonly sold: number;
   readonly confirmedShows: number;
 }
 
-/** In a longer log, a repeated request may be refused as `expired`, which the model does not predict. */
+/** The longest log that can be checked. In a longer one, a retry may be refused as `expired`, which the model does not predict. */
 const MAX_SLOTS = 50_000;
 
 /**
@@ -78,7 +78,7 @@ export function check({ history, dumps, events }: Evidence, minimums: Minimums) 
   return { violations: findings.violations, shortfalls, figures };
 }
 
-/** Each client must do one thing at a time. The attempts are sorted by their start. */
+/** Checks that each client did only one thing at a time. `attempts` must be sorted by start time. */
 function checkRecording(attempts: readonly Attempt[], findings: Findings): void {
   const previous = new Map<string, Attempt>();
   for (const attempt of attempts) {

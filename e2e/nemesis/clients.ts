@@ -6,7 +6,7 @@ import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import { type Attempt, type CommandCall, isSettled } from './history';
 import type { Requester } from './requester';
 
-/** A small pool that is nearly sold out all the time, and one that never is. */
+/** Two events: a small one that is nearly sold out all the time, and a large one that never sells out. */
 export const SCARCE_EVENT = { event: 'match', category: 'adult', capacity: 40, priceCents: 1_200 };
 export const LARGE_EVENT = { event: 'final', category: 'adult', capacity: 500_000, priceCents: 0 };
 
@@ -28,7 +28,7 @@ interface SharedMemory {
   readonly calls: CommandCall[];
 }
 
-/** Runs clients at all kiosks until the signal is aborted. They buy, cancel, void, claim, repeat requests and read. */
+/** Runs clients at all kiosks until the signal is aborted. They buy, cancel, void, print, repeat requests and read. */
 export async function runClients(kiosks: readonly KioskId[], requester: Requester, random: Random, signal: AbortSignal): Promise<void> {
   const memory: SharedMemory = { sales: [], calls: [] };
   const clients = kiosks.flatMap((home) =>
@@ -69,7 +69,7 @@ class Client {
     if (random.chance(CANCEL_CHANCE)) await this.sendWithRetries({ op: 'cancel', requestId: this.newId(), target: call.requestId });
   }
 
-  /** Repeats a request here and elsewhere until its outcome is known or the client gives up. */
+  /** Sends a request to the home kiosk, and retries it at random kiosks until its outcome is known or the client gives up. */
   private async sendWithRetries(call: CommandCall): Promise<Attempt> {
     const { random } = this;
     let attempt = await this.ask(this.home, call);

@@ -5,10 +5,10 @@ import { mountMemory } from './sandbox';
 
 /** The size of the disk, which is enough for a whole run. */
 const SIZE = '48m';
-/** Writes large blocks until no more fit, then small ones. */
+/** The block sizes for filling the disk: large blocks are written until no more fit, then small ones. */
 const CHUNKS_BYTES = [1024 * 1024, 4096] as const;
 
-/** A small file system for one kiosk's data that can be filled up. It needs a sandbox. */
+/** A small file system that holds one kiosk's data and can be filled up. It can only be mounted inside the sandbox (see sandbox.ts). */
 export class SmallDisk {
   private constructor(
     readonly kiosk: KioskId,

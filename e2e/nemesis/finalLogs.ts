@@ -8,10 +8,10 @@ import { type TestSite, until } from './scenario';
 
 /** How long the site may take to agree and sell after the faults, including a restart of all kiosks. */
 const AGREE_MS = 90_000;
-/** How long a kiosk may take to fetch the history below a snapshot that it installed. */
+/** How long a kiosk may take to fetch the log entries that precede a snapshot it has installed. */
 const HISTORY_MS = 60_000;
 const POLL_MS = 150;
-/** All kiosks are running, so a busy machine may delay each response. */
+/** The time limit for a status response. It is generous, because no kiosk is paused by now and only a busy machine causes delays. */
 const STATUS_MS = 3_000;
 const BUY_MS = 5_000;
 

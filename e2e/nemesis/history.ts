@@ -74,7 +74,7 @@ export interface Isolation {
   readonly end: number;
 }
 
-/** A fault that was injected. Only people read these lines. */
+/** A fault that was injected. These lines are for people who read the history; the checkers ignore them. */
 export interface FaultNote {
   readonly type: 'fault';
   readonly what: string;
@@ -126,7 +126,7 @@ export function isCommand(attempt: Attempt): attempt is CommandAttempt {
   return attempt.call.op !== 'show';
 }
 
-/** Reports whether a kiosk's ledger decided a print claim or a cancel, so that the response need not be the log's. */
+/** Reports whether a kiosk decided a print claim or a cancel offline, in its local ledger. Such a response may differ from the log. */
 export function wasDecidedOffline({ outcome }: CommandAttempt): boolean {
   return outcome.kind === 'ok' ? 'offline' in outcome.answer : 'offline' in outcome;
 }

@@ -62,7 +62,7 @@ async function main(options: Options): Promise<void> {
 
 /** Starts this program again in its own namespaces, for one run with a time limit. */
 async function inSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<RunOptions, 'seed' | 'mode'>): Promise<RunResult> {
-  // Nothing has failed, but the run proves nothing.
+  // These modes need the sandbox to cut the network. Without it, skip the run: it passes, but lists the cuts as missing.
   if (!sandbox.ok && mode.kind !== 'random')
     return { seed, ok: true, report: '', missing: [`cuts of the network: ${sandbox.why}`], faults: {}, figures: null };
   await mkdir(folder, { recursive: true });

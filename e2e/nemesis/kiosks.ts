@@ -6,7 +6,7 @@ import type { Clock } from '../harness/clock';
 import { READY, type TestProcess } from '../harness/process';
 import type { Site } from '../harness/site';
 
-/** A start reads the journal and opens the socket. It needs no majority. */
+/** The time limit for a kiosk's start, which only reads the journal and opens the socket, and so needs no majority. */
 const START_TIMEOUT_MS = 90_000;
 const TAIL_CHARS = 2_000;
 

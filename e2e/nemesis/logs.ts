@@ -14,7 +14,7 @@ export type LogEntryView = Omit<api.LogEntryView, 'commands'> & { readonly comma
 
 export interface Dump {
   readonly kiosk: KioskId;
-  /** Counts the dumps of one kiosk, from 1. */
+  /** The number of this dump among those of the same kiosk, starting at 1. */
   readonly sequence: number;
   /** Whether the dump must contain the whole log. If not, a prefix of it is correct too. */
   readonly complete: boolean;

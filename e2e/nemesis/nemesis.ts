@@ -8,7 +8,7 @@ import { type Direction, describeFault, type Fault, type FaultKind, type Planned
 import { now, type Requester } from './requester';
 
 const DIRECTIONS: readonly Direction[] = ['in', 'out'];
-/** So slow that messages queue up, as on a bad radio link. Packets that wait longer than the latency are lost. */
+/** The tc settings for a link so slow that messages queue up, as on bad Wi-Fi. Packets that wait longer than `latency` are lost. */
 const SLOW_LINK = 'tbf rate 256kbit burst 4kb latency 400ms';
 
 /** These faults must not overlap: a kiosk with a full disk can't start, and one that is not running can't be paused. */

@@ -6,7 +6,7 @@ import type { Connections } from '../harness/connections';
 import { isSettled } from './history';
 import type { Requester } from './requester';
 
-/** With fewer members, two faults at once would stop the site. */
+/** The operator never shrinks the site below this size, because a smaller site loses its majority when a single kiosk fails. */
 const MIN_MEMBERS = 3;
 const TIMEOUT_MS = 3_000;
 const RETRY_MS = 150;

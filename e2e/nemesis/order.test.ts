@@ -66,7 +66,7 @@ describe('the order that real time allows', () => {
     const staleRead = read([[0, 0]], 50, 60, true);
     expect(misplacedReads([staleRead, read([[2, 2]], 70, 80)], writes)).toEqual([]);
     expect(misplacedReads([read([[2, 2]], 12, 15, true)], writes)).toMatchObject([{ kind: 'future-read' }]);
-    // Other reads do not have to agree with it.
+    // An unconfirmed read does not constrain later reads: they may see an older state.
     const earlyRead = read([[2, 2]], 22, 23, true);
     expect(misplacedReads([earlyRead, read([[1, 1]], 24, 25)], writes)).toEqual([]);
   });

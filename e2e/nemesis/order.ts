@@ -63,7 +63,7 @@ export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Wr
     firstUnseen.set(read, unseen);
   }
 
-  // Give each read the lowest possible position. `newest` is the furthest of the writes and reads that ended before it began.
+  // Give each read the lowest possible position. Of the operations that ended before it began, `newest` is the latest in the log.
   const positions = new Map<Write<T> | Read<T> | undefined, number>(writes.map((write) => [write, write.position]));
   const positionOf = (operation: Write<T> | Read<T> | undefined) => positions.get(operation) ?? 0;
   const byEnd = [...writes, ...reads].sort((a, b) => (a.end > b.end ? -1 : Number(a.end < b.end)));

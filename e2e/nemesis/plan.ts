@@ -11,7 +11,7 @@ export type Fault =
   | { readonly kind: 'kill'; readonly target: Target }
   /** kill -9 of all kiosks at once, like a power cut of the whole site. */
   | { readonly kind: 'blackout' }
-  /** SIGSTOP and SIGCONT, like sleep. */
+  /** SIGSTOP and later SIGCONT, as if the machine had gone to sleep. */
   | { readonly kind: 'pause'; readonly target: Target }
   /** The disk is full, which stops the kiosk. Then space is freed, and it is restarted. */
   | { readonly kind: 'full-disk' }
@@ -53,7 +53,7 @@ const GAP_MS = [250, 1_000] as const;
 const GAP_BETWEEN_CHANGES_MS = [700, 2_500] as const;
 const LEADER_CHANCE = 0.4;
 const HOUR_S = 3_600;
-/** Certificates are valid from one day before the site was made. */
+/** How far a clock may jump back. It is less than a day, because certificates are valid from one day before the site was created. */
 const CLOCK_BACK_MAX_S = 20 * HOUR_S;
 const CLOCK_AHEAD_MAX_S = 2 * 365 * 24 * HOUR_S;
 
@@ -106,8 +106,8 @@ function pickTarget(random: Random, kiosks: readonly KioskId[]): Target {
 }
 
 /**
- * Draws the faults of a run. Faults of processes, faults of connections, and membership changes happen in parallel, each kind one after
- * another. The same seed on the same machine gives the same plan.
+ * Picks the faults of a run at random. Process faults, network faults and membership changes form three sequences, which run in parallel.
+ * The same seed on the same machine gives the same plan.
  */
 export function drawPlan(
   random: Random,

@@ -43,7 +43,7 @@ export class Replay {
     try {
       const result = this.model.execute(command, position, actual);
       if (!result.duplicate) this.executed.push({ command, position, result });
-      // The model checks these two itself, and predicts only that they succeed.
+      // The model validates `lend` and `settle` itself, and predicts only that they succeed, not their full results.
       const isPredicted = command.op !== 'lend' && command.op !== 'settle';
       const expected = isPredicted ? loggedCommand(command, { op: command.op, ...result } as CommandResult).result : result;
       if (!matches(logged.result, { duplicate: undefined, sale: undefined, ...expected }))
@@ -60,7 +60,7 @@ export class Replay {
   }
 }
 
-/** Returns the command that a kiosk makes of a client's call. */
+/** Returns the command that a kiosk builds from a client's call. */
 export function toCommand(call: CommandCall, kiosk: KioskId): Command {
   const common = { kiosk, clerk: 'operator', issued: 0, at: 0 };
   if (call.op !== 'change') return { ...call, ...common } as Command;
@@ -89,7 +89,7 @@ export function findSentCommand(logged: LoggedCommand, attempts: readonly Comman
       logged,
       ...matchingAttempts,
     );
-  // The leader decides the outcome of a membership change. `checkMembership` checks it.
+  // The model takes the outcome of a membership change from the log, because the leader decides it. `checkMembership` checks it.
   return {
     ...toCommand(matchingAttempts[0].call, kiosk),
     requestId,

@@ -9,7 +9,7 @@ import { type Replay, toCommand } from './replay';
 
 export type AttemptsById = ReadonlyMap<RequestId, readonly CommandAttempt[]>;
 
-/** More than the number of commands in any slot. */
+/** The factor by which `toNumber` multiplies a slot. It exceeds the number of commands in any slot. */
 const SLOT_SIZE = 10_000;
 
 /** Turns a position in the log into one number that sorts in the same order. */

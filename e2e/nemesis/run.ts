@@ -38,7 +38,7 @@ const SECOND_MS = 1_000;
 const MIN_SOLD_PER_S = 3;
 const MIN_SHOWS_PER_S = 1;
 const MIN_FAULTS_PER_S = 0.3;
-/** A slow machine repeats the planned faults until it has reached these numbers, in at most this many rounds. */
+/** The planned faults are repeated, for at most this many rounds, until the minimums above are reached. Slow machines need this. */
 const ROUNDS_MAX = 8;
 
 export type RunMode =

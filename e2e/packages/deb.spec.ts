@@ -11,12 +11,12 @@ import { asRoot, CLEAN_ROOT, toHostPath, withUsers } from './root';
 import { TemporaryUser, whyNoUser } from './user';
 
 const SITE = 'deb-test';
-/** The package is only installed on this machine in CI. Otherwise it goes into a separate Debian. */
+/** Why these tests are skipped, or null. They install the package, so they need CI or a separate Debian system in QK_ROOT. */
 const SKIP_REASON =
   process.env.CI === 'true' || CLEAN_ROOT !== null
     ? (whyNoUser() ?? (existsSync('/usr/bin/dpkg-deb') ? null : 'the deb is installed on Debian only'))
     : 'the deb is installed on this machine with CI=true only, or into a debootstrap root with QK_ROOT=<folder>';
-/** Three windows may start at once on a busy machine. */
+/** The time limit for a kiosk to start. It is long because three windows may start at once on a busy machine. */
 const READY_MS = 90_000;
 const COMMAND_MS = 60_000;
 
@@ -94,13 +94,13 @@ class Installation {
   async client(id: number, ...command: readonly string[]): Promise<Response> {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
     const args = [String(id), '--site', path.join(this.folder, 'site.json'), '--data', data, '--json'];
-    // Reads have no time limit of their own.
+    // `show` is a read, and takes no --timeout option.
     const timeoutArgs = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_MS)];
     const deadline = Date.now() + COMMAND_MS;
     for (;;) {
       const stdout = await runProgram('client', ...args, ...command, ...timeoutArgs).catch(({ stdout }: { stdout: string }) => stdout);
       const response = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Response;
-      // It certainly had no effect, so repeat it: on a busy machine the majority may be missing for a moment.
+      // A busy machine may briefly lose the majority. Such a request has certainly had no effect, so it is safe to repeat.
       const shouldRetry = response.reason === 'no_majority' || response.confirmed === false;
       if (!shouldRetry || Date.now() > deadline) return response;
     }
@@ -159,7 +159,7 @@ test("a site's installer only has public files; each kiosk's provisioning file i
   expect([...codes.keys()]).toEqual([1, 2, 3]);
   for (const file of ['codes.txt', ...[1, 2, 3].map((id) => `provisioning/${SITE}-kiosk-${id}.provision`)])
     expect((await stat(path.join(release, file))).mode & 0o777, file).toBe(0o600);
-  // None of the site's secrets may be in the packages. Each is searched by one of its lines.
+  // None of the site's private keys may be in the packages. Search for one line of each key.
   const secrets = ['authority/ca.key', 'authority/tickets.key', ...[1, 2, 3].map((id) => `certificates/kiosk-${id}/kiosk.key`)];
   for (const secret of secrets) {
     const [, line] = (await readFile(path.join(site.folder, secret), 'utf8')).split('\n');
@@ -170,7 +170,7 @@ test("a site's installer only has public files; each kiosk's provisioning file i
 
 test('three installed kiosks of a normal user start, sell, lose one, and add a fourth', async () => {
   const [deb] = (await readdir(release)).filter((name) => name.endsWith('.deb'));
-  // In a folder that apt's own user can read.
+  // Copy the package to a folder that apt's unprivileged user can read.
   const debCopy = path.join(site.user.home, deb!);
   await copyFile(path.join(release, deb!), debCopy);
   await chmod(site.user.home, 0o755);
@@ -194,7 +194,7 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   await site.kill(3);
   expect(await site.client(1, 'buy', '4')).toMatchObject({ ok: true, remaining: 92 });
 
-  // The package does not know this kiosk. Its provisioning file has the newer site file.
+  // Add a kiosk that is not in the package's site file. Its provisioning file carries the newer site file.
   await site.site('add', '--kiosk', '4', '--host', site.hosts.address(4), '--port', '7404');
   const sticks = path.join(site.folder, 'sticks');
   const provisionOutput = await site.site('provision', '--kiosk', '4', '--to', sticks);
@@ -227,7 +227,7 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
     .poll(() => readFile(log, 'utf8').catch(() => ''), { timeout: COMMAND_MS })
     .toContain('the certificate of kiosk 1 was renewed');
 
-  // The lost kiosk starts again from the menu, without arguments.
+  // Start the killed kiosk again without arguments, as the desktop menu would.
   await site.start(3);
   expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 89 });
   const responses = await Promise.all([1, 2, 3, 4].map((id) => site.client(id, 'show')));

@@ -8,7 +8,7 @@ import { eventTile, sellAndDismiss } from '../helpers/clerk';
 import { BUILD_MS, dist, findRelease, RELEASE, TestedCopy, UNPACKED } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 
-/** All fuses as they ship. If Electron adds one, decide about it here and in electron-builder.yml. */
+/** The state of each Electron fuse in the shipped app. If Electron adds a fuse, set it here and in electron-builder.yml. */
 const FUSES: Readonly<Record<keyof typeof FuseV1Options, boolean>> = {
   RunAsNode: false,
   EnableCookieEncryption: false,
@@ -19,7 +19,7 @@ const FUSES: Readonly<Record<keyof typeof FuseV1Options, boolean>> = {
   LoadBrowserProcessSpecificV8Snapshot: false,
   GrantFileProtocolExtraPrivileges: false,
 };
-/** Each fuse is one byte of the executable. */
+/** The value of an enabled fuse. Each fuse is one byte of the executable. */
 const FUSE_ON = '1'.charCodeAt(0);
 const ICON_SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
 
@@ -29,7 +29,7 @@ test.skip(process.platform !== 'linux', 'the packages of this system are tested 
 let copy: TestedCopy;
 test.beforeAll(async () => {
   test.setTimeout(BUILD_MS);
-  // Packages of an earlier version may be next to the new ones.
+  // Delete old packages first, because those of an earlier version would otherwise stay next to the new ones.
   for (const name of await readdir(RELEASE).catch(() => [])) if (/\.(deb|tar\.gz)$/.test(name)) await rm(path.join(RELEASE, name));
   const buildOutput = await dist('dir', 'tar.gz', 'deb');
   expect(buildOutput).toContain('The packages are in');
@@ -82,7 +82,7 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
   for (const file of ['/usr/share/man/man1/quorum-kiosk.1.gz', '/usr/share/doc/quorum-kiosk/copyright'])
     expect(mode(file), file).toEqual(['-rw-r--r--', 'root/root']);
   const copyright = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/doc/quorum-kiosk/copyright', deb);
-  // Code of the main process, of the page, and of a dependency.
+  // The licence lists must cover a library of the main process, one of the page, and an indirect dependency.
   for (const library of ['socket.io', 'react-dom', 'engine.io-parser']) {
     expect(licences).toMatch(new RegExp(`^## ${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
     expect(copyright).toMatch(new RegExp(`^ {2}${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
@@ -122,7 +122,7 @@ test("three packaged kiosks of a normal user sell in Chromium's sandbox, and con
     expect(main).toBeDefined();
     expect(running.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
     const renderers = ofType('renderer');
-    // The clerk's page, and possibly the hidden window that renders tickets.
+    // One renderer is the clerk's page. There may be a second, for the hidden window that renders tickets.
     expect(renderers.length).toBeGreaterThanOrEqual(1);
     for (const renderer of renderers) {
       expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });

@@ -26,7 +26,7 @@ export async function findRelease(pattern: RegExp, names: readonly string[]): Pr
   return path.join(RELEASE, matches[0]!);
 }
 
-/** A copy of the packaged app for other users, with the one fuse changed that lets a test control it. The rest is what ships. */
+/** A copy of the packaged app that other users can run. It differs from what ships in one fuse, which lets a test control it. */
 export class TestedCopy {
   private constructor(readonly folder: string) {}
 

@@ -4,7 +4,7 @@
  */
 export const CLEAN_ROOT: string | null = process.env.QK_ROOT || null;
 
-/** Uses pivot_root, because Chromium's sandbox needs user namespaces, which don't work after chroot. */
+/** A script that runs a command in `CLEAN_ROOT`. It uses pivot_root, as chroot breaks the user namespaces of Chromium's sandbox. */
 const ENTER = `set -e
 root=$1; shared=$2; shift 2
 mount --rbind "$root" "$root"
@@ -35,7 +35,7 @@ export function withUsers(command: readonly string[]): readonly string[] {
   return enterRoot(`${USERS} ${NAME_SERVERS}`, command);
 }
 
-/** Translates a path in that system to the path on this machine. */
+/** Translates a path in the system where the package is installed to the path on this machine. */
 export function toHostPath(file: string): string {
   return CLEAN_ROOT === null ? file : `${CLEAN_ROOT}${file}`;
 }

@@ -85,7 +85,7 @@ export interface ProcessInfo {
   readonly pid: number;
   readonly uid: number;
   readonly command: readonly string[];
-  /** 2 if system calls are filtered. */
+  /** The seccomp mode, which is 2 if system calls are filtered. */
   readonly seccomp: number;
   readonly noNewPrivileges: boolean;
   readonly userNamespace: string;

@@ -32,7 +32,7 @@ it('npm start, npm test and npm run dist start in cmd.exe', async () => {
     const result = await npm('run', script, '--', '--help').exited;
     expect(result).toEqual({ status: 0, output: expect.stringMatching(new RegExp(`^npm (run )?${script} `, 'm')) });
   }
-  // The workflow depends on the exit status.
+  // The exit status must get through cmd.exe, because the CI workflow depends on it.
   expect(await npm('test', '--', 'fast').exited).toEqual({ status: 2, output: expect.stringContaining('there is no runner "fast"') });
 });
 
@@ -77,7 +77,8 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   await kill(2);
   await expectSale(3, [4, 5]);
 
-  // Neither kiosk 2 nor the copy knows of the last sale. As on another machine, nothing outside the folder shows that the copy is old.
+  // Restore kiosk 3 from the copy, which, like kiosk 2, lacks the last sale. Also delete the state outside the data folder, so that, as on
+  // another machine, nothing there reveals that the copy is old.
   await Promise.all([kill(1), kill(3)]);
   await rm(data(3), { recursive: true });
   await cp(copy, data(3), { recursive: true, preserveTimestamps: true });

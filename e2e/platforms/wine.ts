@@ -32,7 +32,7 @@ export class Wine {
   /** A folder for the test's files. Its name has a space, like many paths on Windows. */
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'qk-wine test-'));
   private readonly exits: Promise<unknown>[] = [];
-  /** Nothing else is inherited: the variables that npm has set describe the Linux installation. */
+  /** The whole environment of a Windows program. Only PATH is inherited, because npm's variables describe the Linux installation. */
   private readonly env = {
     PATH: process.env.PATH,
     HOME: this.folder,

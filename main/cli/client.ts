@@ -10,7 +10,7 @@ import { dataOption, type PathOptions, parseKioskId, siteOption } from './option
 
 /** The exit status after an internal error. It must differ from 1, which says that a request was refused and had no effect. */
 const FATAL_STATUS = 70;
-/** The prompt stops reading while this many lines wait for their responses. */
+/** The prompt stops reading input while this many commands are waiting for a response. */
 const IN_FLIGHT_MAX = 1_000;
 
 interface Options extends PathOptions {
@@ -28,9 +28,9 @@ export function define(command: Command, installedSite?: string): void {
     .addOption(siteOption(installedSite))
     .addOption(dataOption())
     .option('--json', 'print each answer as one line of JSON')
-    // The other options belong to the clerk's command, as in `buy 2 --id a1`.
+    // Let unknown options through, because they belong to the command that is sent to the kiosk, as in `buy 2 --id a1`.
     .allowUnknownOption()
-    // Standard output carries only responses.
+    // Print the help to standard error, because standard output is reserved for responses.
     .configureOutput({ writeOut: (text) => process.stderr.write(text) })
     .addHelpText('after', `\nExit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`)
     .action(async (id: string, words: readonly string[], options: Options) => {
@@ -65,7 +65,7 @@ async function runClient(kiosk: KioskId, line: string | null, options: Options):
   return client.exitStatus;
 }
 
-/** With `--data`, the client needs no site file. */
+/** Returns the kiosk's data folder: the one given with `--data`, which needs no site file, or else the default for the kiosk's site. */
 async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<DataFolder> {
   if (options.data !== undefined) return { ok: true, data: options.data };
   const location = await locateKiosk(kiosk, options);
@@ -78,7 +78,7 @@ function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string
   return `${ownCommand('kiosk')} ${kiosk}${site === undefined ? '' : ` --site ${site}`}${data === undefined ? '' : ` --data ${data}`}`;
 }
 
-/** Reads commands from standard input until it ends. Resolves when all have their responses. */
+/** Reads commands from standard input until it ends. Resolves when every command has received its response. */
 async function prompt(client: Client, kiosk: number): Promise<void> {
   const interactive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: interactive, prompt: `kiosk ${kiosk}> ` });

@@ -1,6 +1,6 @@
 import { OPERATOR_COMMANDS, runCli } from './program';
 
-/** The entry of out/main/cli.js, which runs on plain Node. `npm run site -- check x` is `node out/main/cli.js site check x`. */
+/** The entry point of out/main/cli.js, which runs on plain Node. `npm run site -- check x` runs `node out/main/cli.js site check x`. */
 
 const kiosk = { summary: 'run a kiosk without a window', load: () => import('./kiosk') };
 

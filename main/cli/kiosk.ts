@@ -7,7 +7,7 @@ import { FAILURE_STATUS, print, printError } from './command';
 import { addKioskOptions, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
 import { parseKioskId } from './options';
 
-/** Defines `kiosk`. It always runs without a window: unless `--headless` is given, `npm run kiosk` starts Electron instead. */
+/** Defines the `kiosk` subcommand, which has no window. `npm run kiosk` only runs it with `--headless`, and otherwise starts Electron. */
 export function define(command: Command): void {
   addKioskOptions(command)
     .description(

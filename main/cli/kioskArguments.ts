@@ -9,7 +9,7 @@ import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } fro
 export interface KioskArguments {
   readonly kiosk: KioskId;
   readonly sitePath: string;
-  /** Null for the default data folder. */
+  /** The kiosk's data folder, or null to use the default. */
   readonly dataPath: string | null;
   /** Whether to put the data in quarantine and join the site as a new kiosk. */
   readonly rejoin: boolean;
@@ -22,7 +22,7 @@ export type KioskArgumentsResult =
   | {
       readonly ok: false;
       readonly message: string;
-      /** The other arguments, if only the kiosk id is missing: an installed kiosk knows its own. */
+      /** The remaining arguments if only the kiosk id is missing, else null. An installed kiosk can use them, since it knows its id. */
       readonly unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'> | null;
     };
 

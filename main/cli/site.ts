@@ -74,7 +74,7 @@ export function define(site: Command): void {
         'Keep the folder "authority" to yourself: whoever has its key can make a kiosk of this site.',
     )
     .helpCommand(true)
-    // Without a command, `site` shows its help and succeeds. The subcommands must be defined first, or they inherit this setting.
+    // Without a subcommand, `site` shows its help and succeeds. This setting comes after the subcommands, so that they don't inherit it.
     .allowExcessArguments()
     .action(() => {
       if (site.args.length > 0) throw new UsageError(`there is no command "${site.args[0]}"`);

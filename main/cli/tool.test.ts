@@ -53,7 +53,7 @@ describe("the operator's programs of an installed kiosk", () => {
     await writeFile(code, 'x');
     expect(await run('verify', 'QK2NONSENSE')).toMatchObject({ status: 1, text: expect.stringContaining('NOT VALID') });
     expect(await run('verify', 'QK2NONSENSE', '--site', code)).toMatchObject({ status: 2, text: expect.stringContaining(code) });
-    // No kiosk has run there yet.
+    // No kiosk has run at the installed site yet, so the client exits with status 3 (kiosk not running).
     expect(await run('client', '1', 'status')).toMatchObject({ status: 3 });
     expect(await run('site', 'check', path.join(home, 'arena'))).toMatchObject({ status: 0 });
   });

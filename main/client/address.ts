@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { writeDurably } from '../storage/files';
 
-/** Longest path of a local socket. The system silently truncates longer ones. */
+/** The maximum length of a local socket's path. The operating system silently truncates longer paths. */
 const PATH_BYTES_MAX = 100;
 const PRIVATE_FOLDER_MODE = 0o700;
 const GROUP_AND_OTHERS_MODE = 0o077;
@@ -22,7 +22,7 @@ function fitsSocketPath(file: string): boolean {
 }
 
 /**
- * The path of the socket for local clients. If it is outside the data folder, `<data>/endpoint` names it.
+ * Returns the path for the local clients' socket. If that path is outside the data folder, it is recorded in `<data>/endpoint`.
  * @throws Error with a message for the operator if there is no private folder with a short path
  */
 export async function endpointAddress(data: string): Promise<string> {
@@ -53,7 +53,7 @@ export async function findEndpoint(data: string): Promise<string> {
   return fitsSocketPath(socketPath) ? socketPath : (await readFile(path.join(data, ADDRESS_FILE), 'utf8')).trim();
 }
 
-/** Windows ignores case in paths, so the name must not depend on it. */
+/** Returns the Windows named pipe for a data folder. The path is lowercased first, because Windows ignores case in paths. */
 function pipeName(data: string): string {
   return `\\\\.\\pipe\\quorum-kiosk-client-${hashFolder(path.resolve(data).toLowerCase())}`;
 }

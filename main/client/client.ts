@@ -81,7 +81,7 @@ export class Client {
     if (openResult?.ok) openResult.connection.close();
   }
 
-  /** Parses a line. Amounts need the kiosk's currency; once it is being fetched, later lines wait too, to preserve their order. */
+  /** Parses a line, fetching the kiosk's currency if the line has an amount. Later lines also wait for that fetch, to stay in order. */
   private async parse(text: string): Promise<ParsedLine | null> {
     try {
       return parseLine(text, this.currency === null ? null : await this.currency);

@@ -9,7 +9,7 @@ import { withTimeout } from '../timeout';
 import type { EndpointReply } from './protocol';
 import { LineReader } from './protocol';
 
-/** The longest response, in bytes. `show` with 10,000 full entries stays far below it. */
+/** The maximum size of a response, in bytes. Even `show` with 10,000 full log entries stays far below this limit. */
 const REPLY_LINE_MAX = 256 * 1024 * 1024;
 /** How long the client waits for a response beyond the request's own timeout. */
 const GRACE_MS = 3_000;
@@ -71,14 +71,14 @@ export class Connection {
     return response;
   }
 
-  /** Closes at once. A kiosk that hangs would never close its side, and the open socket would keep this program from ending. */
+  /** Closes the connection immediately. A hung kiosk would never close its side, and the open socket would keep this process alive. */
   close(): void {
     this.socket.destroy();
   }
 
   private onLine(line: string): void {
     const reply = tryParseJson(line) as EndpointReply | undefined;
-    // Invalid JSON means that this is not a kiosk, or that it died in the middle of the line.
+    // Invalid JSON means that the other end is not a kiosk, or that the kiosk died in the middle of the line.
     if (reply === undefined) this.socket.destroy();
     else if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
     else {
@@ -106,7 +106,7 @@ function responseTimeoutMs(request: Request): number {
   return (request.timeoutMs ?? defaultMs) + GRACE_MS;
 }
 
-/** Returns the response to a request whose connection was lost. For `exit` and `stop`, that is the expected outcome. */
+/** Returns the response to a request whose connection was lost. For `exit` and `stop`, losing the connection means success. */
 function responseOnClose(request: Request): Response {
   if (request.op === 'exit' || request.op === 'stop') return { ok: true, op: request.op };
   return missingResponse(request, 'the kiosk ended before it answered');

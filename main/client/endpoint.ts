@@ -9,7 +9,7 @@ import { tryParseJson } from '../json';
 import { endpointAddress } from './address';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX } from './protocol';
 
-/** Only the owner can use the socket. Until this mode is set, its private folder protects it. */
+/** The socket's file mode, which lets only the owner use it. Until the mode is set, the socket is protected by its private folder. */
 const SOCKET_MODE = 0o600;
 /** The maximum number of requests in flight per client. At this limit its socket is paused. */
 const IN_FLIGHT_MAX = 1_024;
@@ -18,13 +18,13 @@ const CLOSE_TIMEOUT_MS = 1_000;
 
 export interface Endpoint {
   readonly address: string;
-  /** Accepts no more requests. Resolves when those in flight have their responses and all clients have disconnected. */
+  /** Stops accepting requests. Resolves when the requests in flight have been answered and all clients have disconnected. */
   close(): Promise<void>;
 }
 
 /**
- * The socket for local clients: JSON lines, for its owner only. A socket file that a killed process left is replaced; the lock on the
- * journal makes sure that no other process is running.
+ * Opens the socket for local clients, which carries JSON lines and is accessible only to its owner. A socket file left by a killed process
+ * is replaced. That is safe, because the lock on the journal ensures that no other process is using this data folder.
  * @throws Error with a message for the operator if the socket can't be opened
  */
 export async function startEndpoint(data: string, service: KioskService): Promise<Endpoint> {
@@ -35,7 +35,7 @@ export async function startEndpoint(data: string, service: KioskService): Promis
     clients.add(client);
     socket.once('close', () => clients.delete(client));
   });
-  // A connection that can't be accepted must not end the kiosk.
+  // Ignore server errors: failing to accept a connection must not crash the kiosk.
   server.on('error', () => undefined);
   try {
     if (process.platform !== 'win32') await rm(address, { force: true });
@@ -92,7 +92,8 @@ class ClientLink {
   }
 
   /**
-   * The service returns refusals as values. If it throws, the kiosk has an internal error: this is not caught, so that the process ends.
+   * Handles one request line. The service returns refusals as values, so an exception means an internal error in the kiosk.
+   * Exceptions are deliberately not caught, so that the process exits.
    */
   private async handle(line: string): Promise<void> {
     if (line.trim() === '' || this.finishing) return;

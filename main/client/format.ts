@@ -4,7 +4,7 @@ import { findDefinition, findLoggedDefinition } from '../../shared/commands';
 import { show } from '../../shared/commands/show';
 import { reserveLine } from '../../shared/i18n/reserveText';
 
-/** Width of the column with `founding` or `kiosk 12`. */
+/** The width of the log column that shows an entry's origin, such as `founding` or `kiosk 12`. */
 const ORIGIN_WIDTH = 8;
 
 /** Formats a response as text without a final newline. `currency` is the site's currency. */

@@ -6,7 +6,7 @@ import { entryLine, showLines } from './format';
 const SHOW_PAGE_SIZE = 250;
 
 type Execute = (request: ShowRequest) => Promise<Response>;
-/** A page of the log. `first` is the response with the state. */
+/** A page of the log. `first` is the response to the first request, which contains the kiosk's state. */
 interface Page {
   readonly first: ShowResponse;
   readonly log: ShowResponse['log'];
@@ -15,13 +15,13 @@ interface Page {
 }
 
 /**
- * Reads the state, then the log up to that state, even if more is committed meanwhile. Only the first page needs a confirmed read:
- * applied entries don't change.
- * @returns the refusal that ended it early, or null
+ * Reads the state, then the log up to the slot of that state, even if more is committed meanwhile. Only the first page has to be
+ * confirmed by a majority, because applied entries never change.
+ * @returns the refusal that ended the reading early, or null
  */
 async function* fetchPages(execute: Execute, request: ShowRequest): AsyncGenerator<Page, Refusal | null> {
   const { from: requestedFrom, last, ...query } = request;
-  // The last N slots are counted from the state in the first response.
+  // With `--last N` alone, the range ends at the last applied slot, which is only known once the first response arrives.
   const fromEnd = last !== undefined && requestedFrom === undefined;
   const first = await fetchPage(execute, {
     ...query,

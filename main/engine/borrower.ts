@@ -29,9 +29,9 @@ export class Borrower {
   reported: OwnReserve['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
-  /** The `lend`, `settle` or other command of its own that is in flight, and the fair shares when it was proposed. */
+  /** The automatic command (such as `lend` or `settle`) that is in flight, and the fair shares at the time it was proposed. */
   private inFlight: { readonly command: Command; readonly shares: string } | null = null;
-  /** The last reserve that this run has borrowed, and the fair shares at that time. */
+  /** The last reserve borrowed since this kiosk started, and the fair shares at the time it was requested. */
   private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
   private counter = 0;
   private readonly ledger: Ledger;
@@ -43,7 +43,7 @@ export class Borrower {
     this.ledger = writer.ledger;
   }
 
-  /** Whether the log has everything that the ledger has, and this kiosk holds no reserve that it could return. */
+  /** Whether everything in the ledger has been reported to the log, and this kiosk holds no reserve that it could still return. */
   get hasReturnedAll(): boolean {
     const { ledger } = this;
     const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
@@ -56,7 +56,7 @@ export class Borrower {
     this.inFlight = null;
     if (result.ok && result.op === 'lend') {
       this.lastLoan = { reserve: result.reserve, shares };
-      // This run proposed the command, so no earlier run can have seen its slot.
+      // Resume the ledger from this slot: the command was proposed in this run, so no lost record can refer to that slot or a later one.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
@@ -101,13 +101,13 @@ export class Borrower {
     return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
   }
 
-  /** Returns the next command; null for none, or if a record has to be durable first. */
+  /** Returns the next command to propose. Returns null if there is nothing to do, or if a ledger record must become durable first. */
   private next(shares: Shares): CommandBody | null {
     const { ledger, heldReserves } = this;
     const newest = heldReserves.at(-1);
     const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
     const size = current === null ? 'small' : this.classifySize(current, shares);
-    // The old reserve is settled before another is borrowed, so a kiosk holds at most two. A lost one waits for the operator.
+    // Settle the old reserve before borrowing another, so that a kiosk holds at most two. A lost reserve is left for the operator.
     const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
     if (oldReserve === undefined && size !== 'right' && this.isUpgraded) {
       const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
@@ -150,21 +150,22 @@ export class Borrower {
   /** Reports whether the unsold numbers of a reserve may be returned. */
   private mayEnd({ id, state, certificate, items }: Reserve): boolean {
     const { config, rules } = this.deps;
-    // Keep a stolen reserve while its certificate is in use. Otherwise each new one would be written off too, draining the pool.
+    // Do not end a stolen reserve while its certificate is in use, or each new reserve would be written off too, draining the pool.
     if (!this.ledger.isClosed(id) || (state === 'stolen' && certificate === config.certificate())) return false;
     return !this.ledger.isLost(id) || rules.mayEndLost(items.every(({ tickets }) => tickets.length === 0));
   }
 
   /**
-   * A reserve is large if it has more than `keep` or than twice the fair share of an event. It is small if it has less than half of that
-   * share, or less than `keep` although there is enough for all kiosks. See "An idle site writes nothing" in docs/reserves.md.
+   * Classifies a reserve by its unsold tickets. It is large if, for some event, they exceed `keep` or twice the fair share. It is small if
+   * they are below half the fair share, or below `keep` although there are enough for all kiosks. See "An idle site writes nothing" in
+   * docs/reserves.md.
    */
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
     const unsold = (event: string) => ledger.unsold(reserve, event).length;
     const keep = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
     if (reserve.items.some(({ event }) => unsold(event) > Math.min(keep(event), 2 * (shares.get(event) ?? 0)))) return 'large';
-    // The pool could not lend more when this was borrowed, and nothing has changed since.
+    // Borrowing again would not help: the pool lent all it could, and there has been no sale from this reserve or change of shares since.
     if (lastLoan?.reserve === reserve.id && lastLoan.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
     return [...shares].some(([event, n]) => unsold(event) < this.countLendable(event, n === keep(event) ? n : n / 2)) ? 'small' : 'right';
   }
@@ -187,7 +188,7 @@ export class Borrower {
     return this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
   }
 
-  /** Whether all members understand this version's `lend` and reports. Until then the kiosk only settles. */
+  /** Whether all members understand the current form of `lend` and reports of offline commands. Until they do, the kiosk only settles. */
   private get isUpgraded(): boolean {
     return this.deps.tickets().commandsVersion >= OFFLINE_VERSION;
   }

@@ -10,18 +10,18 @@ import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
 import { cancelledBy } from '../tickets';
 
-/** The callbacks of a replica that depend on the command alone. */
+/** The callbacks in the replica's configuration that need only the command, and no application state. */
 export const COMMAND_TRAITS = {
   cancels: cancelledBy,
-  // Every kiosk has to learn of a cancel or a void at once, because a client may repeat the sale at any of them.
+  // Only a buy's own kiosk is notified at once. All kiosks must learn of a cancel or void promptly, as a client may retry at any of them.
   notifiesOriginOnly: ({ op }) => op === 'buy',
-  // If the majority has survived after all, it may have sold the same tickets to other customers.
+  // A recovery discards pending buys and holds, because the old majority may still be running and may have sold the same tickets.
   discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
 } satisfies Partial<ReplicaConfig<Shop>>;
 
 /** Returns the callback that writes the site's events and locality into slot 1. */
 export function bootstrapWith(specs: readonly EventSpec[], locality: Locality): Required<ReplicaConfig<Shop>>['completeBootstrap'] {
-  // `keep` enters the log by a command, once every kiosk understands it.
+  // Omit `keep` (the maximum reserve size) here. A later command adds it to the log, once every kiosk understands that setting.
   const events = specs.map(({ keep: _, ...event }) => event);
   return ({ kind, uid, members, ...rest }) => ({ kind, uid, locality, members: [...members], events, ...rest });
 }
@@ -29,7 +29,7 @@ export function bootstrapWith(specs: readonly EventSpec[], locality: Locality): 
 /** The state of the replica, as status responses and screens show it. */
 export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'> {
   readonly role: Exclude<Role, 'faulty'>;
-  /** What the kiosk waits for before it knows slot 1; null afterwards. */
+  /** What the kiosk is waiting for in order to learn the site's first log entry (slot 1); null once it has that entry. */
   readonly bootstrap: BootstrapWait | null;
 }
 

@@ -63,31 +63,31 @@ export type Event =
   | ReadEvent
   /** The last append is durable. */
   | { readonly type: 'appended' }
-  /** The last records of the ledger are durable, and so is their count outside the data folder. */
+  /** The last ledger write is durable, and so is the ledger's record count, which is stored outside the data folder. */
   | { readonly type: 'recorded' }
-  /** The last snapshot is durable, and so is the archive up to it. */
+  /** The last snapshot is durable, and so is the archive of log entries up to the snapshot's slot. */
   | { readonly type: 'saved' }
   /** These fences are durable. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
   /** This kiosk has learned that it was removed or that its certificate is revoked. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
-  /** A kiosk has described its log in a handshake. If that is another log, the two do not link. */
+  /** A peer has described its log in a handshake. The two kiosks do not link if their logs have diverged through a recovery. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
   /** The time of the newest command in the archive, in ms since 1970. It is needed only if the journal holds no command. */
   | { readonly type: 'last-sale'; readonly at: number }
   /** The kiosk is about to stop in an orderly way, so it returns its reserve. */
   | { readonly type: 'stopping' }
-  /** The kiosk has failed, or is shutting down if `failure` is null. All requests and reads end at once, now and in the future. */
+  /** The kiosk has failed, or is shutting down if `failure` is null. All pending and future requests and reads end immediately. */
   | { readonly type: 'halt'; readonly failure: LocalizedMessage | null };
 
 /** Outputs of the engine, to be executed in order. */
 export type Effect =
   /**
-   * Append the records to the journal, and report `appended` once they are durable. A checkpoint then drops the journal records
+   * Append the records to the journal, and report `appended` once they are durable. If `checkpoint` is set, also drop the journal records
    * that the newest snapshot replaces.
    */
   | { readonly type: 'append'; readonly records: readonly JournalRecord[]; readonly checkpoint: boolean }
-  /** Append the records to the ledger, and report `recorded` once they are durable and counted. */
+  /** Append the records to the ledger, and report `recorded` once they and the ledger's new record count are durable. */
   | { readonly type: 'record'; readonly records: readonly LedgerRecord[] }
   /** Write the snapshot, and report `saved` once it is durable. */
   | { readonly type: 'save'; readonly snapshot: Snapshot }
@@ -101,7 +101,7 @@ export type Effect =
   /** If `confirmed`, the application has every entry that was chosen before the read began. */
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
   | { readonly type: 'log'; readonly line: string }
-  /** The engine has stopped by itself and will send nothing more. Clients wait until the event `halt`. */
+  /** The engine has stopped itself and will send nothing more. Waiting clients get their responses when the `halt` event arrives. */
   | { readonly type: 'stop'; readonly why: Stop };
 
 /** What a client is told about its request. */
@@ -109,7 +109,7 @@ export type Outcome =
   | {
       readonly kind: 'applied';
       readonly result: CommandResult;
-      /** The slot that ended the wait; null if the result was looked up or comes from the ledger. */
+      /** The slot whose entry completed the request; null if the result was already known or comes from the ledger. */
       readonly slot: Slot | null;
       /** True if this very request produced the result. Otherwise it is the current state of an earlier request with this id. */
       readonly own: boolean;
@@ -122,7 +122,7 @@ export type Outcome =
   | { readonly kind: 'timeout' };
 
 export type Stop =
-  /** The disk has lost votes or the ledger of this kiosk, so it must not vote again. */
+  /** The disk has lost some of this kiosk's Paxos votes or its ledger, so the kiosk must not vote again. */
   | { readonly kind: 'forgot'; readonly why: LocalizedMessage }
   /** A majority has a different state, so this kiosk's data must not be used again. */
   | { readonly kind: 'contradicted'; readonly why: string }

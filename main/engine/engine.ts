@@ -34,7 +34,7 @@ interface WriteBatch {
 }
 
 /**
- * One kiosk without disk, network and clock: events go in, and effects come out. A client's request is an event, and its response
+ * The logic of one kiosk, free of I/O and clocks: events go in, and effects come out. A client's request is an event, and its response
  * is an effect. A message that depends on a record leaves only once that record is durable. One append runs at a time, and records
  * that arrive meanwhile share the next one. Real kiosks and the simulator run this same engine.
  */
@@ -55,7 +55,7 @@ export class Engine {
   /** Once this is set, all requests and reads fail at once. It implies `stopped`. */
   private halted = false;
   private now: Millis = 0;
-  /** The append in progress, and those that wait for it. */
+  /** The journal append in progress, and the batches that are queued behind it. */
   private activeBatch: WriteBatch | null = null;
   private queuedBatches: WriteBatch[] = [];
   /** Messages that may be sent only once their journal records are durable. */
@@ -153,7 +153,7 @@ export class Engine {
     return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
   }
 
-  /** Returns the log's result for a command. Returns null if the command has to be proposed, even if it is the ledger that will respond. */
+  /** Returns the log's result for a command. Returns null if the log has none, or if the ledger has one, which takes precedence. */
   findResult(command: Command): CommandResult | null {
     return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
   }
@@ -187,7 +187,7 @@ export class Engine {
     return this.problem === null && this.replica.canPropose;
   }
 
-  /** Time until the next tick; longer while nobody uses the site. */
+  /** The time until the next tick. The interval is longer while the site is idle. */
   get tickMs(): Millis {
     return this.replica.tickMs;
   }
@@ -282,8 +282,8 @@ export class Engine {
   }
 
   /**
-   * Makes the decisions that depend on the outcome of a step. Timeouts come last, when all commands that have left are known to be in
-   * flight, and the replica drops a refused command before it can send anything else.
+   * Makes the decisions that depend on the outcome of a step. Timeouts are checked last, when every command that has been sent is marked as
+   * in flight. The replica then drops any command that was refused, before it has another chance to send it.
    */
   private afterStep(isTick: boolean): void {
     const { replica, guard, requests } = this;
@@ -341,8 +341,8 @@ export class Engine {
   }
 
   /**
-   * Turns what the replica has to do into effects, until nothing is left.
-   * @param checkpoint a snapshot was saved: the first records repeat what is still needed of the journal below it
+   * Converts the replica's pending output into effects, until there is none left.
+   * @param checkpoint true if a snapshot was just saved. The first batch then restates the older journal records that are still needed
    */
   private drain(checkpoint: boolean): void {
     for (let isCheckpoint = checkpoint; ; isCheckpoint = false) {
@@ -417,7 +417,7 @@ export class Engine {
     else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
   }
 
-  /** Returns false if the entry needs a newer version of the app; nothing more is applied then. */
+  /** Applies a committed entry. If the entry needs a newer version of the app, this stops the engine and returns false instead. */
   private apply({ slot, ballot, value }: Entry<Shop>): boolean {
     const version = 'version' in value ? (value.version ?? 0) : 0;
     if (version > this.config.supports) {
@@ -434,7 +434,10 @@ export class Engine {
     return true;
   }
 
-  /** Saves one snapshot at a time; one from another kiosk goes first. The old one stays until the new one is durable. */
+  /**
+   * Starts saving a snapshot if one is due and none is being saved. A snapshot from another kiosk takes priority. The previous snapshot is
+   * kept until the new one is durable.
+   */
   private save(): void {
     if (this.saving !== null) return;
     const { toInstall, application, config } = this;

@@ -17,14 +17,14 @@ import type { SplitBrainGuard } from './splitBrainGuard';
 /** The commands whose effects a kiosk needs for offline sales. Their commit index is journaled, so that they survive a power cut. */
 const NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
 
-/** This kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and each applied command. */
+/** Coordinates this kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and every applied command. */
 export class Escrow {
   readonly ledger: Ledger;
   private readonly writer: LedgerWriter;
   private readonly seller: Seller;
   private readonly borrower: Borrower;
   private readonly recalls: Recalls;
-  /** The borrower and the recalls must run after this step. An ordinary sale does not set this, which keeps sales cheap. */
+  /** Whether `borrower` and `recalls` must run after this step. An ordinary sale does not set this flag, which keeps sales cheap. */
   private isDue = false;
 
   constructor(
@@ -45,7 +45,7 @@ export class Escrow {
     return this.seller.offline;
   }
 
-  /** Whether the ledger has been lost: it is empty although the log shows a reserve, which is borrowed only after a ledger exists. */
+  /** Whether the ledger has been lost. A kiosk starts its ledger before it borrows, so a reserve with an empty ledger proves a loss. */
   get lostLedger(): boolean {
     return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
@@ -93,8 +93,8 @@ export class Escrow {
   }
 
   /**
-   * Handles an event before the replica does. Returns true if the event must not be passed on. That is only so for a command that
-   * depends on offline work or is already being retried. Any other buy is noted, in case no leader responds, and passes.
+   * Handles an event before the replica does. Returns true if the event must not be passed on, which happens only for a command that
+   * depends on offline work or is already being retried. Any other buy is passed on, but is remembered in case no leader responds.
    */
   intercepts(event: Event): boolean {
     if (event.type === 'propose') return this.seller.intercepts(event.command) || this.recalls.intercepts(event.command);

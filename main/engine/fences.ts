@@ -4,13 +4,13 @@ import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 
-/** A fence stays for at least this long after its cause was last seen. A kiosk that refuses a link repeats that every two seconds. */
+/** A fence stays for at least this long after its cause was last seen. A peer that refuses to link does so again every two seconds. */
 export const FENCE_MS = 5_000;
 
 /**
- * A fence is a reason not to sell that a kiosk has learned outside its log, for example from a handshake. It stops offline sales at once,
- * is shown only when it is durable, and survives restarts. It is lifted when the kiosk is a member that has caught up with a leader,
- * because from then on the log says what has become of its reserve.
+ * A fence is a reason not to sell that a kiosk has learned outside its log, for example from a handshake. A fence stops offline sales at
+ * once, is shown only when it is durable, and survives restarts. It is lifted when the kiosk is a member and has caught up with a leader,
+ * because from then on the log tells the kiosk whether its reserve is still valid.
  */
 export class Fences {
   private current: FencesByKind;
@@ -30,7 +30,7 @@ export class Fences {
     return Object.values(this.current).some((fence) => this.applies(fence));
   }
 
-  /** The slot from which this kiosk is removed, as another kiosk has told it; null if it is not. */
+  /** The slot at which this kiosk's removal takes effect, as reported by another kiosk; null if no such fence applies. */
   get removedFrom(): Slot | null {
     const { removed } = this.durable;
     return removed !== undefined && this.applies(removed) ? (removed.removedFrom ?? null) : null;
@@ -71,7 +71,7 @@ export class Fences {
     }
   }
 
-  /** A lifted fence still applies while the log is older than the lifting: during catch-up, or after a power cut. */
+  /** A lifted fence still applies while the commit index is below `liftedAt`, as it may be during catch-up or after a power cut. */
   private applies({ liftedAt }: Fence): boolean {
     return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
   }

@@ -5,7 +5,7 @@ import type { Ledger } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { PendingRequests } from './pendingRequests';
 
-/** The one writer of the ledger. It holds back every response until the records before it are durable. One write runs at a time. */
+/** The ledger's only writer. It runs one write at a time, and delays each response until all earlier records are durable. */
 export class LedgerWriter {
   /** The number of ledger records that are on disk. */
   durable: number;
@@ -29,7 +29,7 @@ export class LedgerWriter {
 
   /** Responds to a command once everything written so far is durable. */
   respond(command: Command, result: CommandResult): void {
-    // Mark it as in flight, so that a hanging disk leads to `timeout` and not to a false "not sold".
+    // Mark the command as in flight, so that if the disk hangs, the client gets `timeout` instead of a false "not sold".
     this.requests.onInFlight(command.requestId);
     this.responses.push({ command, result: result.ok ? result : { ...result, offline: true }, after: this.ledger.length });
   }

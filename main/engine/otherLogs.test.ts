@@ -5,7 +5,7 @@ import { HELD_BACK_MS, JUST_OPENED_MS, OtherLogs, type OwnLog } from './otherLog
 const HOUR = 3_600_000;
 const FIRST = { generation: 1, recovery: '', openMs: null, soldMs: null, recoveries: [] };
 
-/** The log of a kiosk that was recovered `ms` ago, after other recoveries. */
+/** Returns the log status of a kiosk that was recovered `ms` ago. `earlier` lists any previous recoveries. */
 function recoveredLog(ms: number, incarnation = 'one', ...earlier: LogStatus['recoveries']): LogStatus {
   const recoveries = [...earlier, { incarnation, ms }];
   return { generation: recoveries.length + 1, recovery: incarnation, openMs: ms, soldMs: null, recoveries };

@@ -3,16 +3,16 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { LogStatus } from '../log/messages';
 import type { Millis } from '../paxos';
 
-/** A kiosk with another log counts as running for this long after it was last heard. */
+/** A kiosk with a diverged log is assumed to be running for this long after it was last heard from. */
 export const HELD_BACK_MS = 15_000;
-/** A site that has been open this long continues to sell when it meets a kiosk that was recovered meanwhile. */
+/** Kiosks that have been selling for this long keep selling when they meet a kiosk that was recovered while they were down. */
 export const JUST_OPENED_MS = 10_000;
 
 /** When a log was in use, by the monotonic clock. */
 interface LogUsage {
   /** When the site started selling from this log; null if it has not started. */
   readonly openSince: number | null;
-  /** When the site last sold from it before this run; null for never. */
+  /** When the site last sold from this log before the kiosk's current run; null if it never did. */
   readonly soldAt: number | null;
 }
 
@@ -23,7 +23,7 @@ interface RecoveryInfo {
 
 export interface OwnLog extends LogUsage {
   readonly kiosk: KioskId;
-  /** Oldest first, each with the previous members, including the recovered kiosk. */
+  /** The log's recoveries, oldest first. `before` lists the members before each recovery, including the recovered kiosk. */
   readonly recoveries: readonly (RecoveryInfo & { readonly before: readonly KioskId[] })[];
 }
 
@@ -34,8 +34,8 @@ interface OtherLog extends LogUsage {
 
 /**
  * Detects a split brain after a forced recovery. If the majority was not lost after all, the site has two logs. Kiosks with different logs
- * refuse to link, but learn of each other in the handshake, and one side stops selling until the other is gone. The first recovery that
- * only one side has decides which: a majority that has sold since then continues, and one that has only just returned stops.
+ * refuse to link, but learn of each other in the handshake, and one side stops selling until the other is gone. Which side stops depends on
+ * the first recovery that they do not share: the old majority continues if it has sold since then, but stops if it has only just returned.
  */
 export class OtherLogs {
   private readonly peerLogs = new Map<KioskId, OtherLog>();
@@ -68,7 +68,7 @@ export class OtherLogs {
     return localized('recovery_was_needless', kiosks, localLog.kiosk);
   }
 
-  /** Returns a message that names a kiosk at which the site continues in a newer generation; null if none is heard. */
+  /** Returns a message naming a kiosk whose log has superseded this one through a recovery; null if none was heard from recently. */
   findSuccessor(localLog: OwnLog, now: Millis): LocalizedMessage | null {
     const newerLog = this.listForks(localLog, now).find(
       ({ localRecovery, peerRecovery }) => localRecovery === undefined && peerRecovery !== undefined,
@@ -78,7 +78,7 @@ export class OtherLogs {
       : localized('older_generation', newerLog.kiosk, newerLog.other.recoveries.length + 1, localLog.kiosk);
   }
 
-  /** The kiosks with another log, each with the first recovery that differs. */
+  /** Lists the kiosks with a diverged log, each with the first recovery in which its log differs from ours. */
   private listForks(localLog: OwnLog, now: Millis) {
     for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > HELD_BACK_MS) this.peerLogs.delete(kiosk);
     return [...this.peerLogs].map(([kiosk, other]) => {
@@ -88,7 +88,7 @@ export class OtherLogs {
   }
 }
 
-/** Reports whether two kiosks have different logs. A kiosk that has no log yet can learn either, so it differs from none. */
+/** Reports whether two kiosks have different logs. It is false if either has no log yet, because such a kiosk can adopt any log. */
 export function isOtherLog(a: LogStatus, b: LogStatus): boolean {
   return a.generation > 0 && b.generation > 0 && (a.generation !== b.generation || a.recovery !== b.recovery);
 }
@@ -98,7 +98,7 @@ function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[])
   return at === -1 ? a.length : at;
 }
 
-/** Whether a log was still in use after a recovery. One that was only just opened again does not count. */
+/** Whether a log was still in use after the time of a recovery. A log whose kiosks have only just come back does not count. */
 function usedSince({ openSince, soldAt }: LogUsage, recovery: number, now: number): boolean {
   if (soldAt !== null && soldAt > recovery) return true;
   return openSince !== null && (openSince < recovery || now - openSince >= JUST_OPENED_MS);

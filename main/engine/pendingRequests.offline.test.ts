@@ -5,7 +5,7 @@ import { makeRequests } from './testing/clients';
 
 const BUY = buy('a', '1 match');
 
-/** Request `a` is in flight. The ledger sells it ticket 1, and the log ticket 11. */
+/** Puts request `a` in flight, and prepares two results for it: ticket 1 from the ledger, and ticket 11 from the log. */
 function inFlight(soldOffline: boolean) {
   const office = new Office();
   office.sellOffline('a', '1 match');

@@ -199,7 +199,7 @@ describe('a change that is chosen and not yet in force', () => {
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
     requests.onApplied(add('c1', 4), 9, true);
     outcomes.push(start(add('c1', 4), 30_000));
-    // The leader finds that the log already has the answer, and puts that into a batch.
+    // The leader sees that the change has already been made, and logs the repeat in a batch with the outcome `already`.
     requests.onApplied({ ...add('c1', 4), outcome: 'already' }, 11, false);
     const answered: number[] = [];
     for (const [index, outcome] of outcomes.entries()) void outcome.then(() => answered.push(index));

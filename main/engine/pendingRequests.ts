@@ -7,7 +7,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import type { Millis } from '../paxos';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';
 
-/** A request that can't leave this kiosk is refused after this long without a leader. The documented limit is 1 s. */
+/** Without a leader, a request that has not been sent is refused after this long. This stays below the documented limit of 1 s. */
 export const NO_MAJORITY_MS = 900;
 
 interface PendingRequest {
@@ -17,7 +17,7 @@ interface PendingRequest {
   readonly first: boolean;
   readonly startedAt: Millis;
   readonly deadlineAt: Millis;
-  /** Set once a membership change is chosen. It then waits until the new members decide, or until the new `leader` leads. */
+  /** Set once a membership change is chosen. The request then waits until the change is in force, or until `leader` has taken over. */
   chosen: { readonly slot: Slot; readonly leader: KioskId | null } | null;
 }
 
@@ -25,7 +25,7 @@ interface PendingRequest {
 export interface Results {
   /** Returns the result that the applied log has for the command; null if it has none, or if the ledger will respond. */
   findResult(command: Command): CommandResult | null;
-  /** Reports whether the ledger has served the request. Its attempt through the log was abandoned, so that result does not count. */
+  /** Reports whether the ledger has served the request. If so, any result in the log belongs to an abandoned attempt and is ignored. */
   wasServedOffline(id: RequestId): boolean;
 }
 
@@ -54,7 +54,7 @@ export class PendingRequests {
     for (const command of commands) this.inFlight.set(command.requestId, command);
   }
 
-  /** Returns the field `issued` of a command that is in flight, which its retries must keep; null for any other request. */
+  /** Returns the `issued` slot of an in-flight command, which its retries must reuse; null if the command is not in flight. */
   issued(id: RequestId): Slot | null {
     return this.inFlight.get(id)?.issued ?? null;
   }
@@ -138,7 +138,7 @@ export class PendingRequests {
     if (command.op === 'cancel' && !wasNotExecuted(this.results.findResult(command))) this.complete(command.target, command, slot, false);
   }
 
-  /** A snapshot has replaced the state. Responds to the requests whose results are in it. */
+  /** Responds to the requests whose results are in a newly installed snapshot. */
   onInstalled(): void {
     const commands = [...this.inFlight.values(), ...[...this.all()].map(({ command }) => command)];
     for (const command of commands) if (this.results.findResult(command) !== null) this.complete(command.requestId, null, null, false);
@@ -169,10 +169,10 @@ export class PendingRequests {
       const isLate = now >= deadlineAt;
       const isCutOff = !expectsLeader && now - startedAt >= NO_MAJORITY_MS;
       if (!isLate && !isCutOff) continue;
-      // An addition may be waiting at the leader until the new kiosk has caught up.
+      // A request to add a kiosk may be waiting at the leader until the new kiosk has caught up, so it must not be refused.
       const isWaitingAddition = expectsLeader && isAddition(command);
       if (this.mayRefuse(command) && !isWaitingAddition) this.giveUp(request, { kind: 'no_majority' });
-      // An offline kiosk has customers to serve, so its printer and its clerk must not wait for the log.
+      // While offline, most commands time out early, because the printer and the clerk have customers to serve and can't wait for the log.
       else if (isLate || (offline && command.op !== 'buy' && command.op !== 'change')) this.giveUp(request, { kind: 'timeout' });
     }
   }
@@ -199,7 +199,7 @@ export class PendingRequests {
         continue;
       }
       const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;
-      // A repeated change is in the log twice. The first entry decides when it is in force.
+      // A retried membership change may be in the log twice. Its first entry determines when it comes into force.
       const repeated = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
       if (result.ok && result.op === 'change' && (configuration || repeated || leader !== null)) {
         request.chosen ??= { slot: result.slot, leader };
@@ -208,14 +208,17 @@ export class PendingRequests {
     }
   }
 
-  /** Whether the client may be told that nothing was done. A waiting request has a result if it is a change that is not yet in force. */
+  /**
+   * Whether the client may be told that nothing was done. This is false for a command that is in flight or already has a result, such as a
+   * membership change that is chosen but not yet in force.
+   */
   private mayRefuse(command: Command): boolean {
     return this.deps.rules.mayRefuse(this.inFlight.has(command.requestId)) && this.results.findResult(command) === null;
   }
 
   /**
-   * Ends a request without a result. Additions and cancels continue by themselves. Any other command is no longer sent to the leader,
-   * but may still take effect if it is in flight.
+   * Ends a request without a result. Cancels and requests to add a kiosk continue in the background. Any other command is no longer sent to
+   * the leader, but may still take effect if it is in flight.
    */
   private giveUp(request: PendingRequest, outcome: Outcome): void {
     const { command } = request;

@@ -4,7 +4,7 @@ import { command, order, Rig } from './testing/rig';
 
 const retries = (rig: Rig) => rig.proposed.filter(({ op }) => op === 'buy');
 
-/** Only the reserve has tickets left, and request `a` has recalled it. */
+/** Returns a rig in which only the reserve has tickets left, and request `a` has recalled that reserve. */
 function startRecall(): Rig {
   const rig = new Rig();
   rig.office.execute(order('rest', 90));

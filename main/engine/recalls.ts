@@ -8,9 +8,9 @@ import type { Ledger, Recalling } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { PendingRequests } from './pendingRequests';
 
-/** A command waits this long for the reserve of a kiosk that is not reached. */
+/** How long a command waits for an unreachable kiosk to return its reserve, before it is retried without that reserve. */
 const RECALL_MS = 1_000;
-/** The longest wait for a kiosk that is reached but does not settle, for example because its disk hangs. */
+/** The longest wait for a kiosk that is reachable but does not return its reserve, for example because its disk hangs. */
 const SETTLE_TIMEOUT_MS = 10_000;
 
 interface Recall {
@@ -23,10 +23,10 @@ interface Recall {
 
 /** Retries the commands that were refused as `lent`, meaning that their tickets are in reserves, until the log has a final result. */
 export class Recalls {
-  /** The pending commands that may get that result, and whether they have left this kiosk. */
+  /** The pending commands that may be refused as `lent`, and whether each has left this kiosk. */
   private readonly tracked = new Map<RequestId, { readonly command: Recalling; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
-  /** Reserves that did not come back within SETTLE_TIMEOUT_MS. The next customers do not wait that long again. */
+  /** Reserves that were not returned within SETTLE_TIMEOUT_MS. They count as unreachable, so later customers do not wait as long. */
   private readonly stuckReserves = new Set<string>();
 
   constructor(
@@ -59,7 +59,7 @@ export class Recalls {
     if (entry !== undefined) entry.inFlight = true;
   }
 
-  /** Forgets a withdrawn command, unless it is in flight. Its client was then told that it may still take effect. */
+  /** Forgets a withdrawn command. An in-flight command is kept, because its client was told that it may still take effect. */
   onWithdrawn(id: RequestId): void {
     const recall = this.recalls.get(id);
     if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };
@@ -76,7 +76,7 @@ export class Recalls {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.knownResult(command) !== null) this.forget(id);
-      // In an older log, a change of capacity recalls nothing, and older kiosks would reject its retry.
+      // Before OFFLINE_VERSION, a change of capacity recalls no reserves, and older kiosks would reject a retry of it.
       else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
@@ -85,17 +85,17 @@ export class Recalls {
   tick(): void {
     const { tickets, replica } = this.deps;
     for (const [id, recall] of this.recalls) {
-      // It may have been cancelled, or sold from this kiosk's own reserve.
+      // Stop retrying if the command has meanwhile been cancelled, or sold from this kiosk's own reserve.
       if (tickets().knownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
       else if (replica.canPropose) this.retryIfDue(recall);
-      // Without a leader nobody can settle, so that time does not count.
+      // No kiosk can return its reserve without a leader, so restart the timeout.
       else recall.startedAt = this.deps.now();
     }
   }
 
   /**
-   * Reports whether the holder of a reserve is this kiosk, or is reachable directly or through one other kiosk. A reserve that this
-   * kiosk has lost has no holder.
+   * Reports whether the holder of a reserve is this kiosk, or is reachable directly or through one other kiosk. This kiosk's own reserve
+   * counts as unreachable if its ledger records were lost.
    */
   reaches({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
@@ -110,7 +110,7 @@ export class Recalls {
     const command = this.tracked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // The result may belong to another kiosk's attempt. This attempt will now be retried, so it counts as in flight.
+    // The `lent` result may be for another kiosk's attempt. Ours will be retried either way, so it now counts as in flight.
     this.onInFlight(id);
     this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
@@ -129,7 +129,7 @@ export class Recalls {
     const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_MS;
     if (!isDue) return;
     const without = waitedMs >= RECALL_MS ? unreachable : [];
-    // With the same `at`, the leader would drop it as a copy of the last attempt.
+    // Increment `at`, or the leader would drop the retry as a duplicate of the last attempt.
     recall.command = { ...command, at: command.at + 1, without: without.map(({ id }) => id) };
     recall.awaited = null;
     enqueueInput({ type: 'withdraw', requestId: command.requestId });

@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { type Lsn, RULES, type Rules } from '../paxos';
 
-/** The decisions of the engine that safety depends on. Tests replace one at a time with a wrong one and must catch it. */
+/** The engine's safety-critical decisions. Mutation tests break one rule at a time, and check that the error is detected. */
 export interface EngineRules extends Rules {
   /** Whether a message that depends on all records up to `after` may leave: only once they are durable. */
   mayLeave(after: Lsn, durable: Lsn): boolean;
@@ -16,17 +16,17 @@ export interface EngineRules extends Rules {
   mayEndLost(isEmpty: boolean): boolean;
   /** Whether a kiosk may claim the tickets of a sale in its ledger: only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
-  /** Whether a kiosk may use its rights as the owner of a sale: only if its ledger has all of its claims. */
+  /** Whether a kiosk may act as the owner of a sale: only if its ledger has lost none of the sale's print claims. */
   actsAsOwner(isComplete: boolean): boolean;
-  /** Whether the owner of a sale may propose to cancel it: only if its ledger has no claim. */
+  /** Whether the owner of a sale may propose to cancel it: only if its ledger has no print claim for that sale. */
   mayCancel(isClaimed: boolean): boolean;
-  /** Which of the commands that are in flight the ledger counts as applied: all of them. */
+  /** Selects the in-flight commands that an offline decision must assume have taken effect: all of them. */
   countsInFlight(commands: readonly Command[]): readonly Command[];
   /** Whether a command must be journaled before it leaves, so that it is known to be in flight after a crash. */
   journalsFirst(command: Command): boolean;
   /** Whether a client may be told that nothing was done: only if its command is not in flight. */
   mayRefuse(isInFlight: boolean): boolean;
-  /** Whether this kiosk must stop selling, even from its reserve, because these members have another state and no side has a majority. */
+  /** Whether this kiosk must stop selling, even offline, because the members in `by` have a different state and no side has a majority. */
   isDisputed(by: readonly KioskId[]): boolean;
 }
 

@@ -16,11 +16,11 @@ import type { Recalls } from './recalls';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
- * Without a leader, a request is served offline once either it or the kiosk has waited this long. It is less than the time after which a
- * client hears `no_majority`.
+ * A request is served offline once it has waited this long, or once the kiosk has had no leader for this long. This is shorter than
+ * NO_MAJORITY_MS, so the request is served before it would be refused.
  */
 const OFFLINE_MS = 500;
-/** A kiosk that reaches a majority waits this long for the election. */
+/** While an election is in progress, a kiosk waits up to this long for a new leader before it works offline. */
 const ELECTION_MS = 1_000;
 
 interface TimedCommand<C = Command> {
@@ -29,20 +29,20 @@ interface TimedCommand<C = Command> {
 }
 
 /**
- * Serves clients from the ledger while no leader is reached: it sells from the reserve, prints this kiosk's sales, admits at the gate, and
- * opens a shift. A kiosk that is wrong about being offline neither sells a ticket twice nor prints two originals.
+ * Serves clients from the ledger while no leader is reachable: it sells from the reserve, prints this kiosk's sales, admits at the gate,
+ * and opens shifts. Even if the kiosk wrongly believes that it is offline, no ticket is sold twice or printed twice as an original.
  */
 export class Seller {
-  /** The commands that were passed on to the replica, and that the ledger can serve instead. */
+  /** The commands that were passed on to the replica, but that the ledger can serve if no leader responds. */
   private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
-  /** The commands that the replica has not seen, because they concern the ledger. */
+  /** The commands that are withheld from the replica, because they depend on offline work in the ledger. */
   private deferred: TimedCommand[] = [];
   /** When a leader was last reached, or else when this run began. */
   private leaderSeenAt: Millis | null = null;
   /** The site's time minus the monotonic clock at `leaderSeenAt`, or null if the local wall clock was correct. */
   private epoch: number | null = null;
   private readonly ledger: Ledger;
-  /** Requests that were open when this run began. An earlier run may have responded to them, so they are never sold offline. */
+  /** Requests that were already pending at startup. An earlier run may have responded to them, so they are never sold offline. */
   private readonly inheritedRequests: ReadonlySet<RequestId>;
 
   constructor(
@@ -92,7 +92,7 @@ export class Seller {
     const { tickets, config } = this.deps;
     if (this.ledger.unreportedSale(id) !== null) return true;
     const sale = tickets().sales.find(id);
-    // If this kiosk has sold the same request offline, the report of that sale will cancel this one.
+    // If this kiosk has also sold the same request offline, reporting the offline sale will cancel the sale that is in the log.
     const isReplaced = sale !== null && (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id;
     return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
   }
@@ -161,7 +161,7 @@ export class Seller {
     for (const [id, waiting] of this.proposed) if (this.serveIfDue(waiting)) this.proposed.delete(id);
   }
 
-  /** Whether no leader is reached or expected, and nothing forbids this kiosk to work offline. */
+  /** Whether no leader is reachable or about to be elected, and nothing prevents this kiosk from working offline. */
   private get isCutOff(): boolean {
     const { replica, config } = this.deps;
     if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_MS)) return false;
@@ -172,7 +172,7 @@ export class Seller {
     return this.leaderSeenAt === null ? 0 : this.deps.now() - this.leaderSeenAt;
   }
 
-  /** The site's time in ms since 1970, as well as this kiosk knows it. */
+  /** This kiosk's best estimate of the site's time, in ms since 1970. */
   private get time(): number {
     const { replica, tickets, now } = this.deps;
     return Math.max(tickets().now, this.epoch === null ? replica.clusterTime : Math.round(this.epoch + now()));
@@ -202,7 +202,7 @@ export class Seller {
     }
   }
 
-  /** Serves a held command, or passes it on. Returns false if it has to wait. */
+  /** Serves a deferred command from the ledger, or passes it on to the replica. Returns false if the command has to keep waiting. */
   private handle(waiting: TimedCommand): boolean {
     const { command, since } = waiting;
     const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
@@ -216,10 +216,10 @@ export class Seller {
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
-    // If the ledger has served an earlier command with this subject, a returning leader must not get this one before that report.
+    // Don't wait if the ledger has an unreported command on the same subject, or a returning leader could apply the two out of order.
     const isDue = Math.max(this.leaderlessMs, now() - since) >= OFFLINE_MS || (command.op !== 'buy' && this.ledger.decides(command));
     if (!isDue || !this.isCutOff) return false;
-    // It may have been cancelled.
+    // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().knownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
     if (!this.canExecute(command)) return false;
@@ -233,7 +233,7 @@ export class Seller {
     if (reserve === null || this.inheritedRequests.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
     const record = this.ledger.planSale(command, reserve, this.time);
     if ('ok' in record) return false;
-    // If the attempt through the log has left this kiosk and is chosen after all, `settle` cancels it.
+    // If the request was already sent to the leader, set `gaveUp`, so that `settle` cancels that attempt if it is chosen after all.
     this.finish(command, this.recalls.isInFlight(requestId) ? { ...record, sale: { ...record.sale, gaveUp: true } } : record);
     return true;
   }
@@ -242,7 +242,7 @@ export class Seller {
     const tickets = this.deps.tickets();
     if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.owns(command.sale));
     if (tickets.commandsVersion < OFFLINE_VERSION) return false;
-    // Without a reserve there is nothing to sell, and without the event a gate does not know its day.
+    // A scan needs its event to be known, to check the date. Opening a shift needs a reserve, as there is nothing to sell otherwise.
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
   }
 
@@ -254,7 +254,7 @@ export class Seller {
       this.finish(command, refused('print', 'cancelled', messageFields('being_cancelled', command.sale)));
       return;
     }
-    // Ignore scans whose clients are still waiting, or two scans of one ticket would refuse each other. They are served next.
+    // Ignore other scans that are still waiting to be served, or two scans of one ticket would each cause the other to be refused.
     const isEarlier = ({ op, requestId }: Command) => requestId !== command.requestId && (op !== 'admit' || !this.proposed.has(requestId));
     const isOpen = (other: Command) => !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isOpen(other));
@@ -262,7 +262,7 @@ export class Seller {
     this.finish(command, ledger.plan(request, this.time, deps.rules.countsInFlight(inFlight)));
   }
 
-  /** Abandons the attempt through the log, and responds with a refusal, or with the result of a record once that is durable. */
+  /** Withdraws a command from the replica and responds with its offline outcome: a refusal, or a record, which is first made durable. */
   private finish(command: Command, outcome: LedgerRecord | Refused): void {
     this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
     if (!('ok' in outcome)) this.writer.write(outcome);
@@ -274,7 +274,7 @@ export class Seller {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);
     const loggedSale = offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(offlineSale);
-    // The sale can't be reported now, or is in the log under another request id.
+    // A cancel finds its sale by request id, which fails if the offline sale can't be reported now or was logged under another id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return refused('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : saleId(loggedSale));
@@ -283,13 +283,13 @@ export class Seller {
     return deps.rules.mayCancel(isClaimed) ? null : refused('cancel', 'printed', messageFields('printed', id));
   }
 
-  /** Adds this kiosk's incarnation to a command, unless the ledger may lack print claims of the sale. */
+  /** Marks a command as coming from the sale's owner by adding this kiosk's incarnation, unless the ledger may have lost print claims. */
   private asOwner<C extends Command>(command: C, sale: string): C {
     const { config, rules } = this.deps;
     return rules.actsAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
   }
 
-  /** A command that was made before its clerk's shift had a number gets that number now. */
+  /** Adds the shift number to a command that lacks one, if its clerk opened the shift offline and the log has since numbered it. */
   private withShift<C extends Extract<Command, { op: 'buy' | 'void' }>>(command: C): C {
     const shift = command.shift === undefined ? this.ledger.findOpenedShift(command.clerk) : null;
     return shift === null ? command : { ...command, shift };

@@ -11,7 +11,7 @@ import { recoveryTime, SplitBrainGuard } from './splitBrainGuard';
 const HOUR = 3_600_000;
 const EPOCH = 1_000 * HOUR;
 
-/** The guard of kiosk 1, which has just started with these fences and reaches nobody. */
+/** Creates the guard of kiosk 1, which has just started with the given fences and can't reach any peer. */
 function startGuard(savedFences: FencesByKind, members: readonly number[], memberships: readonly object[] = []) {
   const clock = { now: 0 };
   const disputedBy: number[] = [];

@@ -9,7 +9,7 @@ import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import { HELD_BACK_MS, isOtherLog, JUST_OPENED_MS, OtherLogs, type OwnLog } from './otherLogs';
 
-/** If a write takes this long, the kiosk stops selling and says so, until the write has ended. */
+/** If a disk write takes longer than this, the kiosk stops selling and reports the problem until the write completes. */
 export const DISK_SILENT_MS = 800;
 /** The minimum interval between routine decisions. A new handshake or fence triggers one at once. */
 const DECIDE_MS = 100;
@@ -33,7 +33,7 @@ export class SplitBrainGuard {
   private isLeaving = false;
   /** When the site started selling from this log; null if it has not sold since this run began or since the last recovery. */
   private openSince: Millis | null = null;
-  /** When each recovery was first seen here. It can't be younger than that, whatever the wall clock says. */
+  /** When this kiosk first saw each recovery. The recovery can't have happened later than that, whatever the wall clock says. */
   private readonly seenAt = new Map<Incarnation, Millis>();
 
   constructor(
@@ -74,7 +74,7 @@ export class SplitBrainGuard {
     this.openSince ??= this.deps.now();
   }
 
-  /** Forgets that the site was selling, after a sleep or a recovery. That is unknown until a leader is reached again. */
+  /** Forgets that the site was selling. After a system sleep or a recovery, this kiosk can't know that until it reaches a leader again. */
   onInterrupted(): void {
     this.openSince = null;
   }
@@ -141,8 +141,8 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Returns why this kiosk stays suspended even while it does not hear the other log. A kiosk that was recovered by mistake, and is a
-   * majority by itself, would otherwise sell again whenever its network fails. It therefore stays suspended until it rejoins.
+   * Returns why this kiosk stays suspended even while it hears from no kiosk with the other log, or null. A kiosk that was recovered by
+   * mistake, and is a majority by itself, would otherwise sell again whenever its network fails, so it stays suspended until it rejoins.
    */
   private rememberedOtherLog(members: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
@@ -153,7 +153,7 @@ export class SplitBrainGuard {
   private ownLog(now: Millis): OwnLog {
     const { config, tickets } = this.deps;
     const { memberships } = tickets();
-    // Somebody may set the wall clock, so times are compared by the monotonic one.
+    // The wall clock can be changed at any time, so times are converted to the monotonic clock before they are compared.
     const toMonotonic = (at: number) => now - Math.max(0, config.clock() - at);
     const recoveredAt = (incarnation: Incarnation, at: number) => {
       const seenAt = this.seenAt.get(incarnation) ?? now;

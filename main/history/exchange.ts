@@ -6,7 +6,7 @@ import { ChunkSizer } from '../paxos';
 import type { History } from './history';
 
 /**
- * Fetches the entries that the archive lacks after a snapshot was installed or a file was damaged, and serves such requests of other
+ * Fetches the entries that the archive lacks after a snapshot was installed or a file was damaged, and answers the same requests from other
  * kiosks. Only one page is in flight in each direction, so that sales are not delayed.
  */
 export class HistoryExchange {
@@ -62,7 +62,7 @@ export class HistoryExchange {
       const page = await this.history.page(slot, bytes);
       if (page !== null) this.links.send(to, page);
     } catch (error) {
-      // The other kiosk will ask again, or ask another one. A read error here doesn't stop this kiosk.
+      // A read error must not stop this kiosk. The requester will retry, here or at another kiosk.
       this.log(`can't read the history up to slot ${slot} for kiosk ${to}: ${(error as Error).message}`);
     } finally {
       this.isSending = false;

@@ -12,7 +12,7 @@ import { HistoryExchange } from './exchange';
 import { History } from './history';
 
 const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
-/** More entries than fit into one archive file or one message. */
+/** The number of entries in the test log. It is more than fit into one archive file or one message. */
 const LENGTH = 10_000;
 
 let root: string;
@@ -21,7 +21,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-/** Applied entries with a correct chain of hashes. */
+/** Returns `length` no-op entries with a valid hash chain. */
 function log(length: number, from = 1, before = FIRST_HASH): AppliedEntry[] {
   let hash = before;
   return Array.from({ length }, (_, index) => {
@@ -55,7 +55,7 @@ class TestKiosk {
     this.historyExchange = new HistoryExchange(history, driver as unknown as Driver, links, (line) => this.logLines.push(line));
   }
 
-  /** @param base the snapshot from which the kiosk started */
+  /** Opens a test kiosk in the folder `name`. `base` is the snapshot from which it starts. */
   static async open(name: string, base: { slot: number; hash: string } = { slot: 0, hash: '' }): Promise<TestKiosk> {
     const folder = path.join(root, name);
     const archive = await Archive.open(folder);

@@ -13,11 +13,11 @@ import { logEntryView } from './logEntryView';
 const READ_BYTES = 512 * 1024;
 /** Writes to the archive are delayed by this long, so that they can be batched. The entries are safe in the journal meanwhile. */
 const WRITE_AFTER_MS = 100;
-/** Entries hashed and written per turn of the event loop, so that a sale does not have to wait long. */
+/** How many entries are written per turn of the event loop. The number is small so that a sale never has to wait long. */
 const WRITE_BATCH_SIZE = 8;
 /** If this many entries are queued, they are written without further delay. */
 const QUEUE_MAX = 512;
-/** The size of a page for another kiosk. It leaves room for the other fields of the message. */
+/** The maximum size of a page that is sent to another kiosk. It leaves room for the other fields of the message. */
 const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
 
 /** The slot and state hash of a snapshot. The entries up to that slot may be missing. */
@@ -27,8 +27,8 @@ export interface Base {
 }
 
 /**
- * The applied log, as `show` and the window read it: the newest entries from memory, older ones from the archive by page. Missing
- * history below a snapshot comes from other kiosks, newest page first. Each page is checked by the chain of hashes.
+ * The log of applied entries, as the `show` command and the window read it. The newest entries come from memory, and older ones from the
+ * archive. History that is missing below a snapshot is fetched from other kiosks, newest page first, and verified against the hash chain.
  */
 export class History {
   private queue: AppliedEntry[] = [];
@@ -63,7 +63,7 @@ export class History {
     return Math.max(this.queue.at(-1)?.slot ?? 0, this.archive.last, this.base.slot);
   }
 
-  /** Time of the newest command in the archive, by the wall clock; null for none. */
+  /** Returns the wall-clock time of the newest command in the archive, or null if there is none. */
   async lastSoldAt(): Promise<number | null> {
     for (let to = this.archive.last; to > 0; ) {
       const entries = await this.archive.readBack(to, PEER_PAGE_BYTES);
@@ -74,17 +74,17 @@ export class History {
     return null;
   }
 
-  /** The history is complete from this slot up to the newest. */
+  /** The oldest slot from which the history has no gaps. */
   get firstSlot(): Slot {
     return this.archive.last >= Math.max(1, this.base.slot) ? this.archive.firstSlot : this.base.slot + 1;
   }
 
-  /** The available entries of slots [from, to], oldest first. */
+  /** Returns the available entries in slots [from, to], oldest first. */
   async range(from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
     return (await this.entries(Math.max(from, this.firstSlot, 1), to)).map(logEntryView);
   }
 
-  /** Entries of slots [from, to] with commands about the event; other commands are left out. */
+  /** Returns the entries in slots [from, to] that have commands for the event. Their other commands are left out. */
   async ofEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
     return (await this.range(from, to)).flatMap((view) => {
       const commands = view.commands.filter((command) => itemsIn(command).some((item) => item.event === event));
@@ -171,7 +171,7 @@ export class History {
   }
 }
 
-/** Returns the items that a command bought, or that it lent to or got back from a reserve. */
+/** Returns the items that a command sold, lent to a kiosk's offline reserve, or took back from one. */
 function itemsIn(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;

@@ -31,7 +31,7 @@ export function logEntryView(entry: AppliedEntry): LogEntryView {
         ...base,
         commands: [loggedCommand(value.command, entry.results[0]!)],
         members,
-        // A configuration that was proposed while another was pending changes nothing.
+        // A refused or duplicate configuration, such as one proposed while another was pending, never takes effect.
         ...(entry.results[0]!.ok && !entry.results[0]!.duplicate ? { inForce: slot + ALPHA } : {}),
       };
   }

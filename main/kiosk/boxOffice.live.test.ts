@@ -10,7 +10,7 @@ beforeEach(async () => {
 
 const run = (line: string) => site.command(1, line);
 
-/** Checks that the gate's two commands both refuse a code in this way. */
+/** Checks that both `admit` and `verify` reject a ticket code with the given refusal. */
 async function expectRefused(code: string, refusal: object): Promise<void> {
   const responses = await Promise.all(['admit', 'verify'].map((command) => run(`${command} ${code}`)));
   for (const response of responses) expect(response).toMatchObject({ ok: false, exit: 1, ...refusal });
@@ -58,13 +58,13 @@ describe('with the command-line client', () => {
   });
 
   it('a ticket admits one person, and verify says when that was', async () => {
-    // Ids that clients choose can be guessed.
+    // The request id is deliberately easy to guess: knowing it must not be enough to forge a ticket.
     const purchase = await run('buy 2 gala --id 1');
     const secret = await saleSecret(site, 1, '1');
     const [firstCode = '', secondCode = ''] = await Promise.all(
       [1, 2].map((number) => encodeTicket('gala', number, String(purchase.sale), secret)),
     );
-    // Signed with the key of a stolen kiosk, in the name of a real sale.
+    // This code has a valid signature and names a real sale, but lacks the sale's secret, as if made on a stolen kiosk.
     const forged = await encodeTicket('gala', 1, String(purchase.sale));
     await expectRefused(forged, {
       reason: 'bad_code',
@@ -78,7 +78,7 @@ describe('with the command-line client', () => {
       first: { kiosk: 1, clerk: 'operator' },
       message: expect.stringMatching(/at kiosk 1 on .*\d{4}.*; let nobody else in/),
     });
-    // A signed code with a number of another sale.
+    // This code is validly signed, but its ticket number does not belong to the sale.
     const mismatchedCode = await encodeTicket('gala', 4, String(purchase.sale), secret);
     await expectRefused(mismatchedCode, {
       reason: 'unknown_sale',
@@ -90,14 +90,14 @@ describe('with the command-line client', () => {
       undone: { kiosk: 1, clerk: 'operator', at: expect.any(Number) },
       message: expect.stringMatching(/^this ticket of sale .* was refunded, at kiosk 1 on .*\d{4}.*; let nobody in/),
     });
-    // Signed with a stolen key: the log has no such sale.
+    // This code is validly signed, as with a stolen key, but the log has no such sale.
     await expectRefused(await encodeTicket('gala', 1, '1.1'), { reason: 'unknown_sale' });
-    // Signed, but this kiosk does not know the sale yet.
+    // This code is validly signed, but names a slot that this kiosk has not reached, so only its signature can be checked.
     expect(await run(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
     expect(await run(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await run('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
     expect(await run(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
-    // A new signing key is used without a restart. Tickets of the old one stay valid.
+    // The kiosk picks up a new signing key without a restart. Tickets signed with the old key stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
     const renewed = await encodeTicket('gala', 1, String(purchase.sale), secret);

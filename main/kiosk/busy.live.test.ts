@@ -5,7 +5,7 @@ import { LiveSite } from '../../e2e/harness/liveSite';
 const BUSY_PROCESSES = 30;
 /** The busy processes exit after this time, in case the test fails to kill them. */
 const BUSY_SECONDS = 100;
-/** One campaign for each leader, and some that collide. A faulty election once needed 16. */
+/** The highest acceptable ballot round: one election per leader, plus a few that collide. An election bug once took 16 rounds. */
 const ROUNDS_MAX = 6;
 
 describe('on a machine with thirty busy processes', () => {

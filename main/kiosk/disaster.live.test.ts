@@ -3,7 +3,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite, THREE } from '../../e2e/harness/liveSite';
 
-/** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
+/** Tests with real processes for backing up and restoring a site, and for recovering a site that has lost its majority. */
 
 let site: LiveSite;
 beforeEach(async () => {
@@ -26,7 +26,7 @@ describe('a site that is lost', () => {
     const backupRun = await runTool('backup', '3', backup, '--data', site.data(3), '--code-file', codeFile);
     expect(backupRun).toMatchObject({ status: 0, stderr: '' });
     expect(await runTool('audit', backup, site.data(1), site.data(2), '--code-file', codeFile)).toMatchObject({ status: 0 });
-    // Sales after the backup, which are lost with all kiosks.
+    // These sales come after the backup, so no record of them survives the loss of all kiosks.
     expect(await site.sellsAt(1, 'lost', 3)).toEqual([6, 7, 8]);
     await site.endAll([1, 2, 3]);
     const oldFolder = path.join(site.folder, 'old');
@@ -46,7 +46,7 @@ describe('a site that is lost', () => {
     });
 
     await site.start(1);
-    // Now the highest numbers are sold first, because a lost kiosk may still sell the lowest.
+    // After a restore the highest ticket numbers are sold first, because a kiosk that was presumed lost may still be selling the lowest.
     expect(await site.sellsAt(1, 'new')).toEqual([100]);
     expect(await site.event(1)).toMatchObject({ sold: 6, remaining: 91, heldBack: 3 });
     // Requests from before the backup get the same answers.
@@ -70,7 +70,7 @@ describe('a site that is lost', () => {
   it('can continue at one kiosk with recover, which does not sell what the others may have sold', async () => {
     await site.sellsAt(3, 'a', 4);
     await expect.poll(() => site.event(1)).toMatchObject({ sold: 4 });
-    // Kiosk 1 is away while the two others sell the next tickets, and are then lost.
+    // While kiosk 1 is down, the other two sell the next tickets. Then both of them are lost.
     await site.end(1);
     expect(await site.sellsAt(2, 'unseen', 2)).toEqual([5, 6]);
     await site.endAll([2, 3]);
@@ -97,7 +97,7 @@ describe('a site that is lost', () => {
     await site.start(1);
     expect(await site.sellsAt(1, 'again')).toEqual([99]);
 
-    // Both lost kiosks come back. They would be a majority of the old generation, but don't sell, and say what to do.
+    // Both lost kiosks come back. They are a majority of the old generation, but refuse to sell and tell the operator what to do.
     await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
       await site.expectStatus(kiosk, {

@@ -11,7 +11,7 @@ import { skipBecause } from '../../shared/testing/skip';
 
 const SILENT_DISK = { problem: expect.stringMatching(/the disk .* does not answer/) };
 
-/** Returns a site whose kiosks have their data folders on disks that can fail in this way. */
+/** Returns a site whose kiosks keep their data folders on disks into which `failure` can be injected. */
 async function createMountedSite(failure: Failure, context: TestContext, kiosks = 3): Promise<DiskSite> {
   const site = await DiskSite.make(kiosks, orSkip(context, await Namespace.open()));
   for (let kiosk = 1; kiosk <= kiosks; kiosk += 1) orSkip(context, await site.mount(kiosk, failure));
@@ -22,7 +22,7 @@ async function startMountedSite(failure: Failure, context: TestContext): Promise
   return (await createMountedSite(failure, context)).startSelling();
 }
 
-/** Starts three kiosks. The third one waits for `ms` in its nth call on a file of its data folder. */
+/** Starts three kiosks. Kiosk 3's `nth` write to `file`, in its data folder, is delayed by `ms`. */
 async function startWithSlowFile(context: TestContext, file: string, ms: number, nth: string): Promise<LiveSite> {
   orSkip(context, await withoutStrace());
   const site = await LiveSite.create();
@@ -30,10 +30,10 @@ async function startWithSlowFile(context: TestContext, file: string, ms: number,
   return site;
 }
 
-/** Sells at all kiosks while the victim's disk fails, until the victim reports it. Returns the message. */
+/** Makes the victim's disk fail, and sells at the given kiosks until the victim logs the failure. Returns that log line. */
 async function sellIntoFailure(site: DiskSite, kiosks: readonly number[], victim: number, failure: Failure): Promise<string> {
-  // If ext4 turns read-only during a sync, the kernel may report success though nothing was written. A kiosk only notices that at its
-  // next start, when its peers know more of its votes than its disk. So sales begin after the failure.
+  // For EROFS, fail the disk before selling. If ext4 turns read-only during a sync, the kernel may report success though nothing was
+  // written. A kiosk notices that only at its next start, when its peers remember votes that its disk lacks.
   if (failure === 'EROFS') await site.failDisk(victim, failure);
   const message = await site.whileSelling(kiosks, async () => {
     if (failure !== 'EROFS') await site.failDisk(victim, failure);
@@ -43,7 +43,7 @@ async function sellIntoFailure(site: DiskSite, kiosks: readonly number[], victim
   return message!;
 }
 
-/** After its first error ext4 is read-only: a running sync ends with EIO, and everything later with EROFS. */
+/** Matches either error, because ext4 turns read-only at its first error: a sync in progress fails with EIO, and later calls with EROFS. */
 const EXT4_ERROR =
   /\((EIO\); the disk reports an error: check or replace it|EROFS\); the disk has become read-only: check it), then restart this kiosk$/;
 const FAILURE_MESSAGES: Readonly<Record<Failure, RegExp>> = {
@@ -66,7 +66,7 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   for (const kiosk of THREE) await site.sellsAt(kiosk);
   await site.whileSelling([1], async () => {
     await site.expectStatus(3, SILENT_DISK);
-    // On a busy machine an ordinary write may be slow too, and end before this sale.
+    // Poll, because on a busy machine the warning may come from an ordinary slow write that finishes before this sale.
     await expect.poll(() => site.buy(3)).toMatchObject({ ok: false, reason: 'faulty' });
   });
   await site.sell(1, 3);
@@ -79,7 +79,7 @@ it('stop ends a kiosk within 10 s although a file operation never returns', asyn
   if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
   const site = await LiveSite.create({ kiosks: 1 });
   await (await site.start(1)).end('SIGTERM');
-  // Opening a pipe without a reader blocks, like a network drive without its server.
+  // Opening a FIFO that has no reader blocks forever, like opening a file on a network drive whose server is down.
   const logFile = path.join(site.data(1), 'logs', 'kiosk.log');
   await rm(logFile);
   execFileSync('mkfifo', [logFile]);

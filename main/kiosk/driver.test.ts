@@ -30,12 +30,15 @@ function buy(requestId: string): BuyCommand {
 
 const turn = () => new Promise(setImmediate);
 
-/** Waits for everything that needs no clock. `expect.poll` would advance the clock. */
+/** Lets all work finish that does not depend on a timer. `expect.poll` can't be used, because it advances the fake clock. */
 async function turns(): Promise<void> {
   for (let n = 0; n < 10; n += 1) await turn();
 }
 
-/** A bootstrapped site of one kiosk with an immediate disk. The clock does not tick, because a tick would end the wait for more commands. */
+/**
+ * Returns the driver of a bootstrapped one-kiosk site whose disk writes finish instantly. Its clock is stopped, because a tick would flush
+ * the batch of requests that is being collected.
+ */
 async function bootstrapDriver() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const applied: AppliedEntry[] = [];
@@ -61,7 +64,7 @@ async function bootstrapDriver() {
       certificate: () => '',
       isRevoked: () => false,
       isClockEarly: () => false,
-      // A file in place of a folder makes every write fail.
+      // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
       application: (snapshot) => new Tickets(snapshot),
     },
@@ -150,7 +153,7 @@ it('a kiosk stops once a peer says that its log has commands of a newer version'
   expect(stops).toEqual([{ kind: 'too_old', version: COMMANDS_VERSION + 1 }]);
 });
 
-/** A driver whose engine returns these effects at the first tick, and none later. */
+/** Creates a driver with a fake engine that returns `effects` at the first tick and nothing afterwards. */
 function createScriptedDriver(effects: readonly Effect[], store: Partial<typeof STORE> = {}, listener: Partial<DriverListener> = {}) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const events: Event['type'][] = [];

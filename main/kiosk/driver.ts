@@ -9,13 +9,13 @@ import type { History } from '../history/history';
 import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
 
-/** The default time limit of a read. Without a leader it ends sooner, after `NO_MAJORITY_MS`. */
+/** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
 const CONFIRM_MS = 5_000;
 /** If this many requests arrive in one turn of the event loop, the driver waits another turn for more, up to `BATCH_MAX`. */
 const BATCH_MIN = 2;
 const BATCH_MAX = 256;
 
-/** The effects that the driver leaves to its kiosk. */
+/** The effects that the driver does not execute itself, but passes to its listener. */
 export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'log' | 'stop' }>;
 
 export interface DriverListener {
@@ -30,7 +30,7 @@ export interface DriverListener {
 
 /** Runs the engine on a real clock, disk and network, and turns its responses into promises. */
 export class Driver {
-  /** The clients that wait for a response, by handle, and those that wait for a read, by id. */
+  /** The callbacks of pending requests, by handle, and of pending reads, by id. */
   private readonly requests = new Map<number, (outcome: Outcome) => void>();
   private readonly reads = new Map<RequestId, (confirmed: boolean) => void>();
   private readonly readPrefix = `r-${randomBytes(6).toString('hex')}`;
@@ -43,10 +43,10 @@ export class Driver {
   private clock: NodeJS.Timeout;
   private tickMs: number;
   private fenceWrites = Promise.resolve();
-  /** The engine has stopped, and only its clients still get responses. */
+  /** Whether the engine has stopped. It then gets no more events, except those needed to answer clients. */
   private stopped = false;
   private failed = false;
-  /** The engine has thrown an error, so it gets no events at all. */
+  /** Whether the engine has thrown an error, after which it gets no events at all. */
   private hasCrashed = false;
 
   constructor(
@@ -80,7 +80,7 @@ export class Driver {
     return new Promise((resolve) => {
       this.requests.set(handle, resolve);
       this.batch.push({ type: 'request', handle, command, timeoutMs });
-      // A cancel does not wait for others, because from now on its sale must not be printed.
+      // A cancel is submitted without waiting for a batch to fill, because it must stop its sale from being printed right away.
       if (command.op === 'cancel') this.step(this.takeBatch());
       else if (this.batch.length === 1) this.collectBatch(0);
     });
@@ -99,18 +99,18 @@ export class Driver {
   /** Gives an event to the engine and executes the effects. Does nothing once the engine has stopped. */
   input(event: Event): void {
     if (this.stopped) return;
-    // A tick may time out an earlier attempt of a request that still waits here, so the batch goes first. Messages and disk events
-    // can't do that, and so need not cut a batch short.
+    // Submit the batched requests first, because a tick could time out an earlier attempt of one of them. Messages and disk events can't,
+    // so they may overtake the batch and leave it to fill.
     const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'saved';
     this.step(mayOvertake ? [event] : [...this.takeBatch(), event]);
   }
 
-  /** Resolves when the writes of all fences raised so far have ended. Never rejects: a failed write fails the kiosk. */
+  /** Resolves once all pending writes of the fence file have finished. It never rejects, because a failed write calls `fail` instead. */
   flushFences(): Promise<void> {
     return this.fenceWrites;
   }
 
-  /** Fails the kiosk. It never votes again in this run, but stays up to say why. */
+  /** Puts the kiosk into the failed state. It does not vote again until it is restarted, but keeps running to report the error. */
   fail(error: Error): void {
     if (this.failed) return;
     this.failed = true;
@@ -118,7 +118,7 @@ export class Driver {
     this.listener.onFault(error);
   }
 
-  /** Stops the engine and responds to all clients that wait. @param failure null for an orderly shutdown */
+  /** Stops the engine and answers all waiting clients. `failure` is the reason, or null for an orderly shutdown. */
   halt(failure: LocalizedMessage | null = null): void {
     this.stop();
     this.step([{ type: 'halt', failure }, ...this.takeBatch()]);
@@ -134,8 +134,8 @@ export class Driver {
   }
 
   /**
-   * Collects the requests of one turn of the event loop so that they share a slot, because a slot costs as much as ten commands. If
-   * there are several, it waits another turn for more. A single request never waits.
+   * Collects the requests of one turn of the event loop so that they share a slot, because a slot costs as much as ten commands. If several
+   * arrived in this turn, it waits another turn for more. A lone request does not wait that extra turn.
    */
   private collectBatch(before: number): void {
     setImmediate(() => {
@@ -196,7 +196,7 @@ export class Driver {
         void this.write(() => store.record(effect.records), 'recorded');
         return;
       case 'save':
-        // The journal below a snapshot is deleted, so those entries must be in the archive first.
+        // Flush the history to the archive first, because the journal entries that a snapshot covers will be deleted.
         void this.write(() => this.history.flush().then(() => store.saveSnapshot(effect.snapshot)), 'saved');
         return;
       case 'save-fences':

@@ -8,9 +8,9 @@ import type { JournalRecord } from '../log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
 
-/** Scenarios of the simulator, with real kiosks: processes, sockets, files. */
+/** Runs scenarios from the simulator against real kiosks, with real processes, sockets and files. */
 
-/** Sales between a sale and its cancel: more than fit into one page of the log. */
+/** How many other sales are made between a sale and its cancel. It is more than fit into one page of the log. */
 const SALES_BEFORE_CANCEL = 600;
 
 let site: LiveSite;
@@ -26,7 +26,7 @@ async function journal(kiosk: number): Promise<readonly JournalRecord[]> {
 describe('a sale', () => {
   it('S22: cancel and void return its tickets to the pool once', async () => {
     const sale = (await site.buy(2, 'three', { n: 3 })) as BuyResponse;
-    // Only the kiosk that sold knows whether it has printed.
+    // Another kiosk refuses the cancel, because only the kiosk that made the sale knows whether its tickets were printed.
     expect(await site.command(3, 'cancel three')).toMatchObject({ ok: false, reason: 'printed', said: { code: 'may_be_printed' } });
     expect(await site.command(2, 'cancel three --id x1')).toEqual({
       exit: 0,
@@ -105,7 +105,7 @@ describe('a repeated request', () => {
     for (const kiosk of others) site.signal(kiosk, 'SIGSTOP');
     const first = await site.ask(clerk, { op: 'buy', id: 'by-card', items: [{ n: 2 }], payment: { kind: 'card' }, timeoutMs: 1_000 });
     expect(first).toMatchObject({ ok: false, reason: 'timeout' });
-    // The request on its way to the leader is lost.
+    // Kill the suspended kiosks, so that the request that was forwarded to the leader is lost.
     await site.endAll(others);
     await site.startAll(others);
     await expect.poll(() => site.command(clerk, 'buy 2 --id by-card')).toMatchObject({ ok: true, payment: { kind: 'card' } });
@@ -118,7 +118,7 @@ describe('a repeated request', () => {
       const sold = await site.buy(follower, id, { n: 2 });
       expect(sold).toMatchObject({ ok: true });
       await expect.poll(() => site.buy(laggard, id, { n: 2 })).toEqual(sold);
-      // It hears of the cancel late: the leader's messages wait in its socket.
+      // Suspend the laggard so that it learns of the cancel late: the leader's messages queue up in its socket.
       const connection = await site.connect(laggard);
       site.signal(laggard, 'SIGSTOP');
       await expect.poll(() => site.ask(follower, { op: 'cancel', target: id, id: `given-up-${round}` })).toMatchObject({ ok: true });
@@ -148,7 +148,7 @@ describe('a repeated request', () => {
       expect(await site.ask(follower, { op: 'cancel', target: id })).toMatchObject({ ok: true });
       await site.start(laggard);
       let response = await site.buy(laggard, id, { n: 2 });
-      // On a busy machine the links may take longer than the request waits.
+      // Retry, because on a busy machine the request may give up before the restarted kiosk has reconnected.
       while (!response.ok && response.reason === 'no_majority') response = await site.buy(laggard, id, { n: 2 });
       expect(response).toMatchObject({ ok: false, reason: 'cancelled' });
     }
@@ -200,12 +200,12 @@ describe('lost data', () => {
     await site.end(victim);
     const oldJournal = await readFile(file);
     await site.start(victim);
-    // Until it has caught up it only learns entries, and votes for none.
+    // Wait until the victim has caught up, because until then it only learns entries and does not vote.
     await site.expectStatus(victim, { role: 'follower' });
     const { incarnation } = await site.status(victim);
     const before = (await site.status(leader)).applied;
     await site.sell(leader, 10);
-    // Now and then a kiosk saves the votes that it heard. It tells them to their sender at the next handshake.
+    // Each kiosk periodically saves the latest vote it has seen from each peer, and reports it to that peer at their next handshake.
     const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === victim && record.slot > before;
     await expect.poll(async () => (await journal(leader)).some(isAhead)).toBe(true);
     await site.end(victim);
@@ -232,7 +232,7 @@ describe('members and leaders', () => {
     site.signal(leader, 'SIGSTOP');
     await site.sellsAt(follower, 'meanwhile', 5);
     await new Promise((resolve) => setTimeout(resolve, 10_000));
-    // When it wakes up, both requests are in its sockets before any message of the others.
+    // When the old leader resumes, both requests are waiting in its sockets, ahead of any message from the other kiosks.
     const read = connection.execute({ op: 'show', last: 1 }) as Promise<ShowResponse>;
     const sale = connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'on-waking', timeoutMs: 5_000 });
     site.signal(leader, 'SIGCONT');
@@ -258,7 +258,7 @@ describe('members and leaders', () => {
     await site.expectStatus(leader, { role: 'removed' });
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
     await site.expectStatus(follower, { leader: expect.toBeOneOf(members) });
-    // A member that has not applied the removal yet may link with it for a moment.
+    // Poll, because a member that has not applied the removal yet may briefly link with the removed kiosk.
     const removed = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site at slot \d+/) };
     await expect.poll(() => site.buy(leader)).toMatchObject(removed);
     const [other = 0, rest = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
@@ -276,7 +276,7 @@ describe('members and leaders', () => {
 
   it('S33: a waiting addition can be withdrawn at another kiosk', async () => {
     const addition = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
-    // Refused as an unknown kiosk until the addition has arrived.
+    // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
     await expect.poll(() => site.change(2, 'remove', 4)).toMatchObject({ ok: true });
     expect(await addition).toMatchObject({ ok: false, reason: 'withdrawn' });
     expect(await site.change(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });

@@ -25,7 +25,7 @@ describe('a kiosk', () => {
     failStop();
     for (const name of ['uncaughtException', 'unhandledRejection']) listeners.get(name)!(new Error(name));
     expect(exit.mock.calls).toEqual([[FATAL_STATUS], [FATAL_STATUS]]);
-    // Writing the last lines may hang, and so may the exit.
+    // A watchdog must be started, because both flushing the log and exiting may hang.
     expect(killSelfAfter).toHaveBeenCalledWith(STOP_KILL_MS, 'KILL');
     expect(stderrWrite.mock.calls.map(([text]) => String(text))).toEqual([
       expect.stringContaining('uncaught: Error: uncaughtException'),

@@ -8,7 +8,7 @@ export const FATAL_STATUS = 70;
 const earlyLines: string[] = [];
 let file: LogFile | null = null;
 
-/** Private keys are removed from log lines: an error's text may contain one. */
+/** Matches a PEM private key, so that it can be removed from log lines. An error message may contain one. */
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g;
 
 export function withoutSecrets(line: string): string {
@@ -58,9 +58,9 @@ export function failStop(): void {
     process.exit(FATAL_STATUS);
   };
   for (const stream of [process.stdout, process.stderr]) {
-    // A desktop sends these streams to a file. If its disk is full, the kiosk has to stay up to say so.
+    // Ignore write errors. Desktop sessions redirect these streams to a file, and if that disk is full the kiosk must stay up to report it.
     stream.on('error', () => undefined);
-    // Node blocks on a terminal, so Ctrl-S would freeze the kiosk. There is no public API for this, and it has no effect on Windows.
+    // Node's writes to a terminal block, so Ctrl-S would freeze the kiosk. Only a private API turns that off, and not on Windows.
     if (stream.isTTY) (stream as { _handle?: { setBlocking(on: boolean): void } })._handle?.setBlocking(false);
   }
   process.on('uncaughtException', die);

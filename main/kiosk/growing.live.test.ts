@@ -24,7 +24,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
     expect(await site.change(3, 'remove', kiosk)).toMatchObject({ ok: true });
     await expectMoreSales();
   }
-  // The removed kiosks are off, and one of the other three dies: two of three continue.
+  // Stop the removed kiosks, and then kill one of the three members. The other two must keep selling.
   await site.endAll([1, 2]);
   isOver = true;
   await Promise.all(sellers);
@@ -46,11 +46,11 @@ it('S3: after a site has grown from three to five kiosks, three of them can deci
   expect(await site.sellsAt(5, 'by-the-new')).toEqual([2]);
   await site.endAll([3, 5]);
   for (const kiosk of [1, 2]) site.signal(kiosk, 'SIGCONT');
-  // One member of the majority that sold is enough to keep those sales.
+  // Kiosk 4 is the only survivor of the majority that made that sale, which is enough to preserve it.
   expect(await site.sellsAt(1, 'by-the-old')).toEqual([3]);
   expect(await site.buy(2, 'by-the-new')).toMatchObject({ ok: true, tickets: [2] });
   await site.end(4);
-  // Two of the first three kiosks are no majority of five.
+  // Kiosks 1 and 2 were a majority of the original three, but are not a majority of five.
   await site.expectStatus(1, { majority: false });
   expect(await site.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'alone', timeoutMs: 2_000 })).toMatchObject({ ok: false });
   await site.start(3);

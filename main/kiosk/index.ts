@@ -40,7 +40,7 @@ export interface KioskOptions {
   readonly sitePath: string;
   /** The data folder, or null for the default. */
   readonly dataPath: string | null;
-  /** Quarantine the data and join as a new kiosk. */
+  /** Whether to quarantine the existing data and join the site as a new incarnation. */
   readonly rejoin: boolean;
   readonly log: (line: string) => void;
   /** The address at which to serve metrics, or null to disable them. */
@@ -56,7 +56,7 @@ export type RunningKiosk = Kiosk;
 
 export type Started = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Result<never>, { ok: false }>;
 
-/** Starts one kiosk. If that fails, the result has one sentence for the operator. */
+/** Starts one kiosk. On failure, the result contains a one-sentence explanation for the operator. */
 export async function startKiosk(options: KioskOptions): Promise<Started> {
   const { kiosk: id, sitePath, rejoin, log } = options;
   const files = await readSiteFiles(sitePath, id);
@@ -105,7 +105,7 @@ class Kiosk implements DriverListener {
   private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopping: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
-  /** Resolves with the exit status when the kiosk has stopped, or must end at once (70). */
+  /** Resolves with the exit status: 0 once the kiosk has stopped, or `FATAL_STATUS` if the process must exit immediately. */
   readonly stopped = new Promise<number>((resolve) => {
     this.resolveStopped = resolve;
   });
@@ -160,7 +160,7 @@ class Kiosk implements DriverListener {
     this.requests.reprinter.printer = port;
   }
 
-  /** Sets the window's printer and its state, and tells the other kiosks. */
+  /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
   setPrinter(printer: ChosenPrinter): void {
     this.links.printers.tell(printer);
   }
@@ -192,7 +192,7 @@ class Kiosk implements DriverListener {
   /** Opens the links, the client's socket and the metrics. @throws if the kiosk can't listen */
   async open(): Promise<void> {
     const { engine, driver } = this;
-    // The split-brain guard must know its fences and its last sale before other kiosks hear of this log.
+    // Give the split-brain guard its fences (with a tick) and the time of the last sale before any handshake describes this kiosk's log.
     driver.input({ type: 'tick' });
     const at = engine.guard.soldAt ?? (await this.history.lastSoldAt());
     if (at !== null) driver.input({ type: 'last-sale', at });

@@ -19,12 +19,12 @@ import {
 import { type Ballot, compareBallots } from '../../shared/ballot';
 import { SNAPSHOT_COMMANDS } from './timing';
 
-/** Number of sales before the first snapshot is due. */
+/** The tests sell until the first snapshot is only this many sales away. */
 const SALES_BEFORE_SNAPSHOT = 16;
-/** Each run tests only every nth step of a restart, starting at a random offset. */
+/** Each test run kills the kiosk at only one in this many steps of a restart, starting at a random offset. */
 const STRIDE = 12;
 
-/** All calls that may write a record. */
+/** The system calls that may write a journal record. */
 const APPEND = 'write,pwrite64,writev,pwritev';
 const SEND = 'write,writev,sendmsg';
 /** The crash points in the order in which a follower writes and sends a vote. At `exit` the call has run, but has not returned yet. */
@@ -44,7 +44,7 @@ const LEADER_CRASHES: readonly CrashPoint[] = [
 
 beforeEach(async (context) => void orSkip(context, await withoutStrace()));
 
-/** Starts a kiosk and kills it at a step of its start. Returns false if it has no such step. */
+/** Starts a kiosk and kills it at the given system call of its startup. Returns false if it becomes ready without reaching that call. */
 async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Promise<boolean> {
   const started = site.launch(1, killedAt(step));
   if ((await started.waitForLine(READY)) !== null) {
@@ -79,7 +79,7 @@ describe('kill -9 at every step (S11)', () => {
       await site.whileSelling(activeKiosks, async () => {
         await site.sell(victim, 3);
         await crash(site.process(victim), site.data(victim), point);
-        // Then the only other kiosk with these sales is killed, so that nobody can replace what the victim lost.
+        // Kill the only other kiosk that has these sales, so that nobody can supply anything that the victim has lost.
         await site.end(partner);
       });
       await expectPromiseKept(site, victim, promised, `${point.calls} ${point.on}`);
@@ -120,7 +120,7 @@ describe('kill -9 at every step (S11)', () => {
     await site.start(1, recorded(record));
     await site.sellsAt(1);
     await site.sell(1, SALES_BEFORE_SNAPSHOT - 1);
-    // The last sync is that of the folder, after the journal's first segment was deleted.
+    // Wait for the snapshot's last two steps: deleting the journal's first segment, and syncing the folder.
     const isDropped = async () => (await readSteps(record)).at(-2)?.call === 'unlink';
     await expect.poll(isDropped).toBe(true);
     await site.end(1);
@@ -137,8 +137,8 @@ describe('kill -9 at every step (S11)', () => {
       const name = `${step.call} ${step.n}, ${step.file}`;
       await restore();
       const victim = site.launch(1, killedAt(step));
-      // Exactly as many sales as in the recorded run, whose last one caused the snapshot: one more would keep the journal's first
-      // segment. So unanswered requests are repeated with the same id.
+      // Make exactly as many sales as the recorded run, whose last sale triggered the snapshot. One more would keep the journal's first
+      // segment from being deleted, so unanswered requests are retried with the same id.
       const isOver = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
       if ((await victim.waitForLine(READY)) !== null) {
         for (let id = site.newId(); !isOver(); ) if ((await site.buy(1, id)).ok) id = site.newId();
@@ -167,7 +167,7 @@ describe('kill -9 at every step (S11)', () => {
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
     const promised = await Promise.all(THREE.map((kiosk) => site.promised(kiosk)));
     await site.whileSelling(THREE, async () => {
-      // While it writes the parts, before it renames the manifest, and before it deletes the segment.
+      // Kill the kiosks at different stages, aiming for: writing the parts, before renaming the manifest, and before deleting the segment.
       await Promise.all([killAtCall(site.process(1), { call: 'fsync', n: 4 }), killAtCall(site.process(2), { call: 'rename', n: 1 })]);
       await site.end(3);
     });

@@ -11,7 +11,7 @@ import { Connection } from '../client/connection';
 import { createKioskCertificate } from '../site/authority';
 import { bundleFolder } from '../site/load';
 
-/** Problems of real networks: names, firewalls, new addresses, and networks that start later than the kiosk. */
+/** Tests the problems of real networks: host names, firewalls, changing addresses, and a network that comes up after the kiosk. */
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -55,7 +55,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   for (const kiosk of [1, 2, 3])
     await hostNames(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
   await expectSale(3, 'first', 1);
-  // The majority needs the kiosk whose firewall blocks incoming connections.
+  // Without kiosk 2, a majority needs kiosk 3, whose firewall blocks incoming connections.
   await site.end(2);
   await expectSale(1, 'with-3', 2);
 
@@ -63,7 +63,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await site.endAll([1, 3]);
   await machines.renumber('10.77.1');
   const { kiosks } = await place((kiosk) => `10.77.1.${kiosk}`);
-  // A stranger opens a hundred silent connections to each kiosk before they link.
+  // An attacker opens a hundred idle connections to each kiosk before the kiosks can link.
   const [program = '', ...args] = [...machines.on(4), process.execPath, '-e', FLOOD_SCRIPT, JSON.stringify(kiosks)];
   const attacker = spawn(program, args, { stdio: 'ignore' });
   try {
@@ -77,7 +77,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
     attacker.kill('SIGKILL');
   }
 
-  // The router assigns new addresses while the kiosks run, and no file says so.
+  // The router assigns new addresses while the kiosks are running. No file lists them, so only mDNS can find them.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
   await machines.renumber('10.77.2');
   await site.expectStatus(1, { majority: false });
@@ -125,7 +125,7 @@ it('a kiosk waits for a correct clock and for its port', async () => {
     await writeFile(path.join(folder, 'kiosk.key'), bundle.key);
     await writeFile(path.join(folder, 'kiosk.crt'), bundle.cert);
   };
-  // If the certificate is valid from next week on, the clock must be wrong.
+  // Install a certificate that becomes valid only next week, from which the kiosk concludes that its clock is wrong.
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 8 * DAY_MS });
   await place(await createKioskCertificate({ key, cert }, 1, '127.0.0.1').finally(() => vi.useRealTimers()));
   const busy = net.createServer().listen(port, '127.0.0.1');

@@ -14,7 +14,7 @@ export async function openStore(options: StoreOptions, log: (line: string) => vo
   }
 }
 
-/** Waits if an earlier process of this kiosk is still ending. */
+/** Opens the store, retrying for up to `LOCK_WAIT_MS` while another process, such as this kiosk's previous one, holds its lock. */
 async function openUnlocked(options: StoreOptions, log: (line: string) => void): Promise<Store> {
   const deadline = performance.now() + LOCK_WAIT_MS;
   for (let tries = 0; ; tries += 1) {

@@ -110,7 +110,8 @@ describe('three headless kiosks', () => {
     const site = await LiveSite.open();
     await Promise.all([site.end(2), site.end(3)]);
     await site.expectStatus(1, { majority: false });
-    // The timeout is longer than the test may take. pendingRequests.test.ts checks the limit of one second with a simulated clock.
+    // The request's timeout exceeds the test's own, so the refusal must come early. pendingRequests.test.ts checks the exact limit of one
+    // second with a simulated clock.
     const refusal = await site.command(1, 'buy 1 --timeout 3600000');
     expect(refusal).toMatchObject({
       exit: 1,
@@ -135,7 +136,7 @@ describe('the log file', () => {
     await site.program('site', ['renew', site.siteFolder]);
     await expect.poll(() => site.stderr(1)).toMatch(/the certificate of kiosk 1 was renewed/);
     const log = () => readFile(path.join(site.data(1), 'logs', 'kiosk.log'), 'utf8');
-    // The file may be a moment behind.
+    // The log file may lag slightly behind stderr, so poll until it has every line.
     const stderrLines = site.stderr(1).trim().split('\n');
     const missingLines = async () => {
       const text = await log();

@@ -6,7 +6,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { highWaterMarkFolder } from '../site/folders';
 import { encodeTicket, saleSecret } from './testing/codes';
 
-/** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
+/** Tests how an operator manages offline reserves. Each test starts with only kiosk 3 running, after one sale from its reserve. */
 
 let site: LiveSite;
 let offlineSale: BuyResponse;
@@ -91,7 +91,7 @@ describe('a reserve', () => {
     await continueWithoutThird();
     const file = path.join(site.data(3), 'ledger.db');
     const bytes = await readFile(file);
-    // Damages the first record, and the newline after the second sale.
+    // Corrupt the first record, the second offline sale, and the newline that follows that sale.
     for (const at of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[at]! ^= 1;
     await writeFile(file, bytes);
     expect(await site.text(1, `import ${file}`)).toMatch(
@@ -152,7 +152,7 @@ describe('a reserve', () => {
 });
 
 describe('a kiosk that restarts without a network sells nothing', () => {
-  /** Kills all kiosks as soon as kiosk 3 gives this reason, and starts only kiosk 3 again. */
+  /** Checks that kiosk 3 remembers its `reason` for not selling when all kiosks are killed and it is restarted alone. */
   async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
     await startThird();
     await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);

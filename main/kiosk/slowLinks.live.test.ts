@@ -3,9 +3,9 @@ import { LiveSite, orSkip, THREE } from '../../e2e/harness/liveSite';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
 
-/** Real kiosks on slow and lossy links. The simulator has no TCP. */
+/** Tests real kiosks on slow and lossy links, which the simulator can't cover because it does not model TCP. */
 
-/** `line` is the quality of each kiosk's link. A round trip crosses such a link four times. */
+/** The networks to test. `line` is the quality of each kiosk's connection to the network. A round trip crosses such a line four times. */
 const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; readonly from1?: LinkQuality }[] = [
   { name: 'a round trip of 400 ms', line: { delayMs: 100 } },
   { name: 'one of 800 to 1,000 ms', line: { delayMs: 200, jitterMs: 50 } },
@@ -13,9 +13,9 @@ const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; re
   { name: 'one packet of ten lost', line: { delayMs: 5, lost: 0.05 } },
   { name: 'kiosk 1 heard late', line: {}, from1: { delayMs: 600 } },
 ];
-/** With a round trip of 2 s a sale at a follower takes 4 s, and one that waits for a new leader 7 s. */
+/** The timeout of a sale. With a round trip of 2 s, a sale at a follower takes 4 s, or 7 s if it has to wait for a new leader. */
 const SALE_MS = 15_000;
-/** Allows one election per leader, plus a few that collide. */
+/** The highest acceptable ballot round: one election per leader, plus a few that collide. */
 const ROUNDS_MAX = 6;
 
 async function openSite(context: TestContext) {
@@ -68,7 +68,7 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   expect(responses).toContainEqual(expect.objectContaining(behindRefusal));
   expect(network.received(3) - bytesBeforeLog).toBeLessThan(2_000_000);
 
-  // It needs a snapshot now, and the site needs its vote before the snapshot has arrived.
+  // Let kiosk 3 fall so far behind that it needs a snapshot. Kiosk 2 then dies, so the site needs kiosk 3's vote during the transfer.
   await site.end(3);
   await site.sellUpTo(1, 17_000, 20);
   network.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
@@ -79,7 +79,7 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   await site.sellsAt(1);
   expect(await restarted.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
   expect(network.received(3) - bytesBeforeSnapshot).toBeLessThan(4_000_000);
-  // The older history comes last.
+  // The history below the snapshot is fetched last.
   network.set(3, {});
   await expect.poll(async () => (await site.show(3)).firstSlot).toBe(1);
   expect(await site.checkLogs([1, 3])).toContainEqual(expect.objectContaining({ slot: 1, kind: 'founding' }));

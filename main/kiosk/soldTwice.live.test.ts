@@ -14,7 +14,7 @@ import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
 
-/** A machine whose clock is an hour behind. */
+/** Launch options that set the kiosk's clock back by an hour. */
 const LATE_CLOCK: LaunchOptions = {
   env: {
     NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent('const now = Date.now; Date.now = () => now() - 3_600_000')}`,
@@ -30,7 +30,7 @@ async function openOnHosts(context: TestContext) {
   return { hosts, site: await site.startSelling() };
 }
 
-/** Makes data folders of three kiosks of one site with different logs. */
+/** Writes the data folders of three kiosks of one site. Their logs diverge if `buyers` names different clerks for them. */
 async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Promise<void> {
   const { uid, kiosks, events } = await site.readSite();
   const stores = await Promise.all(
@@ -91,7 +91,7 @@ describe('nothing is sold twice', () => {
 
     await site.startAll([2, 3]);
     expect(site.process(2).lines.join()).toMatch(/was put back from a copy.*change readmit 2/);
-    // Kiosk 3 alone is no majority, and kiosk 2 no longer votes.
+    // Kiosk 2 no longer votes, and kiosk 3 alone is not a majority.
     expect(await site.buy(3, 'too-early')).toMatchObject({ ok: false, reason: 'no_majority' });
     site.unknown.delete('too-early');
     await site.start(1);
@@ -106,7 +106,7 @@ describe('nothing is sold twice', () => {
     await site.expectStatus(3, { majority: false });
     await site.sellsAt(1);
     await site.sell(1, 3);
-    // The operator knows of no other tickets.
+    // The operator recovers kiosk 3, knowing only of the three tickets that were sold before it was cut off.
     expect(await site.client(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
     await site.sell(3, 3);
     await site.sell(2, 3);
@@ -166,7 +166,7 @@ describe('nothing is sold twice', () => {
     for (const kiosk of THREE) await site.sellsAt(kiosk);
     await makeLeader(site, 1);
     for (let sale = 0; sale < 3; sale += 1) await site.sellsAt(1);
-    // The journal still waits for the disk, but the history already has the sale.
+    // Wait until the archive has the last sale, while the journal is still waiting for the slow disk.
     await expect.poll(() => readAllFiles(path.join(site.data(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
     await site.endAll(THREE);
     expectEachOnce(site);
@@ -184,7 +184,7 @@ describe('nothing is sold twice', () => {
   it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
     const site = await LiveSite.open();
     await site.endAll(THREE);
-    // As if a disk was not mounted.
+    // Hide the data folders, as if their disks had not been mounted.
     for (const kiosk of THREE) await rename(site.data(kiosk), `${site.data(kiosk)}-old`);
     await site.startAll(THREE);
     await expect

@@ -1,15 +1,15 @@
 /** How often new warnings are logged and missing history is requested. */
 export const HOUSEKEEPING_MS = 500;
-/** Slots, or commands, between two snapshots: the most that a restart has to replay. */
+/** A snapshot is taken after this many slots or commands, whichever comes first. That bounds what a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 8_192;
-/** Slots below the snapshot that stay in memory, for kiosks that are a little behind. */
+/** How many slots below the snapshot stay in memory, so that a kiosk that is slightly behind can catch up without the snapshot. */
 export const KEPT_SLOTS = 512;
-/** Allows the next batch to be proposed while the disks are writing the previous one. */
+/** How many batches may be in flight at once. With two, the next batch is proposed while the disks are writing the previous one. */
 export const BATCHES_IN_FLIGHT = 2;
-/** A data folder that is not open after this time is reported. With a million sales it takes two seconds. */
+/** A warning is logged if opening the data folder takes longer than this. With a million sales it takes about two seconds. */
 export const OPEN_WARNING_MS = 10_000;
-/** `stop` waits at most this long for the return of the reserve. */
+/** `stop` waits at most this long for the kiosk's offline reserve to be returned to the site. */
 export const RETURN_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;

@@ -32,14 +32,14 @@ describe('a stolen kiosk', () => {
   it('is excluded by change remove, with or without its data, until it is added again', LONG_TIMEOUT, async () => {
     await open();
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
-    // It is told so on its link, which is then closed.
+    // Kiosk 3 is told of its removal over its links, which are then closed.
     await expect.poll(() => site.status(1), POLL_OPTIONS).toMatchObject({ connected: [2] });
     await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ role: 'removed', connected: [], majority: false });
     const appliedSlot = (await site.status(3)).applied;
     expect(await buy(3, 'stolen')).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(await buy(2, 'after')).toMatchObject({ ok: true });
 
-    // Without its data it is a new incarnation that no log names, and it still has its certificate.
+    // With its data wiped, kiosk 3 is a new incarnation that appears in no log, but it still has a valid certificate.
     await site.end(3);
     await rm(site.data(3), { recursive: true });
     await site.start(3);
@@ -65,7 +65,7 @@ describe('a stolen kiosk', () => {
     const tool = (...args: string[]) => site.program('site', args);
     expect(await tool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
     expect(await tool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
-    // The stolen kiosk may have been the leader.
+    // Wait for a new leader, in case the stolen kiosk was leading.
     await expect.poll(async () => (await site.status(1)).leader, POLL_OPTIONS).toBeOneOf([1, 2]);
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
 

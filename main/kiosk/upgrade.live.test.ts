@@ -16,13 +16,13 @@ import { bundle } from './testing/bundle';
 import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
 import { officeDay } from './testing/officeDay';
 
-/** Tests upgrades from the kept release, with the data that it wrote, to the current sources. */
+/** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
 
 const KIOSKS = [1, 2, 3];
 const NEXT = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
-/** The longest gap between sales while a kiosk restarts. On a busy machine an election takes time. */
+/** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
 const GAP_MAX_MS = 10_000;
-/** The number of baseline sales before the upgrade. A gap of `GAP_MAX_FACTOR` times their longest gap is also accepted. */
+/** How many sales are timed before the upgrade. During it, a gap of up to `GAP_MAX_FACTOR` times their longest gap is also accepted. */
 const BASELINE_SALES = 10;
 const GAP_MAX_FACTOR = 10;
 /** The pause between sales, which keeps them from starving the rest of the test. */
@@ -95,7 +95,7 @@ function sold({ state }: ShowResponse): number {
   return state.events.find(({ id }) => id === 'match')!.sold;
 }
 
-/** The versions of commands that a kiosk's log has allowed. */
+/** Returns the command-set versions that `version` entries in a kiosk's log have enabled. */
 async function versions(kiosk: number) {
   return (await site.askUntilOk<ShowResponse>(kiosk, { op: 'show' })).log
     .filter(({ kind }) => kind === 'version')
@@ -105,7 +105,7 @@ async function versions(kiosk: number) {
 describe('the kept release', () => {
   it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
     ({ site, said: recorded } = await keptSite());
-    // Two are enough to sell.
+    // Start only two of the three kiosks, which is enough for a majority.
     await start(PROGRAMS, [1, 2]);
     const { state, log } = await site.converge([1, 2]);
     expect(log.slice(0, recorded.show.log.length)).toMatchObject(recorded.show.log);
@@ -113,7 +113,7 @@ describe('the kept release', () => {
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recorded.refunds);
     expect(await site.ask(2, { op: 'admit', code: recorded.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
-    // Reserves wait until the third kiosk is known to understand them.
+    // Offline reserves can't be enabled until the third kiosk is known to support them.
     const keep: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
     expect(await site.ask(1, keep)).toMatchObject({ said: { code: 'not_yet' } });
     await start(PROGRAMS, [3]);
@@ -169,16 +169,16 @@ describe('the kept release', () => {
     expect(sold(after)).toBeGreaterThanOrEqual(before + clerk.sold);
     expect(sold(after)).toBeLessThanOrEqual(before + clerk.sold + 1);
 
-    // Each entry gives the result that the log has, whichever program led.
+    // Replaying each entry must give the result that the log records, whichever version was the leader at the time.
     const history = unwrap(await openSource(site.data(1)));
     expect(await audit([history], null)).toMatchObject([{ finding: null, problems: [] }]);
 
-    // The old program says what to do, and disturbs nobody.
+    // The kiosk that still runs the old program asks to be updated, and does not disturb the others.
     await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE_MESSAGE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.askUntilOk(3, { ...note, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
-    // It does not start with a journal that it can't read. If the disk was slow, the journal does not have the note yet.
+    // The old program refuses to start on a journal that it can't read. If a slow disk kept the note out of the journal, it fails later.
     await start(oldProgram, [3]).then(
       () => expect.poll(async () => (await site.status(3)).problem).toMatch(UPDATE_MESSAGE),
       ({ message }: Error) => expect(message).toMatch(UPDATE_MESSAGE),

@@ -7,6 +7,6 @@ export type JournalRecord = paxos.JournalRecord<Shop>;
 
 /** What earlier runs of a kiosk left on disk. */
 export interface PersistedState extends paxos.PersistedState<Shop> {
-  /** The ledger, oldest first; by default empty. */
+  /** The ledger's records, oldest first. The default is an empty ledger. */
   readonly ledger?: readonly LedgerRecord[];
 }

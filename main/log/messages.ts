@@ -8,10 +8,10 @@ import { SHOP_SCHEMAS } from './values';
 
 const HISTORY_ENTRIES_MAX = 1_024;
 
-/** All messages between kiosks: those of Paxos, and four that share its links. The certificate of the link identifies the sender. */
+/** All messages between kiosks: the Paxos messages, and four others sent over the same links. A link's certificate names the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
-  /** Requests about `bytes` bytes of applied entries, ending at slot `to`. It is served from the archive, not by the replica. */
+  /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer serves them from its archive, not its replica. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
   /** Consecutive applied entries up to slot `to`, and the state hash before the first. */
   z.object({
@@ -20,9 +20,9 @@ export const messageSchema = z.discriminatedUnion('t', [
     before: z.string().max(64),
     entries: z.array(z.unknown()).max(HISTORY_ENTRIES_MAX),
   }),
-  /** The sender's printer and its state, for the screens. No part of the consensus. */
+  /** The sender's printer and its state. They are only displayed, and play no part in consensus. */
   z.object({ t: z.literal('printer'), label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }),
-  /** The addresses of the sender's linked peers. They let two peers connect that can't discover each other directly. */
+  /** The addresses of the sender's linked peers. With them, two peers that can't discover each other can still connect. */
   z.object({
     t: z.literal('addresses'),
     addresses: z.array(z.object({ kiosk: kioskIdSchema, host: z.string().min(1).max(253), port: portSchema })).max(2 * KIOSK_ID_MAX),
@@ -33,15 +33,15 @@ export type Message = z.infer<typeof messageSchema>;
 /** The maximum number of a kiosk's incarnations that a handshake lists. */
 const REMEMBERED_MAX = 1_000;
 
-/** Which log a kiosk has, and when it was in use. Each recovery begins another log. */
+/** Identifies the log that a kiosk has, and says when that log was in use. Each forced recovery starts a new log. */
 export const logStatusSchema = z.object({
   /** The site's generation; 0 for a kiosk without a log. */
   generation: z.int().min(0),
   /** Names the recovery that began the generation by slot, kiosk and incarnation. Empty for the first generation. */
   recovery: z.string().max(80),
-  /** How long the site has been selling from this log; null if it does not yet. */
+  /** How long the site has been selling from this log; null if it has not started selling. */
   openMs: z.number().min(0).nullable(),
-  /** How long ago the last sale before this kiosk's start was made; null for never. */
+  /** The age of the last sale that was made before this kiosk started, or null if there was none. */
   soldMs: z.number().min(0).nullable(),
   /** The recoveries in this log, oldest first: which incarnation was recovered, and how long ago. */
   recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(REMEMBERED_MAX),
@@ -61,9 +61,9 @@ export const helloSchema = logStatusSchema.extend({
   name: z.string().max(80),
   priority: z.int().min(0).max(255),
   version: z.string().max(40),
-  /** The version of commands that it supports. */
+  /** The newest version of the command set that the kiosk supports. */
   supports: z.int().min(1),
-  /** The highest votes that the sender heard from each incarnation of the receiver. */
+  /** The highest ballot and slot in which the sender has seen each incarnation of the receiver vote. They reveal a disk that lost votes. */
   remembers: z
     .array(z.object({ kiosk: kioskIdSchema, incarnation: z.string().max(32), ballot: ballotSchema, slot: slotSchema }))
     .max(REMEMBERED_MAX),

@@ -35,10 +35,10 @@ const openShiftSchema = z.strictObject({
 export type OpenShift = z.infer<typeof openShiftSchema>;
 const countSchema = z.int().min(1).optional();
 
-/** The tickets of one event. `Pool` describes the fields. An optional one is left out if it is zero, false or empty. */
+/** The tickets of one event. `Pool` describes the fields. An optional field is omitted if it is zero, false or empty. */
 const poolSchema = z.strictObject({
   spec: eventSchema.extend({
-    /** In the order in which they were added. One that is no longer sold is kept as retired, because old sales refer to it by index. */
+    /** The categories, oldest first. One that is no longer on sale is kept as retired, because old sales refer to it by index. */
     categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
   }),
   open: z.boolean(),
@@ -54,7 +54,7 @@ const poolSchema = z.strictObject({
   lent: countSchema,
   /** How many tickets were left when the reserves were recalled, the log's time then, and how long the recall lasts. */
   recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0), ms: z.int().min(1).optional() }).optional(),
-  /** The numbers that a lower capacity has removed. */
+  /** The ticket numbers that were removed when the capacity was lowered. */
   gaps: rangesSchema.optional(),
   soldTwice: z.array(z.int().min(1)).optional(),
 });
@@ -67,7 +67,7 @@ export const snapshotHeadSchema = z.strictObject({
   /** The log's time, in ms since 1970. */
   time: z.int().min(0),
   hash: z.string().length(64),
-  /** The version of commands that the log may contain. */
+  /** The newest version of the command set that the log may contain. */
   version: z.int().min(1),
   locality: localitySchema,
   pools: z.array(poolSchema),
@@ -85,7 +85,7 @@ export const snapshotHeadSchema = z.strictObject({
   clerks: z.array(clerkRecordSchema),
   openShifts: z.array(openShiftSchema),
   lastShift: rowSchema,
-  /** Both are absent until a site uses reserves. */
+  /** This field and `reportedSince` are absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
   /** The number of the oldest row in each table. */

@@ -1,4 +1,4 @@
-/** What this product puts into the replicated log. The files of this folder fill in the generic formats of main/paxos. */
+/** The values that the kiosks put into the replicated log. This folder adapts the generic formats of main/paxos to ticket sales. */
 import { z } from 'zod';
 import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
@@ -26,10 +26,10 @@ export const bootstrapSchema = z.strictObject({
   locality: localitySchema,
   members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
-  /** The version of commands that all initial members support; by default the first. */
+  /** The version of the command set that all initial members support. It is omitted for version 1. */
   version: z.int().min(2).optional(),
 });
-/** Slot 1: the initial members, the events, and the site's currency, time zone and place. All of them have signed it. */
+/** The entry in slot 1, signed by all initial members. It lists them, the events, and the site's currency, time zone and place. */
 export type Bootstrap = z.infer<typeof bootstrapSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */
@@ -43,11 +43,11 @@ const recoverySchema = z.strictObject({
 });
 export type Recovery = z.infer<typeof recoverySchema>;
 
-/** A part of a snapshot holds a piece of the head, which is JSON, or rows of a table. */
+/** The kinds of snapshot parts. A `head` part holds a piece of the snapshot's JSON head. Every other kind holds rows of one table. */
 export const SNAPSHOT_PART_KINDS = ['head', 'sales', 'undone', 'admissions', 'shifts', 'lasting', 'refusals'] as const;
 export type SnapshotPartKind = (typeof SNAPSHOT_PART_KINDS)[number];
 
-/** The ticket shop, as an application of Paxos. */
+/** The ticket shop's types, which fill in the type parameter of the generic Paxos code. */
 export interface Shop extends paxos.App {
   readonly command: Command;
   readonly bootstrap: Bootstrap;

@@ -16,7 +16,7 @@ const ADDRESSES_PER_KIOSK = 4;
  * date (after all kiosks have moved, the log is wrong until there is a majority), so the newest few are all tried.
  */
 export class Addresses {
-  /** Newest first. */
+  /** The trusted addresses of each kiosk, newest first. */
   private readonly trustedAddresses = new Map<KioskId, readonly NamedAddress[]>();
   private readonly unverifiedAddresses = new Map<KioskId, readonly PeerAddress[]>();
   private siteKiosks: readonly KioskSpec[] = [];
@@ -58,7 +58,7 @@ export class Addresses {
     return true;
   }
 
-  /** The addresses that another kiosk has shared. Those of unknown kiosks are ignored, because each would be probed until a restart. */
+  /** Learns addresses that a peer has shared. Those of unknown kiosks are ignored, because each would be probed until the next restart. */
   fromPeer(addresses: readonly PeerAddress[]): boolean {
     return addresses.filter((address) => this.trustedAddresses.has(address.kiosk) && this.fromNetwork(address)).length > 0;
   }
@@ -106,8 +106,8 @@ export function isLoopback(host: string): boolean {
 }
 
 /**
- * The address to listen on; undefined for all. The address in the site file is for the other kiosks: this machine may resolve its
- * own name to 127.0.1.1, or get its address later. If the whole site is on one machine, listens on loopback only.
+ * Returns the address to listen on: loopback if the whole site is on one machine, and otherwise undefined, meaning all interfaces. The host
+ * in the site file is unsuitable, because this machine may resolve its own name to 127.0.1.1, or get its address only later.
  */
 export function listenHost({ kiosks }: SiteFile, self: KioskSpec): string | undefined {
   return kiosks.every(({ host }) => isLoopback(host)) ? self.host : undefined;

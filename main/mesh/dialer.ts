@@ -25,7 +25,7 @@ import {
   REFUSED_RETRY_MS,
 } from './settings';
 
-/** engine.io passes these to the websocket and its TLS socket, but its types lack them. */
+/** Options that engine.io passes on to the WebSocket and its TLS socket, but that are missing from its type definitions. */
 interface TlsOptions {
   readonly maxPayload: number;
   readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
@@ -69,7 +69,7 @@ export class Dialer {
     return host === this.peer.host && port === this.peer.port;
   }
 
-  /** Starts dialling, because there is no link or the link has fallen silent. */
+  /** Starts dialling. It is called when there is no link, or when the link has fallen silent. */
   begin(): void {
     this.end();
     this.failures = 0;
@@ -119,7 +119,7 @@ export class Dialer {
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
     this.dialAfter(PROBE_MS);
-    // Anybody on the network can announce addresses. Each gets one socket at a time, so that they can't use up the file descriptors.
+    // Probe an unverified address with one socket at a time. Anybody can announce addresses, and could otherwise exhaust our descriptors.
     if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isMissing(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
@@ -133,7 +133,7 @@ export class Dialer {
     probe.on('timeout', () => probe.destroy());
     probe.on('close', () => this.probes.delete(probe));
     probe.on('error', ({ code }: NodeJS.ErrnoException) => {
-      // The machine is reachable, and the kiosk has never run there. It will dial when it starts.
+      // Back off if the machine refuses the connection and we have never linked at this address. The peer will dial us when it starts.
       if (code === 'ECONNREFUSED' && !this.wasLinked && addresses.length === 1 && this.probes.has(probe)) this.fail();
     });
     probe.on('connect', () => {
@@ -185,7 +185,7 @@ export class Dialer {
       if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
       this.fail(wasRefused ? REFUSED_RETRY_MS : undefined);
     });
-    // The certificate was set during the TLS handshake.
+    // By the time a hello arrives, `checkServerIdentity` has set `certificate`.
     socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, certificate ?? ({} as PeerCertificate), address));
     socket.connect();
   }
@@ -207,7 +207,7 @@ export class Dialer {
 
   /** Describes a connection error for the log. Returns null if the peer is merely unreachable. */
   private describeFailure(error: Error, isIdentified: boolean): string | null {
-    // engine.io wraps the error of ws in an event and an error of its own.
+    // Unwrap the original error of the `ws` library, which engine.io nests inside an event inside its own error.
     const { description } = error as { readonly description?: { readonly error?: NodeJS.ErrnoException } };
     const cause: NodeJS.ErrnoException = description?.error ?? error;
     const code = cause.code ?? '';
@@ -224,7 +224,7 @@ export class Dialer {
       return 'the program that answers there is not a kiosk: correct the address, or end that program';
     }
     if (isIdentified) {
-      // With TLS 1.3 the peer checks our certificate last: its refusal looks like a lost connection.
+      // In TLS 1.3 the peer checks our certificate after our side of the handshake is done, so a rejection looks like a lost connection.
       this.hangUps += 1;
       if (this.hangUps >= HANG_UPS_BEFORE_LOG)
         return "it closes the connection at once, perhaps because it refuses this kiosk's certificate: look at its log";

@@ -7,7 +7,7 @@ import type { PeerAddress } from './index';
 const discoveries: Discovery[] = [];
 afterEach(() => Promise.all(discoveries.splice(0).map((discovery) => discovery.close())));
 
-/** Each test has its own site, because all use the same loopback interface. */
+/** The site uid is unique to this process, because concurrent test runs share the loopback interface. */
 const uid = `uid${process.pid}`;
 
 /** Starts discovery for a kiosk, and returns a map that fills with the addresses that it finds. */

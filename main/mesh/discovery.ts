@@ -52,7 +52,7 @@ export class Discovery {
     const bindOptions: object = isLoopback(self.host) ? { interface: LOOPBACK, bind: '0.0.0.0' } : {};
     this.bonjour = new Bonjour(bindOptions, (error: Error) => this.fail(error));
     const { mdns } = (this.bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
-    // The library doesn't report a port in use. An unhandled error event would end the process.
+    // bonjour-service does not handle socket errors such as a port in use, and an unhandled `error` event would end the process.
     mdns.on('error', (error: Error) => this.fail(error));
     mdns.on('response', ({ answers, additionals }: Response, { address }: { readonly address: string }) => {
       for (const { type, name, data } of [...answers, ...additionals]) {

@@ -51,7 +51,7 @@ export class TestMesh {
   readonly refusals: string[] = [];
   /** The slots at which other kiosks have reported that this one was removed. */
   readonly removed: number[] = [];
-  /** Other logs that this kiosk heard of: "2 of 3" is kiosk 2 with generation 3. */
+  /** The peers that have reported a different log. "2 of 3" means that kiosk 2 has a log of generation 3. */
   readonly otherLogs: string[] = [];
   private readonly waiters = new Set<() => void>();
 
@@ -154,7 +154,7 @@ export class TestNetwork {
 interface SocketPair {
   readonly client: net.Socket;
   readonly upstream: net.Socket;
-  /** Whether the far socket stays open after the near one has closed. */
+  /** Whether `upstream` stays open after `client` has closed. */
   lingers: boolean;
 }
 
@@ -163,7 +163,7 @@ class TcpProxy {
   private readonly pairs = new Set<SocketPair>();
   private isHeld = false;
 
-  /** @param delayMs the latency in each direction */
+  /** Creates a proxy to the local port `to`, which adds `delayMs` of latency in each direction. */
   constructor(
     private readonly to: number,
     private readonly delayMs: number,

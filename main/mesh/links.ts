@@ -21,7 +21,7 @@ import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './in
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
-/** A linked kiosk counts as running if it was heard within this time, even on a quiet site. */
+/** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
 const ALIVE_MS = 3_000;
 
 export interface LinksDeps {
@@ -45,12 +45,12 @@ export class Links {
   private closing: Promise<void> | null = null;
   /** Kiosks that are being added. They are linked even if they were removed before. */
   private readonly joining = new Set<KioskId>();
-  /** When formerly linked kiosks were last heard, by the monotonic clock. */
+  /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
   private hasDuplicateId = false;
-  /** Set by the demo. Changes are serialized through `plugging`, because the port must be released before it is opened again. */
+  /** Whether the demo has pulled the cable. Changes queue on `plugging`, because the port must be released before it is reopened. */
   isUnplugged = false;
   private plugging: Promise<void> = Promise.resolve();
 
@@ -67,7 +67,7 @@ export class Links {
     this.learnMembers();
   }
 
-  /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
+  /** Starts listening and dialling, and shortly afterwards mDNS discovery. @throws MeshError if listening fails permanently */
   async open(): Promise<void> {
     await this.startMesh();
     if (this.closing === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
@@ -123,10 +123,10 @@ export class Links {
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
-      // The message may mention a fence, so it is logged only when that fence is durable.
+      // Log the refusal only after pending fence writes are durable, because the message may announce one of those fences.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
     });
-    // If the kiosk failed meanwhile, it stays up without links.
+    // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
     if (this.closing !== null) await this.mesh.close();
   }
 
@@ -190,7 +190,7 @@ export class Links {
     if (command.op !== 'change') return;
     const { kind, kiosk } = command.change;
     if (kind === 'add' || kind === 'readmit') this.joining.add(kiosk);
-    // The site may lack a majority until it reaches the moved kiosk, so its new address counts at once. An existing link stays.
+    // A moved kiosk's new address is dialled at once, because the site may have no majority without it. Skip that if it is still linked.
     if (kind === 'address' && this.mesh?.linked().includes(kiosk)) return;
     this.dial(this.addresses.fromCommand(command));
   }
@@ -216,8 +216,8 @@ export class Links {
   }
 
   /**
-   * Two machines may have the files of one kiosk. Only one of them is linked: the member, or else the first. Otherwise they would take
-   * the link from each other again and again.
+   * Refuses a second machine that runs with the same kiosk id. The incarnation that is a member wins, or else the one that linked first.
+   * Without this, the two machines would keep taking the link from each other.
    */
   private refuseDuplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
     const { engine } = this.deps;
@@ -245,7 +245,7 @@ export class Links {
     this.shareAddresses();
   }
 
-  /** Tells each linked kiosk where the others are. Two that have both moved would otherwise never find each other. */
+  /** Sends each linked kiosk the addresses of the others. Otherwise two kiosks that have both moved might never find each other. */
   private shareAddresses(): void {
     const linkedPeers = [...this.linkedPeers.values()];
     const addresses = linkedPeers.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
@@ -287,9 +287,9 @@ export class Links {
 }
 
 /**
- * Refuses a link with a kiosk that has another log or was removed from the site. Returns null if it may link.
- * @param ownStatus the log of this kiosk
- * @param removedFrom the slot at which the other kiosk was removed, or null
+ * Returns the refusal for a peer that has a different log or was removed from the site, or null if the peer may link.
+ * @param ownStatus the status of this kiosk's log
+ * @param removedFrom the slot at which the peer was removed, or null
  */
 function linkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
   if (isOtherLog(hello, ownStatus)) {

@@ -101,7 +101,7 @@ export class Listener {
     if (error === null) {
       this.listenError = null;
       this.boundPort = (this.tcpServer.address() as AddressInfo).port;
-      // From now on only accepting can fail (too many open files). The callers try again.
+      // From now on, only accepting a connection can fail (too many open files). Logging that is enough, because the peer will dial again.
       this.tcpServer.on('error', (fault) => this.callbacks.onRefused(`can't accept a link: ${fault.message}`));
       return;
     }
@@ -117,7 +117,7 @@ export class Listener {
     const forceClose = setTimeout(() => {
       for (const socket of this.sockets) socket.destroy();
     }, CLOSE_GRACE_MS);
-    // A server that does not listen never calls back.
+    // Wait for the TCP server only if it is listening, because otherwise there is nothing to close.
     const tcpClosed = this.tcpServer.listening ? new Promise((resolve) => this.tcpServer.close(resolve)) : Promise.resolve();
     await this.server.close();
     this.https.closeIdleConnections();
@@ -138,7 +138,7 @@ export class Listener {
     socket.on('error', () => socket.destroy());
     this.limiter.admit(socket);
     this.sockets.add(socket);
-    // Node enforces its request timeouts only after `listen()`, which `https` never gets, so we set our own.
+    // Node enforces its request timeouts only after `listen()`, which is never called on `this.https`, so we set our own.
     const idleTimer = setTimeout(() => socket.destroy(), SILENCE_MS);
     const authTimer = setTimeout(() => {
       if (this.limiter.isUnauthenticated(socket)) socket.destroy();
@@ -148,7 +148,7 @@ export class Listener {
       clearTimeout(authTimer);
       this.sockets.delete(socket);
     });
-    // A connection that was closed without sending anything is readable, too.
+    // `readable` also fires, with no data, when the peer closes the connection without sending anything.
     socket.once('readable', () => {
       clearTimeout(idleTimer);
       if (socket.readableLength === 0) socket.destroy();
@@ -157,7 +157,7 @@ export class Listener {
   }
 
   private refuseHandshake(error: NodeJS.ErrnoException, socket: TLSSocket): void {
-    // After a refused certificate Node closes the socket itself and leaves only the reason.
+    // When Node rejects a client certificate, it closes the socket itself and records the reason only in `authorizationError`.
     const code: unknown = socket.authorizationError;
     const from = socket.remoteAddress === undefined ? '' : ` from ${socket.remoteAddress}`;
     if (code !== null && code !== undefined) {

@@ -54,7 +54,7 @@ describe('links', () => {
     // The kiosk with the higher id waits before it dials. The other's delay varies, so that it dials before, during or after that.
     await Promise.all(
       pairs.map(async ([one, two], index) => {
-        // At most six pairs dial at once. On a busy machine, more handshakes would all run into their timeout.
+        // Let at most six pairs dial at once, because on a busy machine more concurrent handshakes would all time out.
         await pairs[index - 6]?.[0].linked('+2');
         // Each kiosk knows two addresses of the other, so up to four connections are opened at once.
         const addressesOf = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
@@ -127,7 +127,7 @@ describe('links', () => {
     const cutAt = performance.now();
     proxy.cut();
     await Promise.all([one.linked('-2'), two.linked('-1')]);
-    // This takes milliseconds. The heartbeat could not have noticed it before its timeout.
+    // The closed socket must be noticed directly, which takes milliseconds, and not through the heartbeat's timeout.
     expect(performance.now() - cutAt).toBeLessThan(PING_TIMEOUT_MS);
     await Promise.all([one.linked('+2', '-2', '+2'), two.linked('+1', '-1', '+1')]);
     two.mesh.send(1, request(7));
@@ -278,7 +278,7 @@ describe('start and end', () => {
     proxy.hold();
     const from = performance.now();
     await two.mesh.close();
-    // Neither the heartbeat nor the WebSocket's own limit of 30 s could have ended the link by then.
+    // Finishing this early proves that `close` waited neither for the heartbeat's timeout nor for the WebSocket's own 30 s limit.
     expect(performance.now() - from).toBeLessThan(PING_TIMEOUT_MS);
   });
 

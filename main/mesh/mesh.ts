@@ -13,9 +13,9 @@ import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings'
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
 
 /**
- * One socket.io link per pair of kiosks. Either side may dial. If both do, the lower id decides which connection becomes the link,
- * and the other side waits for that. Messages to an unlinked peer are dropped: the replica repeats what is still needed. Handlers
- * refuse bad input and never throw, since an uncaught error would end the process.
+ * Maintains one socket.io link per pair of kiosks. Either side may dial. If both do, the kiosk with the lower id picks the connection that
+ * becomes the link. Messages to an unlinked peer are dropped, because the replica resends whatever is still needed. Handlers reject bad
+ * input and never throw, since an uncaught error would end the process.
  */
 export class Mesh {
   private readonly links = new Map<KioskId, { readonly wire: LinkSocket; readonly hello: Hello; isSilent: boolean }>();
@@ -49,8 +49,8 @@ export class Mesh {
   }
 
   /**
-   * Listens and dials the peers until it is closed.
-   * @throws MeshError with port and remedy if it can never listen
+   * Creates a mesh that listens and dials its peers until it is closed.
+   * @throws MeshError if listening fails permanently. Its message names the port and a remedy
    */
   static async start(options: MeshOptions): Promise<Mesh> {
     const mesh = new Mesh(options);
@@ -113,8 +113,9 @@ export class Mesh {
   }
 
   /**
-   * Dials again while a link is silent, because TCP backs off on the old connection and would resume it only seconds after the network is
-   * back. The old link stays until the new one replaces it. Only the lower id does this, so that calls don't cross.
+   * Redials a peer while its link is silent, because TCP's backoff would revive the old connection only seconds after the network is back.
+   * The old link stays until a new one replaces it. Only the kiosk with the lower id redials, so that the two don't dial each other at
+   * once.
    */
   checkSilence(isSilent: (kiosk: KioskId) => boolean): void {
     for (const [kiosk, link] of this.links) {
@@ -127,7 +128,7 @@ export class Mesh {
     }
   }
 
-  /** Closes all links and makes new ones, because the handshake has new contents. */
+  /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery or a revocation. */
   relink(): void {
     for (const [kiosk, { wire }] of [...this.links]) this.drop(kiosk, wire);
   }
@@ -186,7 +187,7 @@ export class Mesh {
     return link === undefined || !link.wire.connected || link.hello.incarnation !== incarnation;
   }
 
-  /** A new link replaces the old one, which may be dead without this side having noticed. */
+  /** Makes a connection the link with a kiosk. It replaces any old link, which may be dead without this side having noticed. */
   private link(wire: LinkSocket, hello: Hello, address: string): void {
     const oldLink = this.links.get(hello.kiosk);
     if (this.closed || oldLink?.wire === wire) return;
@@ -242,7 +243,7 @@ function isSafeInteger(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value);
 }
 
-/** The type of a message. `String(value)` would be unsafe: a crafted object can make it throw. */
+/** Returns the type of an unvalidated message, for logging. It avoids `String()`, which a crafted object can cause to throw. */
 function messageType(value: unknown): string {
   const type = (value as { readonly t?: unknown } | null | undefined)?.t;
   return typeof type === 'string' ? quote(type) : 'without a type';

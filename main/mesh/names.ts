@@ -15,7 +15,7 @@ export class HostResolver {
     return this.cache.get(host) ?? [];
   }
 
-  /** Reports whether a name was looked up, and never found. */
+  /** Reports whether a name has been looked up but has never resolved. */
   isMissing(host: string): boolean {
     return this.cache.get(host)?.length === 0;
   }

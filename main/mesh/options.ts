@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Hello, LogStatus, Message } from '../log/messages';
 
-/** Where a kiosk listens. The id is its identity; the address may change. */
+/** An address at which a kiosk listens. A kiosk is identified by its id, because its address may change. */
 export interface PeerAddress {
   readonly kiosk: KioskId;
   readonly host: string;
@@ -24,7 +24,7 @@ export interface LinkRefusal {
   readonly isRevoked?: boolean;
   /** True if another machine is already linked under the refused kiosk's id. */
   readonly isDouble?: boolean;
-  /** The two kiosks have different logs of the site; this describes the log of the refusing kiosk. */
+  /** The status of the refusing kiosk's log. It is present if the link was refused because the two kiosks have different logs. */
   readonly standing?: LogStatus;
 }
 
@@ -42,17 +42,17 @@ export interface MeshOptions {
   onRevoked(): void;
   /** Called when a peer reports that another machine is using this kiosk's id. */
   onDuplicateId(): void;
-  /** Another kiosk has a different log. It may have been removed since. */
+  /** Called when a peer refuses a link because it has a different log. That peer may no longer be a member. */
   onOtherLog(kiosk: KioskId, status: LogStatus): void;
   /** Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
   readonly listen: { readonly host?: string; readonly port: number };
   readonly tls: TlsFiles;
   /** The other kiosks, each with one or more addresses. Kiosks that are not listed may dial us. */
   readonly peers: readonly PeerAddress[];
-  /** There is a new link. `address` is the IP address of its other end. */
+  /** Called when a link comes up. `address` is the peer's IP address. */
   onConnected(peer: Hello, address: string): void;
   onDisconnected(kiosk: KioskId): void;
-  /** Messages of one peer arrive in order, each at most once. */
+  /** Called for each incoming message. Messages from one peer arrive in order, each at most once. */
   onMessage(from: { readonly kiosk: KioskId; readonly incarnation: string }, message: Message): void;
   /** Called when either side refuses a link or a message. Identical messages are reported at most once a minute. */
   onRefused(message: string): void;
@@ -74,6 +74,6 @@ export interface LinkCallbacks {
   onLink(wire: LinkSocket, hello: Hello, address: string): void;
   onUnlink(kiosk: KioskId, wire: LinkSocket): void;
   onRefused(message: string): void;
-  /** The other side refused the link; `value` is its reason. */
+  /** Called when the peer refuses the link. `value` is the `LinkRefusal` that it sent, not yet validated. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;
 }

@@ -1,7 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
 import { MESSAGE_BYTES_MAX, QUOTE_CHARS_MAX, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
 
-/** Passes on each refusal once a minute, since a refused kiosk tries again every two seconds. */
+/** Logs each distinct refusal at most once a minute, because a refused kiosk retries every two seconds. */
 export class Refusals {
   private readonly reportedAt = new Map<string, number>();
 
@@ -28,7 +28,7 @@ export function quote(text: string): string {
     .slice(0, QUOTE_CHARS_MAX);
 }
 
-/** OpenSSL's codes for certificates of another authority. */
+/** OpenSSL's error codes for a certificate that was not issued by this site's authority. */
 const UNKNOWN_ISSUER_CODES = new Set([
   'CERT_SIGNATURE_FAILURE',
   'DEPTH_ZERO_SELF_SIGNED_CERT',
@@ -59,8 +59,8 @@ interface DisconnectDetails {
 }
 
 /**
- * Whether a link ended because of a message that was too large. ws says so in words, which engine.io wraps in different ways on the
- * two sides.
+ * Reports whether a link was closed because of an oversized message. The `ws` library says so in its error text, which engine.io wraps
+ * differently on the client and on the server.
  */
 export function isTooLarge(details: unknown): boolean {
   if (typeof details !== 'object' || details === null) return false;

@@ -1,9 +1,9 @@
-/** engine.io's heartbeat detects dead links, even on very slow networks. Leaders are judged by the replica's own heartbeats. */
+/** engine.io's heartbeat, which detects dead links and tolerates very slow networks. The replica detects a dead leader with its own. */
 export const PING_INTERVAL_MS = 2_000;
 export const PING_TIMEOUT_MS = 6_000;
-/** Limit for a TLS handshake, and for a connection that has not shown its certificate. */
+/** The time limit for a TLS handshake, and for an incoming connection to authenticate. */
 export const CONNECT_TIMEOUT_MS = 10_000;
-/** The time limit for a connection to become a link. It doubles with each failure, because a slow network needs four round trips. */
+/** The time limit for a connection to become a link. It doubles with each failure, so that four round trips fit even on a slow network. */
 export const DIAL_TIMEOUT_MS = 2_000;
 export const DIAL_TIMEOUT_MAX_MS = 16_000;
 /** The kiosk with the higher id waits this long before it dials, so that two kiosks rarely dial each other at once. */
@@ -11,8 +11,8 @@ export const HIGHER_ID_DELAY_MS = 1_000;
 /** While a kiosk is dialled, its name is looked up this often. */
 export const LOOKUP_MS = 1_000;
 /**
- * While a kiosk is dialled, its port is probed this often, and each probe waits this long. TCP's own retries would find a network that is
- * back only after seconds.
+ * While a kiosk is being dialled, its port is probed every `PROBE_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. With TCP's own
+ * retries it would take seconds to notice that the network is back.
  */
 export const PROBE_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;
@@ -21,9 +21,9 @@ export const RECONNECT_MIN_MS = 200;
 export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
 export const REFUSED_RETRY_MS = 2_000;
-/** This many consecutive hang-ups are logged. A single one may be a crash, but a peer that rejects our certificate hangs up every time. */
+/** Hang-ups are logged only after this many in a row. One may be a crash, but a peer that rejects our certificate hangs up every time. */
 export const HANG_UPS_BEFORE_LOG = 3;
-/** `close` waits this long for a frozen peer (ws would wait 30 s). */
+/** `close` waits at most this long for an unresponsive peer. The `ws` library alone would wait 30 s. */
 export const CLOSE_GRACE_MS = 500;
 /** The maximum message size. A larger message closes the link. It must exceed `PAGE_BYTES` characters of three bytes each. */
 export const MESSAGE_BYTES_MAX = 1_000_000;
@@ -40,16 +40,16 @@ export const LINK_REFUSED_EVENT = 'turned-away';
 /** The limits on unauthenticated connections: from all unknown addresses together, and from any one address. */
 export const UNAUTHENTICATED_MAX = 64;
 export const UNAUTHENTICATED_PER_ADDRESS = 24;
-/** A connection that sends nothing is closed after this. */
+/** An incoming connection that sends nothing for this long after it opens is closed. */
 export const SILENCE_MS = 3_000;
-/** TLS handshakes per second for one address, after a first burst. One takes about a millisecond. */
+/** How many TLS handshakes one address may start per second, after an initial burst. Each takes about a millisecond. */
 export const HANDSHAKES_PER_SECOND = 10;
 export const HANDSHAKES_BURST = 40;
 /** The maximum number of addresses that the connection limiter tracks. */
 export const ADDRESSES_MAX = 1_024;
-/** Largest HTTP request header in bytes; a kiosk's own has about 400. */
+/** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
 export const REQUEST_HEAD_BYTES = 4_096;
-/** How often unfinished requests are checked for their time limit. */
+/** How often the HTTPS server checks whether unfinished requests have timed out. */
 export const REQUEST_CHECK_MS = 1_000;
 /** A removed kiosk stays linked this long, so that it learns of its removal. */
 export const REMOVED_GRACE_MS = 3_000;

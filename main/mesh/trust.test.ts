@@ -50,7 +50,7 @@ describe('certificates', () => {
       });
     });
     expect(presentedSerial).toBe(readSerial(newTwo.cert));
-    // From here on only the new certificate is accepted, so the dialler must show it.
+    // Kiosk 3 treats the old certificate as revoked, so the dialler can link with it only by presenting the new one.
     const strict = await network.mesh(3, await makeBundle(3), { isRevoked: (serial) => serial === readSerial(bundle1.cert) });
     dialer.mesh.setPeers([at(2, listener), at(3, strict)]);
     await dialer.linked('+3');
@@ -158,7 +158,7 @@ describe('a stranger', () => {
     const identity = { ...bundle1, checkServerIdentity: () => undefined };
     const request = tls.connect({ host: '127.0.0.1', port, ...identity }, () => request.write('GET / HTTP/1.1\r\nHost: kiosk\r\n'));
     request.on('error', () => undefined).resume();
-    // It answers the transport's pings and never sends a hello.
+    // This client answers the transport's pings, but never sends a hello.
     const silent = new Manager(`https://127.0.0.1:${port}`, {
       transports: ['websocket'],
       reconnection: false,

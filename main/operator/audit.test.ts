@@ -127,7 +127,7 @@ describe('the audit of a data folder', () => {
     await writeDataFolder(path.join(root, 'a'), forged);
     await writeDataFolder(path.join(root, 'b'), entries);
     const [first, second] = await audit([await source(path.join(root, 'a')), await source(path.join(root, 'b'))], null);
-    // It is not known which of the two was rewritten, so neither is verified.
+    // The audit can't tell which of the two histories was rewritten, so neither is verified.
     for (const [result, other] of [
       [first!, 'b'],
       [second!, 'a'],
@@ -204,7 +204,7 @@ describe('the audit of a data folder', () => {
     const file = path.join(folder, 'archive', name!);
     const bytes = await readFile(file);
     bytes[bytes.length >> 1]! ^= 1;
-    // A restarted kiosk closes the file and names it by its slots.
+    // Rename the archive file as a restarted kiosk would: a closed file is named after its range of slots.
     await rm(file);
     await writeFile(path.join(folder, 'archive', `${'1'.padStart(12, '0')}-${String(LAST_SLOT).padStart(12, '0')}.db`), bytes);
     expect((await auditOne(folder, null)).problems).toEqual([

@@ -18,9 +18,9 @@ export interface AuditResult {
   readonly finding: Finding | null;
   /** Errors other than `finding`. Any of them fails the audit. */
   readonly problems: readonly string[];
-  /** The longest history and its lead in slots, if this one is shorter. A running kiosk may lag a little. */
+  /** If this history is shorter than the longest one: that one's name and its lead in slots. A running kiosk may lag a little. */
   readonly behind: { readonly source: string; readonly slots: number } | null;
-  /** `checked_old` means that the site has since dropped the key that signed it. `none` is for a data folder, which is not signed. */
+  /** The result of the signature check. `checked_old`: the site has since dropped the key. `none`: a data folder, which is unsigned. */
   readonly signature: 'checked' | 'checked_old' | 'not_checked' | 'none';
 }
 
@@ -30,7 +30,7 @@ export function isVerified({ finding, problems }: Pick<AuditResult, 'finding' | 
 
 export interface AuditedSite {
   readonly uid: string;
-  /** Null if the key file is missing. */
+  /** The site's current public keys, or null if the key file is missing. */
   readonly publicKeys: readonly KeyObject[] | null;
   readonly droppedKeys: readonly KeyObject[];
 }
@@ -41,14 +41,14 @@ export async function loadAuditedSite(siteFile: string, uid: string): Promise<Au
   return { uid, publicKeys: keys.ok ? keys.value : null, droppedKeys: await loadDroppedPublicKeys(folder) };
 }
 
-/** Verifies histories, compares them slot by slot, and returns a result for each. If `site` is null, its checks are skipped. */
+/** Verifies histories, compares them slot by slot, and returns a result for each. Without `site`, uid and signature are not checked. */
 export async function audit(sources: readonly Source[], site: AuditedSite | null): Promise<readonly AuditResult[]> {
   const readers = sources.map((source) => new HistoryReader(source, site));
   for (let slot = 1; readers.some((reader) => reader.reading); slot += 1) {
     for (const reader of readers) await reader.step(slot);
     const activeReaders = readers.filter((reader) => reader.current !== undefined);
     if (activeReaders.every(({ current }) => current!.hash === activeReaders[0]!.current!.hash)) continue;
-    // Marking a reader clears its current entry, so all entries are described first.
+    // `markDivergence` clears a reader's current entry, so format the entries of all readers first.
     const entries = activeReaders.map(({ name, current, currency }) => ({
       name,
       hash: current!.hash,
@@ -66,7 +66,7 @@ export async function audit(sources: readonly Source[], site: AuditedSite | null
 
 /** Reads and verifies one history, one slot per `step`. */
 class HistoryReader {
-  /** The entry of the current slot. Undefined after the end, and once it differs from another history. */
+  /** The entry of the current slot. It is undefined once this history has ended or has diverged from another one. */
   current: { readonly hash: unknown } | undefined;
   reading = true;
   private readonly verifier = new HistoryVerifier();

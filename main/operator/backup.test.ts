@@ -119,7 +119,7 @@ describe('a backup', () => {
       status: 1,
       error: expect.stringMatching(pattern),
     });
-    // It can't be restored either.
+    // The incomplete data folder can't be restored either.
     const restored = await cli('restore', data, '1', '--site', site, '--data', path.join(root, 'restored'), '--nothing-since');
     expect(restored).toMatchObject({
       status: 1,

@@ -17,7 +17,7 @@ export interface WrittenBackup {
 }
 
 /**
- * Writes a kiosk's history and its offline sales to a file. The kiosk may be running. The file is only replaced if it is a backup.
+ * Writes a kiosk's history and offline sales to a file. The kiosk may be running. An existing file is only replaced if it is a backup.
  * @param key signs the backup; null for no signature
  * @param code encrypts the backup; null for no encryption
  */
@@ -49,7 +49,7 @@ export async function writeBackup(
 
 /** Yields all entries of a data folder's history, and then throws a HistoryError if any are missing. */
 async function* readFullHistory(data: string): AsyncGenerator<AppliedEntry> {
-  // Read the snapshot first: the history grows meanwhile, and must reach at least this slot.
+  // The history must reach the snapshot's slot. Read the snapshot first, because a running kiosk may write a newer one meanwhile.
   const snapshot = await new SnapshotFolder(data).newest();
   let lastSlot = 0;
   const archive = readArchive(data);

@@ -19,7 +19,7 @@ import { createEncryptStream, decryptFile, isSealed, SealError } from './sealedF
  * The last line has the totals and the site's signature.
  */
 const FORMAT = 2;
-/** A backup without offline sales keeps the format that earlier versions read. */
+/** The format number of a backup without offline sales. It is the old one, so that earlier versions can still read such backups. */
 const FORMAT_WITHOUT_OFFLINE = 1;
 /** The site's key also signs tickets. This prefix keeps a backup signature from being valid for a ticket, and vice versa. */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
@@ -29,10 +29,10 @@ const headSchema = z.strictObject({
   format: z.int(),
   site: z.string(),
   uid: z.string(),
-  /** The kiosk that wrote it, and its version of the app. */
+  /** The kiosk that wrote the backup, and its version of the app. */
   kiosk: kioskIdSchema,
   version: z.string(),
-  /** Time in ms since 1970, by that machine's clock. */
+  /** When the backup was written, in ms since 1970 by that kiosk's clock. */
   at: z.int(),
 });
 export type ExportHead = z.infer<typeof headSchema>;
@@ -63,8 +63,8 @@ function signedMessage(uid: string, { slots, hash, digest }: Omit<ExportTail, 's
 
 /**
  * Writes a backup atomically, and verifies each entry as it is written.
- * @param code encrypts it; null for no encryption
- * @param offline the kiosk's offline sales. Only those that the entries lack are written
+ * @param code encrypts the backup; null for no encryption
+ * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
  * @returns the last line and the number of offline sales written, or the reason why nothing was written
  */
 export async function writeExport(
@@ -100,7 +100,7 @@ export async function writeExport(
   }
   const stages = code === null ? [createGzip()] : [createGzip(), await createEncryptStream(code)];
   const compressed = stages.at(-1)!;
-  // An error in any stage is thrown to the reader of the last stage.
+  // The pipeline's rejection can be ignored, because an error in any stage also reaches the reader of the last stage.
   void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
   try {
     await ignoreFileInGit(file);
@@ -113,7 +113,7 @@ export async function writeExport(
   }
 }
 
-/** Reports whether a backup may overwrite the file, which is so if it is missing, empty, or itself a backup. */
+/** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
 export async function mayReplace(file: string): Promise<boolean> {
   if (!(await fileSize(file)) || (await isSealed(file))) return true;
   const lines = readLines(createReadStream(file));

@@ -48,9 +48,9 @@ export interface Totals {
 }
 
 /**
- * Verifies a history entry by entry. Each must follow from the one before by the chain of hashes, and applying the log from slot 1 must
- * give the same results. Somebody who changes an entry would have to compute all later hashes again. That is found by comparing with a
- * signed backup, a snapshot's hash or another kiosk's history.
+ * Verifies a history entry by entry. Each entry must continue the hash chain, and replaying the log from slot 1 must give the recorded
+ * results. A forger who changes an entry would have to recompute all later hashes. Such a rewrite is detected by comparing the history
+ * with a signed backup, a snapshot's hash or another kiosk's history.
  */
 export class HistoryVerifier {
   private readonly tickets = new Tickets();
@@ -100,7 +100,7 @@ export class HistoryVerifier {
 
   /**
    * Adds offline sales to the totals as `restore` would enter them. Call it after the last entry.
-   * @returns how many were added, and what conflicts with the log, such as a number that was sold twice
+   * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
   addOffline(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
     const { tickets, sales: salesBefore } = this;

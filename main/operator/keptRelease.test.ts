@@ -14,7 +14,7 @@ import { Tickets } from '../tickets';
 import { audit } from './audit';
 import { openSource } from './source';
 
-/** Formats of earlier releases. If one of these tests fails, sites can't be updated: change the code, not the test. */
+/** These tests read data written by earlier releases. If one fails, existing sites can't be upgraded: change the code, not the test. */
 
 const KIOSKS = ['k1', 'k2', 'k3'];
 

@@ -8,8 +8,8 @@ import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
 /**
- * Reads all offline sales of a site from a data folder, reported or not, with their newest print marks. Ledgers in quarantine count
- * as far as they are intact. It changes nothing, and the kiosk may be running.
+ * Reads all of a site's offline sales from a data folder, reported or not, with their latest print status. The intact parts of
+ * quarantined ledgers are included. This function changes nothing, so the kiosk may be running.
  * @returns a message if the current ledger is damaged, or if any ledger can't be read
  */
 export async function readOfflineSales(data: string, uid: string): Promise<Result<readonly ReserveSale[]>> {

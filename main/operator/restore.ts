@@ -28,7 +28,7 @@ export interface RestoreOptions {
 
 interface Generation {
   readonly generation: number;
-  /** The slot of its recovery entry. */
+  /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
   /** The ticket numbers that are no longer for sale: those up to `upTo`, and the next `inReserves`, which lost kiosks may have sold. */
   readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
@@ -91,7 +91,7 @@ interface Restoration {
 
 /** Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member. */
 async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Restoration): Promise<Generation> {
-  // If this is interrupted, the folder must not be used to bootstrap a new site. `rejoin` makes sure of that.
+  // Open the store with `rejoin`, so that the folder can't be used to bootstrap a new site if the restore is interrupted.
   const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {
     const tickets = new Tickets();
@@ -132,11 +132,11 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
     };
     apply(value);
-    // Offline sales follow the recovery, because the old generation may have used the next slots for something else.
+    // Append the offline sales after the recovery entry, because the old generation may have used the next slots for something else.
     for (const imports of planImports(tickets, end.offline)) apply(imports);
     await store.archive.append(batch);
     await store.saveSnapshot(tickets.snapshot());
-    // The journal begins above the snapshot. This kiosk's next ballot must be higher than all before.
+    // Start the journal after the snapshot with a promise, so that this kiosk's next ballot is higher than all earlier ones.
     await store.checkpoint([{ t: 'promise', ballot }]);
     return { generation, slot, heldBack: withReserves };
   } finally {

@@ -11,9 +11,9 @@ import { createDurably, fileSize } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 
 /**
- * A file that is encrypted with a code. The first line says how. Then come pieces, each with a nonce made of its position and of whether
- * it is the last. So no piece can be changed, moved, removed or cut off the end, and a piece is only used after it was verified. Files of
- * any length are read and written as a stream.
+ * The format of a file that is encrypted with a secret code. The first line holds the encryption parameters. The data follows in pieces,
+ * and each piece's nonce encodes its position and whether it is the last. So changing, moving or removing a piece, or truncating the file,
+ * is detected, and each piece is verified before it is used. Files of any length are read and written as a stream.
  */
 const headSchema = z.strictObject({
   sealed: z.literal('quorum-kiosk'),
@@ -52,7 +52,7 @@ export async function createEncryptStream(code: string): Promise<Transform> {
   const transform = new Transform({
     transform(chunk: Buffer, _encoding, done: TransformCallback) {
       buffered = Buffer.concat([buffered, chunk]);
-      // Keep a full piece back: it may be the last.
+      // Hold back up to one full piece, because it may turn out to be the last, which needs a different nonce.
       while (buffered.length > PIECE_BYTES) {
         this.push(encryptPiece(buffered.subarray(0, PIECE_BYTES), false));
         buffered = buffered.subarray(PIECE_BYTES);

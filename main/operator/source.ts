@@ -11,17 +11,17 @@ import { readOfflineSales } from './offlineSales';
 /** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */
 export interface Source {
   readonly name: string;
-  /** The uid of the site to which it claims to belong. */
+  /** The uid of the site that this history claims to belong to. */
   readonly uid: string;
   readonly kiosk: number;
   readonly entries: AsyncGenerator<unknown, SourceEnd>;
-  /** Null for a data folder. */
+  /** The backup's header, or null for a data folder. */
   readonly head: ExportHead | null;
   readonly snapshot: { readonly slot: number; readonly hash: string } | null;
 }
 
 export type SourceEnd =
-  /** `offline` has the sales from reserves. The entries may have some of them too. */
+  /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
   | { readonly kind: 'whole'; readonly tail: ExportTail | null; readonly offline: readonly ReserveSale[] }
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };

@@ -8,11 +8,11 @@ import { ballot, batch, member } from './fixtures';
 import { type JournalRecord, restore } from './journal';
 import { RULES } from './rules';
 
-/** Kiosk 2 sends all messages, in this ballot. */
+/** The ballot in which kiosk 2 sends all of its messages in these tests. */
 const BALLOT = ballot(5, 2);
 const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
 
-/** Starts an acceptor from these records and lets it act. Returns what it sends and writes, and its promise now and after a restart. */
+/** Restores an acceptor from `records` and calls `act`. Returns what it sent and wrote, and its promise before and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
   const replay = (extraRecords: readonly JournalRecord[]) => restore([BOOTSTRAPPED, ...records, ...extraRecords], null, ZERO_BALLOT);
   const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, replay([]));

@@ -113,7 +113,7 @@ export class Acceptor {
   }
 }
 
-/** A ballot may be used only by the incarnation that it names. That is what keeps two proposers from sharing one. */
+/** Reports whether the sender is the incarnation named in the ballot. Nobody else may use it, so two proposers never share a ballot. */
 function ownsBallot(from: Identity, ballot: Ballot): boolean {
   return ballot.kiosk === from.kiosk && ballot.incarnation === from.incarnation;
 }

@@ -17,11 +17,11 @@ type Conflict<A extends App = App> =
 
 /** What a node is waiting for while it does not know slot 1. */
 export type BootstrapStatus<A extends App = App> =
-  /** It takes no part in the bootstrap, and will learn the log from a peer. */
+  /** The node takes no part in the bootstrap, and will learn the log from a peer. */
   | { readonly kind: 'joining' }
-  /** It has lost its data, and no connected peer has a log. */
+  /** The node has lost its data, and no connected peer has a log. */
   | { readonly kind: 'no-log' }
-  /** It is waiting for these initial members to connect or, once all are connected, to sign. */
+  /** The node is waiting for these initial members to connect or, once all are connected, to sign. */
   | { readonly kind: 'signing'; readonly awaited: readonly KioskId[] }
   | Conflict<A>;
 
@@ -30,7 +30,7 @@ export type BootstrapStatus<A extends App = App> =
  *
  * Instead, every initial member builds the same bootstrap entry, which lists the incarnations of all of them, and signs it by writing
  * it to its journal. The entry is chosen once all have signed it. A majority would not do: after a node has lost its disk, two
- * majorities could each start a cluster. An incarnation signs only once, so it is never part of two.
+ * majorities could each start a cluster. An incarnation signs only once, so it never belongs to two clusters.
  */
 export class Bootstrapper {
   /** The entry that each peer has signed, as canonical JSON. */
@@ -47,7 +47,7 @@ export class Bootstrapper {
     return this.core.config.mayBootstrap && this.core.config.initialMembers.includes(this.core.config.self.kiosk);
   }
 
-  /** Null once slot 1 is known. */
+  /** What the bootstrap is waiting for, or null once slot 1 is known. */
   get status(): BootstrapStatus | null {
     if (this.core.bootstrapped) return null;
     if (!this.isInitialMember) {

@@ -52,7 +52,7 @@ export class CatchUp {
     core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.sizer.bytes });
   }
 
-  /** Responds with a page of committed entries, or with `base` if they have been compacted. */
+  /** Responds with a page of committed entries, or, if they have been compacted, with the last compacted slot (`base`). */
   onRequest(from: Identity, { from: start, bytes }: MessageOf<'log-request'>): void {
     const { log } = this.core;
     if (start > log.commitIndex || start < 1) return;
@@ -93,7 +93,9 @@ export class CatchUp {
   }
 
   /**
-   * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to both. It commits itself to
+   * Reports whether a page belongs to the log that this node is learning.
+   *
+   * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to both. The node sticks to
    * the log that its first page came from, because mixing them would produce a third.
    */
   private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {

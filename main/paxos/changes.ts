@@ -9,7 +9,7 @@ import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, 
 /** How long a new leader waits for other nodes to resend their pending `add` commands. */
 const ADDITIONS_ARRIVE_MS = 2 * FORWARD_RETRY_MS;
 
-/** Either a new configuration, or commands with an `outcome`, which leave the members as they are and go into a batch. */
+/** What to propose for a change: a new configuration or, if the members stay the same, commands with an `outcome` to put in a batch. */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
 
 /** What planning needs to know about the other commands at the leader. */
@@ -83,7 +83,7 @@ export function planChange(
   }
 }
 
-/** Removing a node that is not a member withdraws its queued additions, whichever nodes they came from. */
+/** Plans the removal of a node that is not a member. This withdraws all queued `add` commands for that node, whoever submitted them. */
 function planWithdrawal(core: Core, leadership: Leadership, queue: ChangeQueue, command: ChangeCommand): Plan | null {
   const additions = queue.pendingAdditions(command.change.kiosk);
   if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
@@ -98,7 +98,7 @@ function planWithdrawal(core: Core, leadership: Leadership, queue: ChangeQueue, 
 function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member | null {
   const neighbour = election.neighbour(kioskId);
   if (neighbour?.status == null || !election.reaches(neighbour)) return null;
-  // A node that is too old would stop at the first command that it does not know.
+  // A node whose software is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
   if (neighbour.status.chosen + JOIN_LAG_SLOTS < core.log.commitIndex || neighbour.status.chosen === 0) return null;
   const { kiosk, incarnation, name, host, port, priority } = neighbour.peer;

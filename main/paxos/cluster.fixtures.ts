@@ -40,7 +40,7 @@ export function snapshotPage(hash: string, part: number): Message {
   return { t: 'snapshot-page', slot: 30, hash, part, parts: 2, kind: 'sales', size: 1, at: 0, bytes: new Uint8Array(1) };
 }
 
-/** One replica, whose writes are durable at once. It records everything that the replica asks for. */
+/** One replica, wrapped for tests. Its writes become durable immediately, and all of its output is recorded. */
 export class TestReplica {
   readonly replica: Replica;
   readonly records: JournalRecord[] = [];
@@ -48,10 +48,10 @@ export class TestReplica {
   readonly reads: string[] = [];
   readonly installs: Snapshot[] = [];
   hasAmnesia = false;
-  /** Its state hash, once it has noticed that the majority has another one. */
+  /** The replica's own state hash if it has found that the majority has a different one, and otherwise null. */
   divergence: StateHash | null = null;
 
-  /** Starts a replica from a journal. Without a network, it is connected to kiosks 1, 2 and 3, which the test plays. */
+  /** Starts a replica from a journal. By default its peers are the rest of kiosks 1, 2 and 3, which the test impersonates. */
   constructor(
     readonly kiosk: number,
     readonly journal: readonly JournalRecord[] = [BOOTSTRAPPED],
@@ -85,7 +85,7 @@ export class TestReplica {
     return this.applied.flatMap(({ value }) => (value.kind === 'batch' ? value.commands.map(({ requestId }) => requestId) : []));
   }
 
-  /** Gives the replica an input, and then does what it asks until it is idle. */
+  /** Gives the replica an input, and then handles its output until there is none left. */
   step(input: Input): void {
     const { kiosk, replica, network } = this;
     replica.step(network.now, input);
@@ -123,7 +123,7 @@ export class TestReplica {
   }
 
   /**
-   * Makes it campaign, by letting its peers report that they have no leader and have promised `promised`. Returns its ballot.
+   * Makes the replica campaign, by having its peers report that they have no leader and have promised `promised`. Returns its ballot.
    * @throws Error if it does not campaign
    */
   campaign(promised = ballot(0, 0)): Ballot {
@@ -135,14 +135,14 @@ export class TestReplica {
     return this.sent('prepare').at(-1)!.ballot;
   }
 
-  /** Makes it the leader, with an empty promise from kiosk 2. Returns its ballot. */
+  /** Makes the replica the leader, with an empty promise from kiosk 2. Returns its ballot. */
   lead(): Ballot {
     const leaderBallot = this.campaign();
     this.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries: [] });
     return leaderBallot;
   }
 
-  /** Responds to its pings on behalf of the given kiosks, or of all kiosks by default. */
+  /** Responds to the replica's pings on behalf of the given kiosks, or of all kiosks by default. */
   answerPings(promised: Ballot, kiosks?: readonly number[]): void {
     const status = { ...IDLE_STATUS, promised };
     for (const packet of this.network.queue.splice(0)) {

@@ -5,7 +5,7 @@ import type { Identity } from './values';
 
 interface PeerClock {
   readonly peer: Identity;
-  /** Its wall clock minus this node's monotonic clock, or null if that is not known. */
+  /** The peer's wall clock minus this node's monotonic clock, or null if that is not known. */
   readonly epoch: number | null;
 }
 

@@ -47,7 +47,7 @@ export interface ReplicaConfig<A extends App = App> {
    * in flight then, the leader proposes an empty one, so that all nodes see the time pass at the same slot. By default there is none.
    */
   readonly deadline?: () => number | null;
-  /** Reports whether the application already has a result for a command, which then is no longer pending. The default is false. */
+  /** Reports whether the application already has a result for a command, in which case it is no longer pending. The default is false. */
   readonly hasResult?: (command: A['command']) => boolean;
   /**
    * Returns the id of the request that a command cancels, or null, which is the default. A cancelling command is journaled as soon as
@@ -59,7 +59,7 @@ export interface ReplicaConfig<A extends App = App> {
    * command that may have taken effect. This costs one sync. The default is false.
    */
   readonly journalsFirst?: (command: A['command']) => boolean;
-  /** Lets the application refuse the removal of a member. It returns the command's `outcome`, or null to allow it, as by default. */
+  /** Lets the application refuse the removal of a member. Returns the command's `outcome`, or null to allow it (the default). */
   readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
   /**
    * Reports whether only the node that submitted a command has to learn at once that it is committed. The others then learn it with

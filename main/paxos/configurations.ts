@@ -55,7 +55,7 @@ export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind
  *
  * A configuration entry has no effect while an earlier one is pending. A single leader never proposes that, but two leaders may each
  * have proposed one, and their successor has to propose both again.
- * @param before the newest configuration below `slot`
+ * @param previous the newest configuration below `slot`
  */
 export function toMembershipEntry(
   slot: Slot,
@@ -79,7 +79,7 @@ export function toMembershipEntry(
 }
 
 /**
- * Identifies a log. A forced recovery forks the log, and two nodes may each start the same generation, so the number is not enough.
+ * Identifies a log. A forced recovery forks the log, and two nodes may each start the same generation, so that number is not unique.
  * `recovery` names the recovery by its slot and its node, and is empty in generation 1.
  */
 export interface LogId {

@@ -32,7 +32,7 @@ export class Core {
   /** The commands of local clients that may take effect but have no known outcome. They survive a restart. */
   readonly pending: Map<RequestId, Command>;
   /**
-   * The requests that were uncommitted when this node lost its majority as leader, or when it restarted. It has told no client that
+   * The requests that were uncommitted when this node lost its majority as leader, or when it restarted. The node has told no client that
    * they succeeded; see `recovery.ts`.
    */
   readonly unacknowledged: Set<RequestId>;
@@ -103,12 +103,12 @@ export class Core {
     return this.log.commitIndex > 0;
   }
 
-  /** The log that this node has, or generation 0 if it has none. */
+  /** The id of the log that this node has. Its generation is 0 if the node has no log yet. */
   get logId(): LogId {
     return this.bootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
   }
 
-  /** The log that this node is learning. It may not yet have reached the recovery entry that started it. */
+  /** The log that this node is learning. The node may not yet have reached the recovery entry that started that log. */
   get learnedLog(): LogId {
     const { generation, recovery } = this.log.configurations;
     return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
@@ -221,7 +221,7 @@ export class Output {
     return this.newestLsn;
   }
 
-  /** Sends a message without waiting for the disk. It must not be a vote. */
+  /** Sends a message without waiting for the disk. Votes must never be sent this way. */
   send(to: KioskId, message: Message): void {
     this.messages.push({ to, message, after: 0 });
   }

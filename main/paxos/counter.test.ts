@@ -1,4 +1,4 @@
-/** Multi-Paxos from the outside: a counter is replicated through the crash of its leader and a change of members. */
+/** An example of how to use this package: a replicated counter survives the crash of its leader and a change of members. */
 import { expect, test } from 'vitest';
 import { type App, type ChangeCommand, type Command, commandsIn, type Input, type Member, Replica, TICK_MS } from './index';
 
@@ -33,7 +33,7 @@ class Node {
   step(input: Input<Counter>): void {
     this.replica.step(now, input);
     const { writes, messages, committed } = this.replica.take();
-    // A real node syncs `writes` to its journal here, before it sends the messages that depend on them. Ours never restarts.
+    // A real node syncs `writes` to its journal here, before it sends the messages that depend on them. This one never restarts.
     for (const { to, message } of messages) network.push(() => nodes.get(to)?.step({ type: 'message', from: this.self, message }));
     for (const command of committed.flatMap(({ value }) => commandsIn<Counter>(value))) {
       // A command that was resent may be chosen twice, but must count only once.

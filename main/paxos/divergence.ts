@@ -10,11 +10,11 @@ import type { Identity } from './values';
 /** How many of its own hashes a node keeps. A peer that is further behind than that is not compared. */
 const HASHES_KEPT = 256;
 
-/** The conclusion from state hashes that differ. */
+/** What a node concludes when its state hash differs from a peer's. */
 export type Verdict =
   /** A majority agrees on another state, so this node is wrong and must stop. */
   | { readonly kind: 'wrong'; readonly own: StateHash }
-  /** Neither state has a majority yet. The node is suspended until more members report, or those in `by` go away. */
+  /** Neither state has a majority yet. The node is suspended until more members report, or those in `by` disconnect. */
   | { readonly kind: 'disputed'; readonly by: readonly KioskId[] };
 
 interface PeerHash {
@@ -65,7 +65,7 @@ export class DivergenceCheck {
     this.hasMismatch = [...this.peerHashes.values()].some(({ agrees }) => !agrees);
   }
 
-  /** Returns null if this node may carry on. */
+  /** Judges the hashes received so far. Returns null if this node may keep running normally. */
   verdict(): Verdict | null {
     if (!this.hasMismatch) {
       this.mismatchSince = null;
@@ -86,7 +86,7 @@ export class DivergenceCheck {
     const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
     if (rules.quorum(voters, agreeing) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
-    // Wait a few rounds before suspending, because the remaining members may be about to settle the matter.
+    // Wait a few rounds before suspending, because the remaining members may be about to give one side a majority.
     return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by: dissenters };
   }
 }

@@ -29,21 +29,21 @@ import type { Identity, Member } from './values';
 export interface Neighbour {
   readonly peer: Peer;
   readonly connectedAt: Millis;
-  /** Its latest status, or null before its first heartbeat. */
+  /** The peer's latest status, or null before its first heartbeat. */
   status: PeerStatus | null;
-  /** The start time of the newest heartbeat round that it answered. The link has worked in both directions since then. */
+  /** The start time of the newest heartbeat round that the peer answered. The link has worked in both directions since then. */
   reachedAt: Millis;
-  /** How often its timeout has been extended since its last response, because this node itself had stalled. */
+  /** How many times the peer's timeout has been extended since its last response because this node itself had stalled. */
   extensions: number;
   pingedAt: Millis;
-  /** The newest round that it responded to. */
+  /** The newest heartbeat round that the peer responded to. */
   lastRound: number;
   heardAt: Millis;
-  /** The estimate of its round-trip time, which is kept when the link is reopened. */
+  /** The estimate of the peer's round-trip time, which is kept when the link is reopened. */
   readonly roundTrip: RoundTrip;
-  /** Its wall clock minus this node's monotonic clock, or null before its first response. */
+  /** The peer's wall clock minus this node's monotonic clock, or null before its first response. */
   epoch: number | null;
-  /** The promise that it reported in its newest response. Reads are confirmed with this. */
+  /** The peer's newest response: its round, and the ballot that the peer had promised. The leader uses this to confirm reads. */
   confirmed: { readonly round: number; readonly promised: Ballot } | null;
 }
 
@@ -95,7 +95,7 @@ export class Election {
   onConnected(peer: Peer): void {
     const roundTrip = this.roundTrips.get(peer.kiosk) ?? new RoundTrip();
     this.roundTrips.set(peer.kiosk, roundTrip);
-    // Responses over an earlier link say nothing about this one.
+    // Start with a fresh record of the peer, because responses over an earlier link do not show that this one works.
     this.neighbours.set(peer.kiosk, {
       peer,
       connectedAt: this.core.now,
@@ -150,7 +150,7 @@ export class Election {
     return this.core.now <= this.reachedUntil(neighbour);
   }
 
-  /** Reports whether a connected peer has failed to respond in time. Unlike `reaches`, this gives a new link time for its first response. */
+  /** Reports whether a connected peer has failed to respond in time. Unlike `reaches`, this allows time for a new link's first response. */
   isSilent(kiosk: KioskId): boolean {
     const neighbour = this.neighbours.get(kiosk);
     return neighbour !== undefined && this.core.now > Math.max(neighbour.reachedAt, neighbour.connectedAt) + this.reachMs(neighbour);
@@ -188,7 +188,7 @@ export class Election {
     this.startRound();
   }
 
-  /** Reports whether the peer has been silent for too long to be trusted as leader. It counts as reachable for a little longer. */
+  /** Reports whether the peer has been silent for too long to be trusted as leader. This happens shortly before it is unreachable. */
   private isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.suspectMs(neighbour);
   }
@@ -205,7 +205,7 @@ export class Election {
     return 2 * neighbour.roundTrip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour);
   }
 
-  /** Returns the time within which a peer almost always responds. Without an argument, it returns that of the slowest peer. */
+  /** Returns the time within which a peer almost always responds. Without an argument, it returns the slowest peer's time. */
   responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longest = 0;
@@ -406,7 +406,7 @@ export class Election {
     return this.core.now - this.leaderlessSince >= this.rank(reachableResponders) * Math.max(DEFER_MS, this.responseMs());
   }
 
-  /** Counts the peers that should campaign before this node. A correct clock goes first, then a higher priority, then a lower id. */
+  /** Counts the peers that should campaign before this node. They rank by correct clock, then higher priority, then lower id. */
   private rank(reachableResponders: readonly Neighbour[]): number {
     const { self } = this.core.config;
     const { isWrong } = this.time;

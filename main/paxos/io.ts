@@ -8,16 +8,16 @@ import type { App, Entry, Identity, Member, Recovery, RequestId, Snapshot } from
 /** The log sequence number of a journal record. Each `Replica` object counts its records from 1. */
 export type Lsn = number;
 
-/** A peer, as it introduced itself when the link was opened. */
+/** A peer, as it described itself in the link's handshake. */
 export interface Peer extends Member {
-  /** The newest version of commands that it can apply. */
+  /** The newest version of the command set that the peer can apply. */
   readonly supports: number;
-  /** What its `Replica.observedVotes` returned for this incarnation of the local node, or null if there was nothing. */
+  /** What the peer's `Replica.observedVotes` returned for this incarnation of the local node, or null if there was nothing. */
   readonly remembers: ObservedVote | null;
 }
 
 export type Input<A extends App = App> =
-  /** Drives heartbeats, timeouts and retries. It must be given every `Replica.tickMs` milliseconds. */
+  /** Drives heartbeats, timeouts and retries. The driver must send it every `Replica.tickMs` milliseconds. */
   | { readonly type: 'tick' }
   /** A link to a peer has opened. There is at most one link per peer, and messages from a peer without a link are ignored. */
   | { readonly type: 'connected'; readonly peer: Peer }
@@ -53,7 +53,7 @@ export type Input<A extends App = App> =
   | { readonly type: 'history'; readonly firstSlot: Slot }
   /** Forces a new generation with this node as its only member; see `recovery.ts`. The other fields go into the recovery entry. */
   | ({ readonly type: 'recover' } & Omit<A['recovery'], Exclude<keyof Recovery, 'at'>>)
-  /** Commands are likely soon. If the cluster was idle, heartbeats return to their normal rate. */
+  /** Signals that commands are likely to arrive soon. If the cluster was idle, heartbeats return to their normal rate. */
   | { readonly type: 'activity' }
   /** The machine is about to sleep or has just woken up. The replica forgets which peers it reached, and so stops leading. */
   | { readonly type: 'slept' }
@@ -80,7 +80,7 @@ export interface Ready<A extends App = App> {
   readonly install: Snapshot<A> | null;
   /** If this is set, the disk has lost votes. The node must stop, and may return only as a new incarnation. */
   readonly amnesia: Amnesia | null;
-  /** If this is set, a majority has another state than this node, whose latest hash it is. The node must stop and discard its data. */
+  /** If set, this node's latest state hash, which differs from the majority's. The node must stop and discard its data. */
   readonly divergence: StateHash | null;
 }
 
@@ -96,7 +96,7 @@ export interface Envelope<A extends App = App> {
   readonly after: Lsn;
 }
 
-/** The evidence for lost votes: `peer` has seen this node vote in a higher ballot or slot than its disk knows of. */
+/** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than this node's disk records. */
 export interface Amnesia {
   readonly peer: KioskId;
   readonly observed: { readonly ballot: Ballot; readonly slot: Slot };

@@ -41,7 +41,7 @@ export type JournalRecord<A extends App = App> = z.infer<ReturnType<typeof creat
 /** What earlier runs of a node have left on disk. */
 export interface PersistedState<A extends App = App> {
   readonly snapshot: Snapshot<A> | null;
-  /** The highest promise in the records that were deleted in favour of the snapshot; ZERO_BALLOT if there were none. */
+  /** The highest promise in the records that were deleted because the snapshot covers them; ZERO_BALLOT if there were none. */
   readonly promised: Ballot;
   /** The remaining records, oldest first. */
   readonly records: readonly JournalRecord<A>[];

@@ -17,7 +17,7 @@ export interface WorkSource {
 /** An acceptor's promise, which may arrive in several pages. */
 interface ReceivedPromise extends PromiseState {
   readonly identity: Identity;
-  /** All of its entries below this slot have arrived. The last page sets this to Infinity. */
+  /** All of the promise's entries below this slot have arrived. The last page sets this to Infinity. */
   coveredTo: number;
   complete: boolean;
   commitIndex: Slot;
@@ -32,7 +32,7 @@ interface Proposal {
 interface InFlight {
   readonly value: Value;
   readonly acks: Set<VoterKey>;
-  /** The record of the leader's own acceptance, which counts as a vote once it is on disk. */
+  /** The journal record of the leader's own acceptance, which counts as a vote once it is on disk. */
   readonly ownLsn: Lsn;
   sentAt: Millis;
 }
@@ -51,7 +51,7 @@ export class Leadership {
   private serving = false;
   /** The first slot that was not committed when the campaign started. */
   private readonly from: Slot;
-  /** The record of this node's own promise. */
+  /** The journal record of this node's own promise. */
   private readonly promiseLsn: Lsn;
   private readonly promises = new Map<VoterKey, ReceivedPromise>();
   /** For each slot, the value with the highest ballot among the promises. It may have been chosen, so it must be proposed again. */
@@ -63,7 +63,7 @@ export class Leadership {
   private preparedConfiguration: Slot;
   /** Caches the last list of members for which `preparedFor` returned true. */
   private preparedMembers: readonly Member[] | null = null;
-  /** The barrier: the members whose commit index on disk has reached the slot before `barrierSlot`. See `mayPropose`. */
+  /** The members that have acknowledged the barrier: their commit index on disk is at least `barrierSlot` - 1. See `mayPropose`. */
   private readonly barrierAcks = new Set<VoterKey>();
   private barrierSlot: Slot = 0;
   private barrierLsn: Lsn | null = null;
@@ -318,8 +318,8 @@ export class Leadership {
   }
 
   /**
-   * Called for each slot that has its promises. It extends the range of adopted slots, which are proposed before any new command, and
-   * announces the leader the first time.
+   * Called for each slot for which a majority has promised. It extends the range of adopted slots, which are proposed before any new
+   * command, and on the first call tells the peers that this leader is serving.
    */
   private startServing(slot: Slot): void {
     for (const adoptedSlot of this.adopted.keys())
@@ -329,12 +329,12 @@ export class Leadership {
     this.election.broadcastStatus();
   }
 
-  /** Returns the value for a slot: an adopted value or a no-op in its place, else new work, else null. */
+  /** Returns the value to propose in a slot: the adopted value, a no-op to fill a gap, or new work. Returns null if there is none. */
   private valueFor(slot: Slot, configuration: Configuration): Value | null {
     if (slot <= this.lastAdoptedSlot) return this.core.rules.valueToRepropose(this.adopted.get(slot)?.value, NO_OP);
     const newValue = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
     if (newValue !== null) return newValue;
-    // A new configuration must come into force even if there are no commands, so no-ops fill the slots up to and including its first.
+    // A new configuration must come into force even if there are no commands, so no-ops fill the log through its first slot.
     const { newest } = this.core.log.configurations;
     const changing = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
     return changing && configuration.from <= slot ? NO_OP : null;

@@ -117,7 +117,7 @@ export class Log {
   }
 
   private drop(slot: Slot): void {
-    // `slice` skips holes, which matters because a node that is far behind may have an entry after millions of empty slots.
+    // `slice` skips the holes of a sparse array, which matters because a lagging node may have millions of empty slots.
     this.entries = this.entries.slice(slot - this.baseSlot);
     this.baseSlot = slot;
   }

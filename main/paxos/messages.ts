@@ -17,34 +17,34 @@ const SNAPSHOT_PARTS_MAX = 20_000;
 
 /** What a node reports about itself in every heartbeat. */
 const statusSchema = z.object({
-  /** The highest ballot that it has promised. */
+  /** The highest ballot that the node has promised. */
   promised: ballotSchema,
-  /** Whether it is the leader or a candidate in that ballot. */
+  /** Whether the node is the leader or a candidate in the `promised` ballot. */
   claims: z.boolean(),
-  /** Whether it is the leader and accepts new commands. */
+  /** Whether the node is the leader and accepts new commands. */
   serves: z.boolean(),
-  /** Whether it reaches a majority of the members, counting itself ("quorum-connected" in Omni-Paxos). */
+  /** Whether the node reaches a majority of the members, counting itself ("quorum-connected" in Omni-Paxos). */
   connected: z.boolean(),
-  /** Whether it has a healthy leader and therefore wants no election. */
+  /** Whether the node has a healthy leader and therefore wants no election. */
   content: z.boolean(),
   /** How long the cluster has been idle, as far as this node knows. */
   quietMs: z.int().min(0),
-  /** Its commit index. */
+  /** The node's commit index. */
   chosen: slotSchema,
   applied: slotSchema,
-  /** The version of commands that its log may contain. */
+  /** The newest version of the command set that the node's log may contain. */
   version: z.int().min(0),
-  /** The first slot of the history that its application has archived. */
+  /** The first slot of the history that the node's application has archived. */
   firstSlot: slotSchema,
-  /** Whether its disk is too slow for a leader. */
+  /** Whether the node's disk is too slow for it to lead. */
   slow: z.boolean(),
-  /** Its wall clock, in milliseconds since 1970. */
+  /** The node's wall clock, in milliseconds since 1970. */
   clock: z.int().min(0),
-  /** Whether its wall clock is far from the cluster time. */
+  /** Whether the node's wall clock is far from the cluster time. */
   wrongClock: z.boolean(),
-  /** The nodes that it reaches. This is for display only. */
+  /** The peers that the node reaches. This is for display only. */
   reaches: z.array(kioskIdSchema).max(255).optional(),
-  /** Its state hash at the last applied multiple of HASH_INTERVAL. */
+  /** The node's state hash at the last applied multiple of HASH_INTERVAL. */
   hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
 });
 export type PeerStatus = z.infer<typeof statusSchema>;
@@ -84,7 +84,7 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     /** The barrier before a new configuration: it asks a member to write a commit index of at least `slot` to disk. */
     z.object({ t: z.literal('hold'), ballot: ballotSchema, slot: slotSchema }),
     z.object({ t: z.literal('held'), ballot: ballotSchema, slot: slotSchema }),
-    /** Requests about `bytes` bytes of committed entries, starting at `from`. */
+    /** Requests roughly `bytes` bytes of committed entries, starting at `from`. */
     z.object({ t: z.literal('log-request'), from: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
     /**
      * Consecutive committed entries, with the sender's commit index and `LogId`. If the sender has compacted the requested slot, the

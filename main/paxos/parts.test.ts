@@ -178,7 +178,7 @@ describe('the log', () => {
     log.choose(1);
     expect(() => log.put(1, ballot(3), batch('a'))).toThrow(/change its value/);
     expect(() => log.choose(2)).toThrow(/nothing is held/);
-    // The same value with its keys in another order is no change.
+    // This must not throw: the same value with its keys in a different order does not count as a change.
     log.put(1, ballot(4), JSON.parse('{"commands":[{"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}') as Value);
   });
 

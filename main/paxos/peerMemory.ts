@@ -8,7 +8,7 @@ import type { Identity } from './values';
  * messages.
  *
  * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. So a peer is told
- * these values when it connects, and stops if its own disk knows less. The check is best effort: it detects most such losses, not all.
+ * these values when it connects, and stops if its own disk is behind them. The check is best effort and can miss some losses.
  */
 export class PeerMemory {
   private readonly dirty = new Set<VoterKey>();

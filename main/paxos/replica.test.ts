@@ -159,7 +159,7 @@ describe('a replica', () => {
     sell(leader, 'unsent');
     // At a follower, the commands of its clients are journaled before the log has them.
     const pending = ['old', 'undone', 'never answered'].map((id): JournalRecord => ({ t: 'pending', command: buy(id, kiosk) }));
-    // Without peers it takes no step, so the application has not applied anything yet.
+    // Without peers the restarted replica takes no step, so the application has not applied anything yet.
     expect(listPending(new TestReplica(kiosk, [...pending, ...leader.records], {}, cluster, []))).toEqual(['never answered', 'unsent']);
   });
 

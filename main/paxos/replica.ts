@@ -284,7 +284,7 @@ export class Replica<A extends App = App> {
       case 'snapshot-page':
         this.snapshots.onPage(from, message);
         this.core.installing = this.snapshots.installing;
-        // The same applies to a snapshot, which does not say in which ballots its slots were chosen.
+        // A leader that installs a snapshot must step down too, because the snapshot's slots may have been chosen in a higher ballot.
         if (this.core.installing && this.leadership?.serves) this.stepDown();
         return;
       case 'forward':
@@ -425,7 +425,7 @@ export class Replica<A extends App = App> {
     return true;
   }
 
-  /** Returns the best reachable successor: one with a correct clock, then the highest commit index, the highest priority, the lowest id. */
+  /** Returns the best reachable successor, ranked by correct clock, then highest commit index, then highest priority, then lowest id. */
   private successor(): Peer | undefined {
     return this.election
       .all()
@@ -475,7 +475,7 @@ export class Replica<A extends App = App> {
     this.leadership?.onConnected(peer.kiosk);
   }
 
-  /** Compacts the log, and writes the journal records that are still needed again, so that the driver can delete the old ones. */
+  /** Compacts the log, and rewrites the journal records that are still needed, so that the driver can delete the old ones. */
   private onSnapshot(snapshot: Snapshot): void {
     const { core } = this;
     this.snapshots.offer(snapshot);

@@ -9,7 +9,7 @@ interface Estimate {
 /**
  * Estimates the round-trip time to one peer.
  *
- * When a link recovers from an outage, the responses that were held up all arrive at once. They say nothing about its normal speed, and
+ * When a link recovers from an outage, the responses that were held up all arrive at once. They don't reflect the link's usual speed, and
  * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless such gaps keep recurring.
  */
 export class RoundTrip {
@@ -28,7 +28,7 @@ export class RoundTrip {
 
   /**
    * Records a response.
-   * @param began when its round started
+   * @param startedAt when the response's heartbeat round started
    * @param stalledMs how long this node itself has stalled since then
    * @param gapMs a silence that is longer than this counts as a gap
    */

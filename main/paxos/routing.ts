@@ -28,10 +28,10 @@ const RELAYED_READS_MAX = 1_000;
 interface QueuedCommand {
   readonly command: Command;
   sentAt: Millis;
-  /** How long after `sentAt` it is sent again. */
+  /** How long after `sentAt` the command is sent again. */
   retryMs: Millis;
   inFlight: boolean;
-  /** For a command that is journaled first: the record that it waits for. */
+  /** If the command must be journaled before it is sent, the journal record that has to reach the disk first. */
   lsn?: Lsn;
 }
 
@@ -121,8 +121,8 @@ export class Routing {
   /**
    * Journals a command as pending, so that its client can be told after a restart that it may have taken effect.
    *
-   * A command that resumes after a restart is written at once. Any other shares the sync of the Accept that it causes, or that of the
-   * next tick. A crash before then loses only this note: if the command was chosen, the log has it under its id.
+   * A command that is resent after a restart is written at once. Any other is synced together with the resulting Accept, or at the
+   * next tick. A crash before then loses only this record: if the command was chosen, the log has it under its id.
    */
   private journalPending(command: Command): void {
     const { pending, out, now } = this.core;
@@ -133,7 +133,7 @@ export class Routing {
     else out.writeLater(record);
   }
 
-  /** Reports whether a command is resent after a restart without its client: a cancellation, or the addition of a member. */
+  /** Reports whether a command is resent automatically after a restart. Cancellations and additions of a member are. */
   private resumesAfterRestart(command: Command): boolean {
     return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
   }
@@ -213,7 +213,7 @@ export class Routing {
     return due;
   }
 
-  /** Journals a command if the application wants that before it leaves. Returns false until the record is on disk. */
+  /** Journals a command before it is sent, if the application requires that. Returns false until the record is on disk. */
   private ensureJournaled(queued: QueuedCommand): boolean {
     const { config, out, now } = this.core;
     if (queued.lsn === undefined && config.journalsFirst(queued.command)) {
@@ -251,7 +251,7 @@ export class Routing {
     return null;
   }
 
-  /** The leader is found from heartbeats rather than from the promised ballot, because a learner has promised none. */
+  /** Returns the serving leader, or null. It is found from heartbeats, not from the promised ballot, which a learner may lack. */
   private servingLeader(): KioskId | null {
     return this.election.servingNeighbour()?.peer.kiosk ?? null;
   }
@@ -270,7 +270,7 @@ function isDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: Millis): 
 /** The capacity of each of the two maps of recently committed requests, which keep late duplicates out of the log. */
 const RECENT_MAX = 5_000;
 
-/** The fields that tell a resent command from a client's new attempt with the same id. */
+/** The fields that distinguish a resent command from a client's new attempt with the same id. */
 type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
 
 interface WaitingRead {
@@ -289,7 +289,7 @@ interface WaitingRead {
 export class WorkQueue implements WorkSource, ChangeQueue {
   private readonly commands = new Map<RequestId, Command>();
   private readonly changes = new Map<RequestId, ChangeCommand>();
-  /** When `recent` is full, it replaces `older`. That is faster than deleting the oldest entries of one large Map. */
+  /** Recently committed requests. A full `recent` replaces `older`, which is faster than deleting the oldest entries of one large Map. */
   private recent = new Map<RequestId, Attempt>();
   private older = new Map<RequestId, Attempt>();
   private reads: WaitingRead[] = [];
@@ -343,7 +343,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   next(): Value | null {
     const version = this.nextVersion();
     if (version !== null) return version;
-    // Admit no member while a new version is in flight. One that does not support it would stop at once.
+    // Admit no member while a new version is in flight. A new member that does not support the version would stop at once.
     const change = this.leadership?.isProposingKind('version') === true ? null : this.nextChange();
     if (change !== null && 'kind' in change) return change;
     const commands: Command[] = [...(change ?? [])];

@@ -1,4 +1,4 @@
-/** The safety rules, message by message: the test plays all other kiosks. S1 and so on are the scenarios in docs/protocol.md. */
+/** Tests the safety rules by sending one replica hand-written messages. S1, S2 and so on refer to the scenarios in docs/protocol.md. */
 import { describe, expect, it } from 'vitest';
 import { BOOTSTRAPPED, FIRST_LOG, IDLE_STATUS, peer, sendInvalidVotes, snapshotPage, TestReplica } from './cluster.fixtures';
 import { ballot, batch, buy, cancel, member } from './fixtures';
@@ -109,8 +109,8 @@ describe('choosing values, message by message', () => {
   it('S6: a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
     const node = new TestReplica(1);
     const myBallot = node.lead();
-    // Kiosk 2 has accepted this sale. Kiosks 3 and 4 have another leader. A learner, which has promised nothing, sends what that leader
-    // chose.
+    // Suppose that kiosk 2 accepts this sale, while a newer leader, kiosk 3, chooses another value for the same slot. Kiosk 9, a learner
+    // that has promised nothing, then sends that value in a log page.
     node.propose(buy('overruled'));
     node.step({ type: 'connected', peer: peer(9) });
     node.network.queue.splice(0);
@@ -164,8 +164,8 @@ describe('choosing values, message by message', () => {
   });
 
   it('S3: if a third leader finds changes by two earlier ones, the first counts', () => {
-    // Kiosk 1 proposed its change in slot 2. Kiosk 2 led next and did not know it. Of its proposals for slots 2 and 3, only the change
-    // reached kiosk 3.
+    // Kiosk 1 proposed its change in slot 2. Kiosk 2 led next, unaware of that change. Of its own proposals for slots 2 and 3,
+    // only its change in slot 3 reached kiosk 3.
     const node = new TestReplica(1, [
       BOOTSTRAPPED,
       { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 1, 2, 3, 4), chosen: 1 },
@@ -183,7 +183,7 @@ describe('choosing values, message by message', () => {
       slot: index + 2,
       value: index === 0 ? change('c1', 1, 5, 4) : NO_OP,
     }));
-    // Kiosk 3 has led them through the change and sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
+    // As leader, kiosk 3 completed the change and then sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
     const otherBallot = ballot(1, 3);
     const records = acceptedEntries.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: otherBallot, chosen: 1 }));
     const node = new TestReplica(1, [BOOTSTRAPPED, ...records]);

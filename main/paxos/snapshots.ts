@@ -19,10 +19,10 @@ interface Download {
   /** The snapshot's slot, or 0 until the first chunk arrives. */
   readonly slot: Slot;
   readonly hash: string;
-  /** The total number of parts, and those that are complete. */
+  /** `of` is the total number of parts, and `parts` holds those that have fully arrived. */
   readonly of: number;
   readonly parts: SnapshotPart[];
-  /** The chunks received so far of the next part. */
+  /** The chunks of the next part that have arrived so far. */
   readonly chunks: Uint8Array[];
   requestedAt: Millis;
 }
@@ -103,7 +103,7 @@ export class SnapshotExchange {
     // The peer has sent the beginning of another snapshot, so start over with that one.
     if (slot !== this.fetch.slot && part === 0 && at === 0) this.fetch = { ...this.fetch, slot, hash, of, parts: [], chunks: [] };
     const { fetch } = this;
-    // Never mix parts of different snapshots. Two of the same slot can differ if a node's state has diverged.
+    // Never mix parts of different snapshots. Two snapshots of the same slot can differ if a node's state has diverged.
     if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== fetch.parts.length || at !== totalLength(fetch.chunks) || bytes.length === 0) return;

@@ -2,8 +2,8 @@
 export type Millis = number;
 
 /**
- * The window: a leader proposes at most this many slots beyond the last applied one, and a configuration that is chosen in slot i
- * governs from slot i + ALPHA (Lamport, "Paxos Made Simple", section 3). It is part of the meaning of a log and must never change.
+ * The pipeline window. A leader proposes at most this many slots beyond the last applied one, and a configuration chosen in slot i
+ * governs from slot i + ALPHA (Lamport, "Paxos Made Simple", section 3). Existing logs depend on this value, so it must never change.
  */
 export const ALPHA = 16;
 /** Nodes compare their state hashes at every slot that is a multiple of this. */
@@ -21,7 +21,7 @@ export const HEARTBEAT_MS: Millis = 150;
 export const IDLE_HEARTBEAT_MS: Millis = 750;
 /** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
-/** The most pings that are in flight to one peer. A slow link gets fewer rounds. */
+/** The most pings that are in flight to one peer. A peer on a slow link is therefore pinged less often. */
 export const ROUNDS_IN_FLIGHT = 8;
 /**
  * A peer is reachable if it has responded to a round that started within this many heartbeat intervals plus twice its response time.
@@ -35,13 +35,13 @@ export const REACH_ROUNDS = 3.5;
 export const SUSPECT_ROUNDS = 2.5;
 /** A response to a round that is older than this is ignored. */
 export const TRIP_MAX_MS: Millis = 5_000;
-/** Late responses enter the round-trip estimate only after this many gaps in a row. Fewer gaps may just be outages. */
+/** Late responses enter the round-trip estimate only after this many silent periods in a row, because fewer may just be outages. */
 export const SLOW_GAPS = 3;
 /** If two ticks are more than this many intervals apart, the node itself has stalled, and its peers' silence proves nothing. */
 export const STALL_TICKS = 2;
 /**
- * How often in a row a stall may extend a peer's timeout. Without a limit, a node that keeps stalling would never replace a dead
- * leader.
+ * How many times in a row a stall of this node may extend a peer's timeout. Without a limit, a node that keeps stalling
+ * would never replace a dead leader.
  */
 export const EXTENSIONS_MAX = 3;
 /** A node delays its campaign by this much for each peer that ranks before it, so that usually only one campaigns. */
@@ -71,7 +71,7 @@ export const BACK_OFF_MS: Millis = 250;
 export const BACK_OFF_MAX_MS: Millis = 4_000;
 /** A node can become a member once it is at most this many slots behind the leader. */
 export const JOIN_LAG_SLOTS = 64;
-/** A node that is more slots behind than this forwards no new commands, because its clients would wait until it has caught up. */
+/** A node that is more than this many slots behind forwards no new commands, because its clients would have to wait for it to catch up. */
 export const PROPOSE_LAG_SLOTS = 512;
 /** The limits of one batch: the number of commands, and their estimated size as JSON. */
 export const BATCH_COMMANDS_MAX = 256;

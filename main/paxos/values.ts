@@ -1,5 +1,5 @@
 /**
- * What the log holds. A node's id is called `kiosk` throughout this package, because that is its key on disk and on the wire.
+ * The types of the values in the log. A node's id is called `kiosk` in this package, because that is its key on disk and on the wire.
  */
 import { z } from 'zod';
 import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
@@ -47,7 +47,7 @@ export interface Command {
   readonly kiosk: KioskId;
   /**
    * The leader drops a resent command that it has recently applied. A client that retries an id and wants it in the log again has to
-   * vary `issued` or `at`. They are meant for the slot and the time of submission, but are only compared.
+   * vary `issued` or `at`. They hold the slot and the time of submission, but the replica only compares them for equality.
    */
   readonly issued?: Slot | undefined;
   readonly at?: number | undefined;
@@ -150,7 +150,7 @@ export interface Snapshot<A extends App = App> {
 
 export interface SnapshotPart<A extends App = App> {
   readonly kind: A['partKind'];
-  /** From 1 to SNAPSHOT_PART_BYTES bytes. They must never be modified, because successive snapshots may share a part. */
+  /** The part's 1 to SNAPSHOT_PART_BYTES bytes. They must never be modified, because successive snapshots may share a part. */
   readonly bytes: Uint8Array;
 }
 

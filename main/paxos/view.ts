@@ -48,14 +48,14 @@ export interface ReplicaView<A extends App = App> {
   readonly peers: readonly {
     readonly kiosk: KioskId;
     readonly incarnation: Incarnation;
-    /** The time since it was last heard from. */
+    /** The time since the peer was last heard from. */
     readonly heardMs: Millis;
-    /** Whether it has responded to a recent heartbeat. */
+    /** Whether the peer has responded to a recent heartbeat. */
     readonly reached: boolean;
     readonly commitIndex: Slot;
     readonly applied: Slot;
     readonly firstSlot: Slot;
-    /** The nodes that it reports as reachable. */
+    /** The nodes that the peer reports as reachable. */
     readonly reaches: readonly KioskId[] | null;
   }[];
 }

@@ -18,7 +18,7 @@ interface Claim {
 /** After these refusals, the queue drops the refunded tickets and claims the others again. */
 const REFUND_REASONS: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
 
-/** Claims pages in the log before they are printed, so that no ticket has two originals. */
+/** Claims tickets and receipts before they are printed. The replicated log counts the claims, so only the first print is an original. */
 export class Claims {
   private readonly pending = new Set<Claim>();
 
@@ -40,11 +40,11 @@ export class Claims {
   async claim(group: readonly PrintJob[]): Promise<readonly PrintJob[]> {
     const { id, sale, kind, clerk } = group[0]!;
     for (const job of group) await this.jobs.set(job, { state: 'rendering', reason: null, detail: null });
-    // A clerk may have removed some of them.
+    // A clerk may have removed some of these jobs while their new state was being saved.
     const remainingJobs = this.jobs.in('rendering').filter((job) => group.some((other) => other.id === job.id));
     if (remainingJobs.length === 0) return [];
     const tickets = remainingJobs.flatMap((job) => job.tickets).map(({ event, number }) => ({ event, number }));
-    // After `no_majority` the group may change, so each claim gets a new id.
+    // Each claim gets a new request id, because after a `no_majority` refusal the next claim may cover a different set of jobs.
     const requestId = `${id}-${randomBytes(4).toString('hex')}`;
     const receipt = kind === 'receipt' ? true : undefined;
     const claim: Claim = { requestId, sale, clerk, tickets, receipt, jobs: remainingJobs.map((job) => job.id) };

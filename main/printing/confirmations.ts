@@ -5,7 +5,7 @@ import type { Jobs } from './jobs';
 import { findTicketStatus } from './jobs';
 import type { PrintJob } from './records';
 
-/** Tickets of a sale are confirmed together, unless one of them takes longer than this. */
+/** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
 const CONFIRM_BATCH_MS = 2_000;
 export const RETRY_MS = 2_000;
 
@@ -49,7 +49,7 @@ export class Confirmations {
       const missing = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
       const response = await this.deps.execute({
         op: 'confirm',
-        // The id is fixed, so that a retry can't release a later claim.
+        // The request id is derived from the job, so the log ignores a retry instead of releasing a later claim of the same tickets.
         id: `${job.id}-missing`,
         sale: job.sale,
         clerk: job.clerk,

@@ -64,7 +64,7 @@ describe('a real CUPS', () => {
   it('refuses a job for an unknown printer, with a reason', async () => {
     expect(await spooler.submit({ name: 'x', printer: 'gone', paper: 'a4', document: PDF })).toEqual({
       kind: 'refused',
-      // This is a message from CUPS, and not the fallback, which is a status code without spaces.
+      // A space shows that the detail is CUPS's own message. The fallback is a status code, which has no spaces.
       detail: expect.stringContaining(' '),
     });
   });

@@ -18,7 +18,7 @@ const PRINTER_ATTRIBUTES = [
   'printer-is-accepting-jobs',
 ];
 
-/** Names for IPP's job states (RFC 8011, 5.3.7). */
+/** Maps IPP's job states (RFC 8011, 5.3.7) to our own. */
 const JOB_STATES: Readonly<Record<string, 'submitted' | 'printing' | 'done' | 'cancelled' | 'aborted'>> = {
   pending: 'submitted',
   'pending-held': 'submitted',
@@ -124,7 +124,7 @@ function parsePrinter(group: Group, systemDefault: unknown): readonly PrinterVie
   ];
 }
 
-/** Reasons look like media-empty-error. The last part is the severity (RFC 8011, 5.4.12). */
+/** Derives a printer's state. IPP's state reasons end in a severity, as in media-empty-error (RFC 8011, 5.4.12), which is ignored. */
 function printerState(group: Group): PrinterState {
   const value = group['printer-state-reasons'];
   const reasons = (Array.isArray(value) ? value : [value]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));

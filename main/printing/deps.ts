@@ -14,13 +14,13 @@ export interface QueueDeps {
   readonly ticketFolder: string;
   readonly spooler: Spooler;
   readonly sale: (id: string) => SaleView | null;
-  /** Whether the sale's request is being cancelled at this kiosk. Then its tickets are never claimed. */
+  /** Whether this kiosk is cancelling the request that made a sale. If so, the queue does not claim the sale's tickets. */
   readonly isBeingCancelled: (requestId: string) => boolean;
   readonly isOffline: () => boolean;
-  /** Whether this kiosk owns a sale, so that it can claim its tickets offline. */
+  /** Whether this kiosk owns a sale, which means that it can claim the sale's tickets for printing even while it is offline. */
   readonly owns: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
-  /** Renders a job in the printer's format: PDF for CUPS and for the folder. Its errors have a message for the clerk. */
+  /** Renders a job in the printer's format, which is PDF for CUPS and for the PDF folder. Rejects with a message for the clerk. */
   readonly render: (job: PrintJob, sale: SaleView) => Promise<Uint8Array>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */

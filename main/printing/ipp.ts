@@ -44,9 +44,9 @@ function spoolerAddresses(environment: Readonly<Record<string, string | undefine
 }
 
 /**
- * Sends one IPP request to the spooler. If IPP refuses it, the response has that status.
+ * Sends one IPP request to the spooler. A refusal is not thrown: it is returned as a response with an error status.
  * @param target the path of the printer or job, for example /printers/front
- * @throws NoAnswer
+ * @throws NoResponseError if the spooler can't be reached, or gives no valid response in time
  */
 export async function sendRequest(
   operation: string,
@@ -82,7 +82,7 @@ export async function sendRequest(
 
 function parseResponse(ipp: Awaited<ReturnType<typeof loadLibrary>>, response: Buffer): Response {
   try {
-    // The library reads lengths as signed numbers. A negative one moves it backwards, into a loop that no timer can end.
+    // Make the library read lengths as unsigned. A negative length would move its parser backwards, into an endless synchronous loop.
     return ipp.parse(Object.assign(response, { readInt16BE: response.readUInt16BE }));
   } catch {
     throw new NoResponseError('EBADMSG', true);

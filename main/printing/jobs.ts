@@ -2,7 +2,7 @@ import { isInProgress, needsClerk, type PrintState } from '../../shared/api/prin
 import type { SaleView } from '../../shared/api/service';
 import type { PrintJob, Records } from './records';
 
-/** The jobs that meet a condition, by sale, in the order in which the sales joined the group. `Jobs` keeps it up to date. */
+/** An index of the jobs that meet a condition, grouped by sale, in the order in which the sales were added. `Jobs` keeps it up to date. */
 export class JobGroup {
   readonly sales = new Map<string, readonly PrintJob[]>();
   size = 0;
@@ -123,7 +123,7 @@ export class Jobs {
     await this.removeFromDisk(job).finally(this.onChange);
   }
 
-  /** Removes the job from the disk. It stays visible until the kiosk stops. */
+  /** Removes the job from disk only. It stays in memory, so the clerk can still see it in the queue. */
   removeFromDisk(job: PrintJob): Promise<void> {
     return this.enqueue(() => this.records.remove(job.id));
   }

@@ -7,7 +7,7 @@ import type { PrintJob } from './records';
 import { line } from './svg';
 import { TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, ticketSvg } from './ticket';
 
-/** Turns SVG pages of one size into a document, for example a PDF. The window's renderer does it. */
+/** Turns SVG pages of one size into a printable document, such as a PDF. The implementations are in `main/window/print`. */
 export type DocumentPrinter = (pages: readonly string[], size: PageSize) => Promise<Uint8Array>;
 
 export interface PageSize {

@@ -9,7 +9,7 @@ import type { Spooler } from './spooler';
 const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   ready: 4,
   untold: 4,
-  // CUPS may report a stale state, which it refreshes only when it gets another page.
+  // One page is still sent in these two states, because the state may be stale and CUPS refreshes it only when it gets another page.
   out_of_paper: 1,
   unreachable: 1,
   stopped: 0,
@@ -36,7 +36,7 @@ export class Printers {
     if (printers !== null) this.systemPrinters = printers;
   }
 
-  /** How many more pages a printer can take now. The folder has no limit. */
+  /** Returns how many more pages a printer can take now. The PDF folder (`printer` is null) has no limit. */
   freeCapacity(printer: string | null): number {
     if (printer === null) return Number.POSITIVE_INFINITY;
     if (!this.responding) return 0;

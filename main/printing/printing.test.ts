@@ -57,7 +57,7 @@ const SALE: SaleView = {
   ],
 };
 
-/** Returns the visible text of a picture. Intl uses several kinds of spaces, which all become plain ones. */
+/** Returns the visible text of an SVG. The various kinds of space that Intl produces are replaced with plain spaces. */
 function extractText(svg: string): string[] {
   return [...svg.matchAll(/<text [^>]*>([^<]*)</g)].map(([, content]) =>
     content!.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code))).replace(/\s/g, ' '),
@@ -72,7 +72,7 @@ const NAMES = [
   '東京大学 対 京都大学 サッカー定期戦 第百回記念大会',
 ];
 
-/** Texts that leave the paper's margins or overlap others on their line. Rotated text is skipped. */
+/** Finds the texts that run into the paper's margins or overlap another text on their line. Rotated text is skipped. */
 function findOverlaps(svg: string): string[] {
   const upright = svg.replace(/<g transform="rotate.*?<\/g>/g, '');
   const texts = [
@@ -141,7 +141,7 @@ describe('a ticket', () => {
           copy: 12,
         });
         expect(findOverlaps(svg)).toEqual([]);
-        // The gate reads the number and the mark if the code is torn.
+        // The ticket number and the COPY or VOID mark must survive truncation: gate staff rely on them if the QR code is torn.
         expect(extractText(svg).join(' ')).toMatch(
           language === 'en' ? /… · 1000000 · (COPY 12|VOID)/ : /… · 1000000 · (KOPIE 12|UNGÜLTIG)/,
         );

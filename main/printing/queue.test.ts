@@ -41,7 +41,7 @@ function makePdf(text: string): Uint8Array {
 /** A fake of the replicated log. It holds one sale and applies claims and confirmations to it. */
 class FakeLog {
   sale: SaleView;
-  /** Refusals to answer with first, in order. */
+  /** The refusals that the next requests receive, in order. */
   readonly refusals: ('no_majority' | 'timeout')[] = [];
   readonly requests: (PrintRequest | ConfirmRequest)[] = [];
   /** Runs just before the next request, to simulate what another kiosk does. */
@@ -85,9 +85,9 @@ class FakeLog {
     this.beforeNextRequest = null;
     this.requests.push(request);
     const refusal = this.refusals.shift();
-    // Like at a kiosk, a request without an id gets a new one each time.
+    // As in a real kiosk, a request without an id gets a new one each time.
     const base = { requestId: request.id ?? `new-${this.requests.length}`, sale: '7.1', slot: 8 };
-    // A request that times out still takes effect: the worst case.
+    // Simulate the worst case, in which a request that times out has still taken effect.
     if (refusal !== 'no_majority' && !this.responses.has(base.requestId)) this.responses.set(base.requestId, this.apply(request, base));
     if (refusal !== undefined) return { ok: false, op: request.op, requestId: base.requestId, reason: refusal, message: refusal };
     return request.op === 'print' ? this.responses.get(base.requestId)! : { ok: true, op: 'confirm', ...base };
@@ -227,7 +227,7 @@ const describeTickets = ({ tickets }: PrintJobView) => tickets.map(({ number, co
 describe('the print queue of a kiosk that is cut off', () => {
   let ledger: FakeLog;
   let offline: boolean;
-  /** The network is cut during the first request of this kind. */
+  /** The kiosk goes offline during the first request with this `op`. */
   let disconnectOnOp: string | null;
   let canRender: boolean;
   const add = ({ sale }: FakeLog) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
@@ -250,7 +250,7 @@ describe('the print queue of a kiosk that is cut off', () => {
     });
   });
 
-  /** Prints a sale from the reserve without a request to the log. Then the network returns. */
+  /** Checks that a sale made offline is printed without any request to the replicated log, and then restores the network. */
   async function sellOffline() {
     await vi.waitFor(() => expect(offline).toBe(true), WAIT);
     const callCount = log.requests.length;
@@ -384,7 +384,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(second).toMatchObject({ status: 'rejected', reason: { message: expect.stringMatching(/already being printed/) as string } });
     await waitForStates('unknown');
     expect(sent).toEqual(['ticket 1 copy 0']);
-    // Once it was printed or failed, it may be ordered again.
+    // Once the job is no longer in progress, the same ticket may be ordered again.
     await order();
     await vi.waitFor(() => expect(sent).toEqual(['ticket 1 copy 0', 'ticket 1 copy 1']), WAIT);
   });
@@ -443,7 +443,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     if (when === 'before') log.refund(1);
     else if (when === 'while') log.beforeNextRequest = () => log.refund(1);
     else {
-      // The claim counts, but its answer only arrives when it is repeated.
+      // The claim takes effect but times out. The ticket is refunded just before the retry, which gets the original response.
       log.refusals.push('timeout');
       log.beforeNextRequest = () =>
         queueMicrotask(() => {
@@ -494,7 +494,7 @@ describe('the print queue with a real CUPS', () => {
     for (const page of await cups.pages()) pages.push((await execute('pdftotext', [page, '-'])).stdout.trim());
     return pages.sort();
   };
-  /** Loads a copy, because loading rewrites the file. */
+  /** Reads the saved jobs from a copy of the queue's folder, because loading rewrites the file. */
   const loadSavedJobs = async () => {
     await cp(path.join(folder, 'printing'), path.join(folder, 'copy/printing'), { recursive: true });
     return (await load(path.join(folder, 'copy'))).jobs;
@@ -608,7 +608,7 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('printing');
     await queue.end();
     await cups.kill();
-    // As after a power cut before the spooler saved its jobs.
+    // Simulate a power cut that struck before the spooler had saved its jobs.
     await cups.forget();
     await open();
     // The spooler is down, so the job's outcome can't be determined yet.
@@ -638,7 +638,7 @@ describe('the print queue with a real CUPS', () => {
           }),
       ).then(() => add('front', [1]));
     });
-    // A copy of the disk at this moment, as after a power cut.
+    // Copy the queue's files as a power cut at this moment would leave them.
     const diskCopy = path.join(folder, 'left');
     await execute('cp', ['-r', path.join(folder, 'printing'), diskCopy]);
     fail(new Error('the renderer is gone'));
@@ -675,7 +675,7 @@ describe('the print queue with a real CUPS', () => {
     await receipt();
     await waitForStates('done', 'done');
     expect(await printed()).toEqual(['receipt copy 0', 'receipt copy 1']);
-    // It confirms no tickets, and its job is deleted once it was printed.
+    // A receipt claims and confirms no tickets, and its job is deleted from disk once it has been printed.
     expect(log.requests.map(({ op }) => op)).toEqual(['print', 'print']);
     expect(log.item.printed).toEqual([0, 0, 0]);
     await vi.waitFor(async () => expect(await loadSavedJobs()).toEqual([]), WAIT);
@@ -717,7 +717,7 @@ describe('the print queue with a real CUPS', () => {
     await add(null);
     await waitForStates('done');
     expect(await readdir(path.join(folder, 'tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
-    // Only the owner can read these files, and those of the queue. A file may disappear between the list and the check.
+    // Only the owner may read the PDFs and the queue's files. Retry, because a file may disappear between `readdir` and `stat`.
     await vi.waitFor(async () => {
       for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
         if (entry.isFile()) expectMode(await stat(path.join(entry.parentPath, entry.name)), 0o600);
@@ -731,7 +731,7 @@ describe('the print queue with a real CUPS', () => {
     await add(null);
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
-    // No paper came out, so the next print is no copy.
+    // Nothing was written, so the next print is still the original.
     await rm(path.join(folder, 'tickets'));
     await queue.decide(jobs()[0]!.id, 'copy');
     await vi.waitFor(() => expect(jobs().every(({ state }) => state === 'done')).toBe(true), WAIT);

@@ -20,7 +20,7 @@ import type { PrintJob, Records } from './records';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
-/** A spooler job is one ticket or one A4 sheet. A PDF for the folder holds the whole order instead. */
+/** The number of tickets per job: each job is one ticket or one A4 sheet. A job for the PDF folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
 const DONE_JOBS_LISTED = 20;
 /** The view lists every job of this many recent orders, because a clerk may be watching them. */
@@ -248,15 +248,15 @@ export class PrintQueue {
   }
 
   /**
-   * Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. It checks the sales of
-   * these jobs, and those that are printed next.
+   * Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. To limit the work, it
+   * checks only the sales of `waitingJobs` and the sales that are next in line for each printer.
    */
   private async prune(waitingJobs: readonly PrintJob[]): Promise<void> {
     const next = [...this.jobs.printers].flatMap((printer) => this.nextGroup(printer));
     const sales = new Set([...waitingJobs, ...next].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
       const sale = this.deps.sale(job.sale);
-      // A sale in the ledger needs no majority.
+      // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.set(job, { reason: null });
       if (sale === null || job.kind === 'receipt') continue;
       const isUnneeded = needsClerk(job) ? isObsolete : isVoid;
@@ -298,7 +298,7 @@ export class PrintQueue {
     return (
       queued
         .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
-        // A claim of a receipt covers one page.
+        // Receipt jobs are sent one at a time, because a claim covers only one receipt.
         .slice(0, first.kind === 'receipt' ? Math.min(1, capacity) : capacity)
     );
   }

@@ -6,7 +6,7 @@ import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
-/** A message as it is saved on disk. A code that this version does not know fails validation. */
+/** A localized message as it is saved on disk. A message code that this version of the program does not know fails validation. */
 const localizedMessageSchema = z.object({
   code: z.enum(MESSAGE_CODES),
   values: z.array(z.unknown()),
@@ -97,8 +97,8 @@ export class Records {
 }
 
 /**
- * Reports whether an outdated version of this job is dangerous. The queue would release its claim, and if the page has been printed since,
- * the next print would be a second original.
+ * Reports whether this saved version of a job is unsafe to load when a newer version may have been lost. The queue would release the job's
+ * claim, so if the page has been printed in the meantime, the next print would be a second original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);

@@ -1,4 +1,4 @@
-/** Types for the part of the library that is used here. It has none of its own. */
+/** Type declarations for the parts of `@sealsystems/ipp` that we use. The library ships without types. */
 declare module '@sealsystems/ipp' {
   type Value = string | number | boolean | readonly (string | number | boolean)[];
   export type Group = Readonly<Record<string, Value>>;

@@ -23,7 +23,7 @@ export interface Submission {
 
 /** Sends pages to printers: CUPS, or the system's own printing where there is no CUPS. */
 export interface Spooler {
-  /** Whether it can report the state of a job. If not, the clerk has to say whether each page was printed. */
+  /** Whether the spooler can report the state of a job. If not, the clerk has to say whether each page was printed. */
   readonly tracksJobs: boolean;
   /** Returns all printers, or null if the spooler does not respond. */
   printers(): Promise<readonly PrinterView[] | null>;

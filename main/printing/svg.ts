@@ -4,8 +4,8 @@ import { encode } from 'uqr';
 export const INK = '#000000';
 export const PAPER = '#ffffff';
 /**
- * Widths of the characters from space to ~, in hundredths of the font size. No browser is there to measure them, so these are from DejaVu
- * Sans Bold, the widest font that may be used.
+ * The widths of the characters from space to ~, in hundredths of the font size. Text is laid out without a browser to measure it, so the
+ * table assumes DejaVu Sans Bold, the widest font that may be used.
  */
 const GLYPH_WIDTHS = [
   35, 46, 53, 84, 70, 101, 88, 31, 46, 46, 53, 84, 38, 42, 38, 37, 70, 70, 70, 70, 70, 70, 70, 70, 70, 70, 40, 40, 84, 84, 84, 58, 100, 78,
@@ -15,7 +15,10 @@ const GLYPH_WIDTHS = [
 const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
 const LEADING = 1.08;
-/** Chromium asks the system again for every missing font and every size, so the list is short. Liberation Sans stands in for Arial. */
+/**
+ * The font list is kept short, because Chromium repeats the system lookup of a missing font for every font size. Where Arial is missing,
+ * the system substitutes Liberation Sans.
+ */
 const FONT = "Arial,'DejaVu Sans',sans-serif";
 
 export interface Style {
@@ -107,7 +110,7 @@ function truncate(content: string, width: number, size: number, spacing = 0): st
   return `${letters.join('').trimEnd()}…`;
 }
 
-/** Breaks words into lines of at most `width` font sizes. A word that is wider than a line is split. */
+/** Breaks words into lines no wider than `width`, which is a multiple of the font size. A word that is wider than a line is split. */
 function breakLines(words: readonly string[], width: number): string[] {
   const lines: string[] = [''];
   for (const word of words) {

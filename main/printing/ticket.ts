@@ -10,7 +10,7 @@ const WIDTH = TICKET_WIDTH_MM * 10;
 const HEIGHT = TICKET_HEIGHT_MM * 10;
 const MARGIN = 50;
 const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
-/** Where the ticket is torn: the upper part stays with the customer. */
+/** The vertical position of the tear line. The customer keeps the part above it. */
 const TEAR_Y = 700;
 const QR_SIZE = 400;
 const STAMP_WIDTH = 740;
@@ -35,7 +35,7 @@ export interface TicketDrawing {
   readonly language: Language;
 }
 
-/** A ticket of 80 x 127 mm: event, date and price above the tear line, and what the gate needs below it. */
+/** Draws an 80 x 127 mm ticket: the event, date and price above the tear line, and the QR code and numbers for the gate below it. */
 export function ticketSvg(drawing: TicketDrawing): string {
   const texts = CATALOGUES[drawing.language].paper;
   const { item, number } = drawing;

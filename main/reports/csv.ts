@@ -40,7 +40,7 @@ export class CsvTable {
     return this.parts.join('');
   }
 
-  /** Where the comma is the decimal mark, spreadsheets expect another separator. */
+  /** The cell separator. In locales that use a decimal comma, spreadsheets expect a semicolon. */
   private get separator(): string {
     return this.format.decimalComma ? ';' : ',';
   }
@@ -61,7 +61,7 @@ export class CsvTable {
   }
 }
 
-/** Text that a spreadsheet would turn into a date, for example `6-12` for an age. */
+/** Matches text that a spreadsheet would turn into a date, such as the age range `6-12`. */
 const DATE = /^\d+\s?[-/.]\s?\d+/;
 
 /** Prefixes an invisible tab to an id that a spreadsheet would convert, such as sale 12.10 to the number 12.1, or "mar-4" to a date. */
@@ -70,8 +70,8 @@ function asText(id: string): string {
 }
 
 /**
- * Puts an apostrophe before text that begins like a formula. Japanese spreadsheets accept full-width signs, too, and where cells
- * are separated by semicolons, as in much of Europe, a formula may follow each of them.
+ * Puts an apostrophe before text that starts like a formula. This includes the full-width signs that Japanese spreadsheets accept. It also
+ * covers text after a semicolon, tab or line break, because a spreadsheet may start a new cell there.
  */
 function escapeFormula(text: string): string {
   return text.replace(/^(?=[\t\r\n])|(^|[;\t\r\n])(?=[=+\-@\uFF1D\uFF0B\uFF0D\uFF20])/g, "$1'");

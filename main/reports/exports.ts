@@ -82,7 +82,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
   return table;
 }
 
-/** One row per category, and one more for each refund of its tickets. */
+/** Returns a sale's rows. Each item gets one row for its unrefunded tickets, and one more for each refund of its tickets. */
 function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');

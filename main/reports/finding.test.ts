@@ -64,7 +64,7 @@ function applySales(specs: readonly Partial<SaleSpec>[], tickets = openOffice())
     const items = [{ event: value, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
     const slot = tickets.applied + 1;
     apply(tickets, { op: 'buy', requestId: `r${slot}`, ...base, items, payment: { kind: payment } });
-    // Undone later, by another clerk at another kiosk.
+    // The sale is voided or cancelled an hour later, by another clerk at another kiosk.
     const later = { kiosk: 9, clerk: 'max', issued: 0, at: at + HOUR_MS };
     if (end === 'void') apply(tickets, { op: 'void', requestId: `v${index}`, ...later, sale: `${slot}.1` });
     if (end === 'cancel') apply(tickets, { op: 'cancel', requestId: `c${index}`, ...later, target: `r${slot}` });
@@ -201,7 +201,7 @@ describe('a search', () => {
   it('reads a bounded number of rows per turn of the event loop, and decodes only the matches', async () => {
     const SALES = 20_000;
     const ROWS_PER_TURN = 5_000;
-    /** Enough for a binary search, and to decode the sale that it finds. */
+    /** The extra row reads that a query is allowed: enough for a binary search and for decoding the sale that it finds. */
     const LOOKUP_ROWS = 30;
     const tickets = openOffice(1_000_000);
     for (let slot = 2; slot < 2 + SALES / 100; slot += 1) {
@@ -244,7 +244,7 @@ describe('a search', () => {
 
 describe('an open screen', () => {
   const sale: SaleSpec = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'cash', end: 'live' };
-  /** One sale for the gala, and then many for the match, each in an hour of its own. */
+  /** Builds a sales history: one sale for the gala, followed by `sales` sales for the match, one per hour. */
   const season = (sales: number) =>
     applySales(
       [{ ...sale, event: 'gala' }, ...Array.from({ length: sales }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))],
@@ -379,7 +379,7 @@ describe('reports', () => {
     let tickets = applySales([{ n: 3 }, { n: 2, end: 'void' }]);
     const salesTotals = createTotals(() => tickets);
     expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, backTickets: 2 });
-    // The site began a new generation without the sales of this kiosk.
+    // Replace the state with one that lacks the earlier sales, as happens when the site is recovered from another kiosk's log.
     tickets = applySales([{ n: 1 }]);
     expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, backSales: 0 });
   });
@@ -447,7 +447,7 @@ describe('reports', () => {
     // That day has 25 hours and all three sales.
     const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
     expect((await salesTotals.report(day)).totals.sales).toBe(3);
-    // In a time zone with a half-hour offset, hours begin between two hours of UTC.
+    // In a time zone with a half-hour offset, each local hour begins at half past the hour in UTC.
     const kolkata = createTotals(() => tickets, 'Asia/Kolkata');
     const midnight = Date.parse('2026-11-01T00:00:00+05:30');
     expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(

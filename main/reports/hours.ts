@@ -1,6 +1,6 @@
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** All time zones change and differ from UTC by multiples of a quarter of an hour. */
+/** Hour starts are cached per quarter of an hour, because all UTC offsets and clock changes are multiples of 15 minutes. */
 const QUARTER_MS = 15 * MINUTE_MS;
 /** The size of the cache, which is enough for several years of opening hours. */
 const CACHE_MAX = 100_000;
@@ -11,12 +11,12 @@ export class Hours {
 
   constructor(private readonly timeZone: () => string) {}
 
-  /** Start of the hour that contains `at`; both in ms since 1970. */
+  /** Returns the start of the local hour that contains `at`. Both times are in ms since 1970. */
   hourStart(at: number): number {
     const quarter = Math.floor(at / QUARTER_MS);
     const cached = this.starts.get(quarter);
     if (cached !== undefined) return cached;
-    // Created on first use, because the first one takes 10 ms.
+    // The formatter is created lazily, because the first `Intl.DateTimeFormat` in a process takes 10 ms to construct.
     this.minutes ??= new Intl.DateTimeFormat('en', { timeZone: this.timeZone(), minute: 'numeric' });
     const quarterStart = quarter * QUARTER_MS;
     const start = quarterStart - ((Number(this.minutes.format(quarterStart)) * MINUTE_MS) % HOUR_MS);

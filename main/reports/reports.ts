@@ -23,7 +23,7 @@ export interface ReportsDeps extends Pick<SearchDeps, 'unreported'> {
   readonly locality: () => Locality;
 }
 
-/** Looks up sales, reports, shifts and membership changes. The window's route table says who may see them. */
+/** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `requests/routes.ts`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
   private readonly changes = new Map<Slot, LoggedCommand | undefined>();
@@ -48,7 +48,7 @@ export class Reports {
     });
   }
 
-  /** Open and closed shifts below number `before`, newest first. */
+  /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */
   shifts(before: number | null, limit: number): readonly ShiftView[] {
     return this.deps.tickets().shifts.list(before, limit);
   }

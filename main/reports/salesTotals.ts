@@ -6,7 +6,7 @@ import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { SaleFacts, Tickets } from '../tickets';
 import type { Hours } from './hours';
 
-/** How many rows or cells are processed per turn of the event loop. That takes a few milliseconds at most. */
+/** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_TURN = 500;
 
 /** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
@@ -20,7 +20,7 @@ interface Cell {
   readonly figures: Readonly<Record<Scope, MutableFigures>>;
 }
 
-/** A sale of several lines counts once for the site, once for each of its events, and once for each of its categories. */
+/** The levels at which sales are counted. A sale with several lines counts once for the site, once per event and once per category. */
 const SCOPES = ['site', 'event', 'category'] as const;
 type Scope = (typeof SCOPES)[number];
 
@@ -35,8 +35,8 @@ export interface TotalsDeps {
 }
 
 /**
- * Figures of sales and refunds by hour, event, kiosk, clerk and payment. They are computed at the first report, and then updated
- * with new sales, so that the start of a kiosk does not wait for them.
+ * Running totals of sales and refunds by hour, event, kiosk, clerk and payment. They are not computed until the first report is requested,
+ * so that they don't slow down startup. Later reports add only the new sales.
  */
 export class SalesTotals {
   private cells = new Map<string, Cell>();
@@ -50,7 +50,7 @@ export class SalesTotals {
 
   constructor(private readonly deps: TotalsDeps) {}
 
-  /** Reports on the whole hours that begin within the requested time. */
+  /** Builds a report. It covers whole hours: those that begin within the requested period. */
   report(query: ReportQuery): Promise<SalesReport> {
     const report = this.queue.then(async () => {
       await this.catchUp();
@@ -219,7 +219,7 @@ export class Sums {
   }
 }
 
-/** Reduces the lines of a sale to the tickets whose indexes are wanted. */
+/** Returns a sale's lines with only the tickets that `isWanted` selects. Ticket indexes are counted across all lines. */
 function selectLines(lines: SaleFacts['lines'], isWanted: (index: number) => boolean): SaleFacts['lines'] {
   let first = 0;
   const parts = lines.map((line) => {

@@ -6,7 +6,7 @@ import { saleIdSchema } from '../../shared/domain/ids';
 import { SaleMatcher, type Tickets } from '../tickets';
 import { LastResult } from './lastResult';
 
-/** How many rows are searched per turn of the event loop. That takes a millisecond or two. */
+/** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
 const SLICE_ROWS = 5_000;
 /** Rows are searched in aligned blocks of this size, so that a repeated search can skip the blocks without a match. */
 const BLOCK_ROWS = 100;
@@ -17,7 +17,7 @@ const lastGaps = new LastResult<Map<number, number>>();
 
 export interface SearchDeps {
   readonly tickets: () => Tickets;
-  /** The sales that only this kiosk's ledger has, oldest first; by default none. They come before the first page. */
+  /** Returns the offline sales that are not in the log yet, oldest first. Those that match are listed at the top of the first page. */
   readonly unreported?: () => readonly SaleView[];
   readonly readCode: (text: string) => CodeCheck;
 }
@@ -42,7 +42,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     return toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
   const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
-  // Only a refund or a corrected payment can make an old row match.
+  // These counters invalidate the cached gaps, because only a refund or a corrected payment can make an old row start to match.
   const changes = [rest.status && tickets.reversals.count, rest.payment && tickets.sales.corrections];
   const gaps = lastGaps.get(tickets, [text, event, rest, changes], () => new Map());
   const matches: SaleView[] = [];
@@ -69,7 +69,7 @@ function findByText(text: string, tickets: Tickets, readCode: (text: string) => 
   return code.ok && code.secret === tickets.saleSecret(code.sale) ? tickets.sale(code.sale) : null;
 }
 
-/** Reports whether a search text matches an unreported sale, which the indexes of `Tickets` don't know. */
+/** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so the indexes of `Tickets` lack it. */
 function matchesText({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
   if (['', sale, requestId].includes(text)) return true;

@@ -15,7 +15,7 @@ import { refusalFactory } from './handlers/submitter';
 
 export const RETRY_MS = 500;
 
-/** These refusals come from this kiosk, not from the log. They say nothing about earlier attempts. */
+/** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
 const LOCAL_REFUSAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
 
 type OnProgress = (progress: ProgressResponse) => void;
@@ -103,7 +103,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     return action?.response === null ? action.command : null;
   }
 
-  /** Forgets an action whose outcome a clerk has seen. `isVisible` says whose actions that clerk may see. */
+  /** Forgets an action once a clerk has seen its outcome. `isVisible` tells which actions that clerk may see. */
   acknowledge(id: RequestId, isVisible: (clerk: string, op: string) => boolean): void {
     const action = this.byId.get(id);
     if (action !== undefined && action.response !== null && isVisible(action.clerk, action.op)) this.forget(id, action);
@@ -111,7 +111,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
 
   view(isVisible: (clerk: string, op: string) => boolean): ActionsView {
     const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
-      // A cancellation appears as the state of its target.
+      // A cancellation is not listed itself. It shows as `cancelling` on the action that it cancels.
       if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk, command.op)) return [];
       const cancellation = this.findCancellation(id);
       return [{ command: commandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.unsaved }];
@@ -138,7 +138,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   private async complete(action: Action, firstResponse: Response | null, onProgress: OnProgress): Promise<Response> {
     if (firstResponse !== null && !action.durable) return firstResponse;
     if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse)) {
-      // The command never left this kiosk. That is final only once no restart can send it.
+      // The command never left this kiosk. Remove it from disk before reporting the refusal, or a restart could still send it.
       action.durable = false;
       if ((await this.write()) === null) return firstResponse;
       action.durable = true;
@@ -151,14 +151,14 @@ export class Actions extends EventEmitter<{ change: [] }> {
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
       response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, firstResponse === null, onProgress));
-      // The log forgets old responses. After a restart, "too old" does not mean that nothing was done.
+      // The log forgets old results, so an `expired` refusal of a restored command does not prove that the command had no effect.
       if (firstResponse === null && !response.ok && response.reason === 'expired')
         return { ...response, ...messageFields('outcome_forgotten') };
       if (!isFinal(response)) await pause;
     }
   }
 
-  /** Makes one attempt, and never throws. A saved command may have been sent before an error, so that counts as a timeout. */
+  /** Makes one attempt, and never throws. An error after the command was saved counts as a timeout, because it may have been sent. */
   private async tryOnce(id: RequestId, action: Action, attempt: () => Promise<Response>): Promise<Response> {
     try {
       return await attempt();
@@ -168,9 +168,12 @@ export class Actions extends EventEmitter<{ change: [] }> {
     }
   }
 
-  /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
+  /**
+   * Reports whether the clerk already has an identical action pending, as happens after filling in a dialog twice. Sales are exempt,
+   * because identical sales are common.
+   */
   private repeatsOpenAction(command: Command): boolean {
-    // The reason for a pay-out is free text, so one open change of the drawer blocks all others.
+    // All shift commands count as identical, because a clerk who repeats a cash pay-out may word its free-text reason differently.
     const fingerprint = (candidate: Command) => (candidate.op === 'shift' ? candidate.op : commandFingerprint(candidate).toLowerCase());
     const openCommands = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
     return (

@@ -11,7 +11,7 @@ export function readCode(text: string, key: Result<TicketKey>): CodeCheck {
   return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
 }
 
-/** Reports whether a code lacks the signature of the current key, which is the first of the valid keys. */
+/** Reports whether a ticket code was not signed with the current key. The current key is the first in `publicKeys`. */
 export function hasOtherKey(text: string, key: Result<TicketKey>): boolean {
   return key.ok && !verifyCode(text, { ...key.value, publicKeys: key.value.publicKeys.slice(0, 1) }).ok;
 }

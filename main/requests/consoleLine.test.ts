@@ -53,7 +53,7 @@ describe('a console line', () => {
       text: expect.stringMatching(/^buy: bad_request: .*\(x\)$/),
     });
     expect(await runLine(rejectAll, '', 'USD')).toEqual({ text: '', ok: true });
-    // The console can't update its output, so it would show a single status as if nothing ever changed.
+    // `--watch` is refused because the console can't update its output: it would show one status, as if nothing ever changed.
     expect(await runLine(rejectAll, 'status --watch', 'USD')).toMatchObject({ ok: false, text: expect.stringContaining('Kiosks screen') });
   });
 

@@ -9,7 +9,7 @@ import { showWhole } from '../client/show';
 
 type Execute = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response>;
 
-/** Runs a console line and responds as the command-line client would. The progress of a change is listed before its result. */
+/** Runs a line typed in the window's console, and returns what the command-line client would print: any progress, then the result. */
 export async function runLine(execute: Execute, line: string, currency: string): Promise<ConsoleOutput> {
   const parsed = parseLine(line, currency);
   if (parsed === null) return { text: '', ok: true };
@@ -18,7 +18,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
     return formatRefusal({ ok: false, op, ...(id === undefined ? {} : { requestId: id }), reason: 'bad_request', message }, currency);
   }
   const { request } = parsed;
-  // The console can't update its output, so it would look as if the status never changed.
+  // Refuse `status --watch`. The console can't update its output, so it would look as if the status never changed.
   if (request.op === 'status' && request.watch === true)
     return formatRefusal({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
   const lines: string[] = [];
@@ -38,7 +38,7 @@ function formatRefusal(response: Extract<Response, { ok: false }>, currency: str
   return { text: formatResponse(response, currency), ok: false };
 }
 
-/** The client prints a log to its end. The console shows a limited number of entries and says what it leaves out. */
+/** Returns a note on the log entries that `show` left out. Unlike the command-line client, the console limits how many it prints. */
 function describeOmissions({ from, last }: ShowRequest, { firstSlot, nextSlot, state }: ShowResponse): readonly string[] {
   if (last !== undefined) return [];
   if (from !== undefined) return nextSlot === undefined ? [] : [`(more: show --from ${nextSlot})`];

@@ -11,7 +11,7 @@ const REFRESH_MS = 100;
 /** A running kiosk prints its own sales, so other kiosks offer to print them only after this delay. */
 const REMOTE_OFFER_DELAY_MS = 30_000;
 
-/** The sales whose tickets a clerk still has to print at this kiosk. */
+/** Tracks the "open" sales: those with tickets that a clerk at this kiosk still has to print, or may print for another kiosk. */
 export class OpenSales {
   private current: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
   private timer: NodeJS.Timeout | undefined;
@@ -42,7 +42,7 @@ export class OpenSales {
     const view = this.kiosk.service.view();
     const failedSales = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
     const indexedSales = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.ofSale(sale).length === 0 || this.isOpen(sale));
-    // The index knows nothing of prints that failed here, or of sales that only the ledger has.
+    // Add the sales that the `unprinted` index misses: those whose print failed here, and offline sales that are not in the log yet.
     const unindexedSales = [...failedSales, ...(view.reserve?.unreported.toReversed() ?? [])]
       .filter((id) => this.isOpen(id))
       .map((id) => this.kiosk.service.sale(id)!)
@@ -89,7 +89,7 @@ export class OpenSales {
   }
 }
 
-/** Whether a request is being cancelled at this kiosk, and that cancel has no result yet. */
+/** Reports whether this kiosk has a pending `cancel` command for the given request. */
 export function isBeingCancelled({ pending }: KioskView, requestId: string): boolean {
   return pending.some(({ op, target }) => op === 'cancel' && target === requestId);
 }

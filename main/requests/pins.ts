@@ -1,7 +1,7 @@
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import type { PinHash } from '../../shared/domain/clerks';
 
-/** log2 of scrypt's cost: about 50 ms and 16 MB per try. */
+/** The base-2 logarithm of scrypt's cost parameter N. At this cost, one hash takes about 50 ms and 16 MB. */
 const COST = 14;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;

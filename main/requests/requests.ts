@@ -36,7 +36,7 @@ import { ClerkSession } from './session';
 /** How long `exit` waits, so that its response can reach the client. */
 const EXIT_DELAY_MS = 20;
 
-/** The secret in the codes of a sale's tickets has 32 bits. */
+/** The exclusive upper bound of a sale's secret, a random 32-bit number that goes into the code of each of its tickets. */
 const SECRET_LIMIT = 2 ** 32;
 
 type CommandBase = ReturnType<Submitter['base']>;
@@ -88,7 +88,7 @@ export class Requests implements KioskService {
     return response;
   }
 
-  /** Returns this kiosk's command with that id if its outcome is still unknown, or null. A retry of a completed sale yields null. */
+  /** Returns this kiosk's command with this id if its outcome is still unknown, or else null. A retry of a completed sale gives null. */
   openCommand(id: string): Command | null {
     const { engine } = this.deps;
     const command = this.actions.openCommand(id) ?? engine.pending(id);
@@ -192,12 +192,12 @@ export class Requests implements KioskService {
     const { requestId } = base;
     const refusal = await this.submitter.checkReady('buy', requestId);
     if (refusal !== null) return refusal;
-    // This may be a retry of a request that has no result yet, or that has been sold.
+    // If this is a retry of a pending request or of a completed sale, look up the items of the earlier attempt.
     const pending = engine.pending(requestId);
     const pendingBuy = pending?.op === 'buy' ? pending : null;
     const offlineSale = engine.escrow.ledger.findByRequest(requestId);
     const previousItems = offlineSale === undefined ? (pendingBuy?.items ?? engine.tickets.findItems(requestId)) : askedItems(offlineSale);
-    // Tickets from a hold are for the hold's event, unless they name another.
+    // When selling from a hold, an item that names no event defaults to the hold's event.
     const event = request.hold === undefined ? undefined : engine.tickets.inventory.hold(request.hold)?.pool.spec.id;
     const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
     const resolved = engine.tickets.resolve(items, base.at, previousItems);
@@ -225,7 +225,7 @@ export class Requests implements KioskService {
     const { requestId } = command;
     const refusal = await this.submitter.checkReady('buy', requestId);
     if (refusal !== null) return refusal;
-    // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
+    // The earlier process may already have made this sale through the log. Catch up first, or the offline reserve could sell it again.
     if (restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
       return refusalFactory('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
     return this.submitBuy(command);
@@ -237,7 +237,7 @@ export class Requests implements KioskService {
     const startedAt = performance.now();
     const outcome = await this.submitter.outcome(command, timeoutMs);
     if ('ok' in outcome) {
-      // Explain why the reserve did not help, but keep the reason: only a refusal by the log is final.
+      // Add why the offline reserve couldn't make the sale either. Keep the reason `no_majority`, because any other would look final.
       return outcome.reason === 'no_majority' ? { ...outcome, ...engine.escrow.findRefusal(command), reason: outcome.reason } : outcome;
     }
     if (outcome.own || !outcome.result.ok) return resultResponse('buy', requestId, outcome.result);
@@ -264,16 +264,19 @@ export class Requests implements KioskService {
     const { tickets, requests, escrow } = this.deps.engine;
     const command = { ...fields, ...base };
     const sale = tickets.sale(command.sale);
-    // If the request was also sold from the reserve, reporting that sale will cancel this one.
+    // If the same request was also sold offline from the reserve, the log will cancel this sale once the offline one is reported.
     const isReplaced = escrow.ledger.unreported().some(({ requestId }) => requestId === sale?.requestId);
     const cancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
-    // A claim that is already in the log keeps its result.
+    // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
     if (cancelled && tickets.knownResult(command) === null)
       return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
     return this.submitter.submit(command, timeoutMs);
   }
 
-  /** Voids a sale or some of its tickets, and looks up the event of any given by number only. The clerk's drawer pays the refund. */
+  /**
+   * Voids a sale or some of its tickets. The refund is booked to the clerk's open shift. For a ticket that is given by its number only, the
+   * event is looked up in the sale.
+   */
   private async voidSale({ id: _, timeoutMs, tickets, ...fields }: VoidRequest, base: CommandBase): Promise<Response> {
     const refuse = refusalFactory('void', base.requestId);
     const items = this.deps.engine.sale(fields.sale)?.items ?? [];
@@ -288,7 +291,7 @@ export class Requests implements KioskService {
     return this.submitter.submit(command, timeoutMs);
   }
 
-  /** Fills in the default event, and the date for a time of day such as 18:30. */
+  /** Makes or releases a hold. For a new hold, it fills in the default event, and expands an `until` such as 18:30 to a full date. */
   private async hold({ action, timeoutMs }: HoldRequest, base: CommandBase): Promise<Response> {
     const { deps, submitter } = this;
     if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);

@@ -12,7 +12,7 @@ import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
 
 beforeEach(reset);
 
-/** The second ticket was claimed for printing. The receipt was claimed for all sales but 2.1. */
+/** The items of every fake sale. The second ticket has been claimed for printing, and so has the receipt of every sale except 2.1. */
 const ITEMS = [{ event: 'match', tickets: [1, 2], printed: [0, 1] }];
 const CLAIMED = [{ event: 'match', number: 2 }];
 const TICKETS = '/data/tickets/sale.pdf';
@@ -28,7 +28,7 @@ function signedIn(...permissions: readonly Permission[]): Session {
   return { state: 'signed_in', clerk: { id: 'ann', name: 'Ann', active: true, permissions } };
 }
 
-/** A clerk for each single permission, one with none, and the two states in which nobody may do anything. */
+/** The sessions to test: one clerk per permission, a clerk with no permissions, a locked screen, and nobody signed in. */
 const ROLES: Readonly<Record<string, Session>> = {
   ...Object.fromEntries(PERMISSIONS.map((permission) => [permission, signedIn(permission)])),
   none: signedIn(),

@@ -32,7 +32,7 @@ export interface Desktop {
 }
 
 export interface RouteDeps {
-  /** Its `service` is the `Requests` of `requests.ts`. */
+  /** The running kiosk. Its `service` is an instance of the `Requests` class in `requests.ts`. */
   readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions'>;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
@@ -83,7 +83,7 @@ export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' |
       singleSettingSchema,
       (change) => settings.set({ ...settings.get(), ...change }),
     ),
-    /** The next clerk takes over the cart, but not the open sale. */
+    /** Returns the saved state of the till. A different clerk inherits the cart, but not the pending sale or the last completed one. */
     till: route(
       ['sell'],
       noArgument,
@@ -101,7 +101,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const clerk = () => session.clerk!.id;
-  /** Clerks see their own actions, and managers see all. Whoever sells also sees open sales, because that customer may still be waiting. */
+  /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
     owner === clerk() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   const findSale = (id: string) => {
@@ -126,7 +126,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     signOut: route('clerk', noArgument, () => session.signOut()),
     lock: route('anyone', noArgument, () => session.lock()),
 
-    /** Each command has a permission of its own (shared/commands), which the session checks. */
+    /** Executes a request. Any clerk may call this route, because the session checks each command's own permission (shared/commands). */
     execute: route('clerk', pageRequest, (request) => service.handle(request, CLERK)),
     /** Like `execute`, with a manager's PIN. Only `stop` is also accepted at a locked or signed-out screen. */
     approve: route(
@@ -138,13 +138,13 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       runLine((request, onProgress) => service.handle(request, CLERK, onProgress), line, service.currency),
     ),
     actions: route('clerk', noArgument, () => actions.view(isVisible)),
-    /** The clerk has seen the outcome of this action. Returns the remaining actions. */
+    /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
     acknowledge: route('clerk', requestIdSchema, (id) => {
       actions.acknowledge(id, isVisible);
       return actions.view(isVisible);
     }),
 
-    /** Whether a majority confirms that this kiosk is up to date; if not, the age of its data. */
+    /** Returns whether a majority confirms that this kiosk is up to date and, if not, how old its data is. */
     freshness: route('anyone', noArgument, async () => {
       const response = await service.handle({ op: 'show', last: 1 }, { kind: 'operator' });
       return response.ok && response.op === 'show' ? { confirmed: response.confirmed, ageSeconds: response.ageSeconds ?? 0 } : null;
@@ -157,7 +157,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
-    /** The shifts below number `before`, newest first. Without the permission for reports, only the clerk's own. */
+    /** Returns the shifts numbered below `before`, newest first. Clerks without the `reports` permission get only their own. */
     shifts: route(
       ['sell', 'reports'],
       z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
@@ -171,7 +171,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       lastExport = { file: result.file, clerk: clerkId };
       return result;
     }),
-    /** Saves the report on the screen under this name, and returns the path. */
+    /** Saves the report that is on screen as a PDF with the given name, and returns the file's path. */
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
       lastExport = { clerk: clerk(), file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
       return lastExport.file;
@@ -184,7 +184,8 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       },
       z.string().max(4_096),
       async (file) => {
-        // Opening any other path could start a program. In kiosk mode, even the viewer would let the clerk escape to the desktop.
+        // Open only the kiosk's own tickets and exports, because any other path could start a program. In kiosk mode, open nothing, because
+        // even a PDF viewer would let the clerk escape to the desktop.
         const allowed =
           mode !== 'counter' && (jobOfFile(file) !== undefined || (file === lastExport?.file && clerk() === lastExport.clerk));
         if (!allowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
@@ -201,7 +202,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
         mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
       return ticketDocuments(findSale(id), { ...deps, encodeTicket });
     }),
-    /** Returns the ids of the new jobs. */
+    /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(
       ({ sale, tickets, receipt }) => printAccess(sale, tickets, receipt),
       printOrder,
@@ -227,11 +228,11 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
     }),
 
-    /** In the demo, cuts this kiosk's links or restores them. */
+    /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
     setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {
       if (mode === 'demo') await kiosk.setUnplugged(cable === 'out');
     }),
-    /** In the demo, opens the window of another kiosk: scripts/start.mjs reads this line. */
+    /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') process.stdout.write(`start ${id}\n`);
     }),

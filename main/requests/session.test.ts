@@ -133,13 +133,13 @@ describe('a kiosk that knows no clerks', () => {
     fake.offline = true;
     for (const request of [openShift, add('eve', '1111', PERMISSIONS)])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/does not know yet/) });
-    // If a majority is lost for good, nobody can confirm it: the answer names another way.
+    // If the majority is lost for good, that confirmation never comes, so the refusal of `recover` points to the command-line client.
     const recovered = await run({ op: 'recover', site: 'test' });
     expect(recovered).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/command-line client/) });
     expect(fake.executed).toEqual([]);
     for (const op of ['status', 'show', 'stop', 'exit'] as const) await run({ op });
     await run({ op: 'cancel', target: 'x1' });
-    // A buy is let through: without a majority nothing can be sold.
+    // The session lets a buy through, which is safe because it can't succeed without a majority.
     expect(await run(buy)).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(fake.executed.map(({ request }) => request.op)).toEqual(['status', 'show', 'stop', 'exit', 'cancel', 'buy']);
     fake.offline = false;
@@ -248,7 +248,7 @@ describe('a clerk', () => {
     expect(await run(undo, { clerk: 'ann', pin: '2222' })).toMatchObject({ ok: false, reason: 'not_permitted' });
     expect(await run(undo, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
     expect(fake.executed.at(-1)).toMatchObject({ request: { op: 'void', clerk: 'ann' }, approver: 'mia' });
-    // The log decides whether it is an own sale of the last minute.
+    // An undo needs no manager. The session passes it on, and the log checks that it is the clerk's own sale from the last minute.
     expect(await run({ ...undo, undo: true })).toMatchObject({ ok: false, reason: 'already_void' });
     for (const request of [
       { op: 'event', action: { kind: 'close', event: 'match' } },
@@ -281,7 +281,7 @@ describe('a clerk', () => {
     expect(tickets.sale(cash.sale)).toMatchObject({ status: 'live' });
     // Card payments and free tickets need no drawer.
     for (const request of [card, free]) expect(await run(request, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
-    // The log answers for a sale that is unknown here.
+    // A void of a sale that this kiosk doesn't know skips the drawer check, and is refused by the log instead.
     expect(await run({ op: 'void', sale: '99.1' }, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: false, reason: 'unknown_sale' });
     await run(openShift);
     expect(await run(cash, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
@@ -309,7 +309,7 @@ describe('a clerk', () => {
     await session.signIn('ann', '2222');
     const renew = (target: string): Request => ({ op: 'clerk', action: { kind: 'change', target, pin: '4444' } });
     expect(await run(renew('mia'))).toMatchObject({ ok: false, reason: 'not_permitted' });
-    // Nothing else may be changed together with it.
+    // A clerk who changes their own PIN may not change any other field in the same request.
     for (const extraFields of [{ permissions: [...PERMISSIONS] }, { name: 'Mia' }, { active: true }]) {
       const request: Request = { op: 'clerk', action: { kind: 'change', target: 'ann', pin: '4444', ...extraFields } };
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });

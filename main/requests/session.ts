@@ -34,7 +34,7 @@ export interface ClerkSessionDeps {
 /** The operator may do everything. On a new site without clerks, everybody is the operator. */
 const OPERATOR_VIEW: ClerkView = { id: OPERATOR, name: 'Operator', permissions: PERMISSIONS, active: true };
 
-/** A request that may be executed, in the name of its clerk. */
+/** A request that has passed authorization, and is executed in the name of the signed-in clerk. */
 interface AuthorizedRequest {
   readonly request: Request;
   /** The manager whose PIN allowed it. */
@@ -102,10 +102,10 @@ export class ClerkSession {
     if (state === 'set_up') {
       const isAllowed = ALWAYS_ALLOWED.has(op) || (await this.confirmNoClerks()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
       if (isAllowed) return { request: withClerk(request, OPERATOR) };
-      // The site has clerks by now, or this kiosk may not know them yet (it is new, or was away).
+      // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
       return refusal(request, 'signed_out', this.clerks.length === 0 ? explainUnknownClerks(request) : messageFields('signed_out'));
     }
-    // Leaving kiosk mode takes a PIN with permission, also on a locked screen or with nobody signed in.
+    // Stopping the kiosk with the PIN of a clerk who has the `kiosks` permission works even when the screen is locked or signed out.
     if (op === 'stop' && approval !== null) return this.checkApproval(request, 'kiosks', approval);
     if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
     if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
@@ -152,8 +152,8 @@ export class ClerkSession {
   }
 
   /**
-   * Creates the demo's clerk and opens a drawer, once, and signs the clerk in.
-   * @returns false if the site can't do this yet; try again
+   * Creates the demo clerk and opens a shift, unless they already exist, and signs that clerk in.
+   * @returns false if the site is not ready yet, in which case the caller should try again
    */
   async beginDemo(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
@@ -204,7 +204,7 @@ export class ClerkSession {
     return !this.noClerksConfirmed && this.clerks.length === 0;
   }
 
-  /** Finds out early whether the site has clerks, so that the first sale does not have to wait. Called when a leader is reached. */
+  /** Checks whether the site has clerks, so that the first sale need not wait for that. Called once this kiosk reaches a leader. */
   learn(): void {
     if (this.isCheckingClerks || !this.unsure) return;
     this.isCheckingClerks = true;
@@ -244,12 +244,15 @@ export class ClerkSession {
   }
 }
 
-/** Allowed before it is known whether the site has clerks. */
+/** The operations that are allowed even before this kiosk knows whether the site has clerks. */
 const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
-/** Also allowed before that is known, because they can't succeed without a majority. */
+/** More operations that are allowed before this kiosk knows whether the site has clerks. They are safe because they need a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
-/** Explains the refusal. Without a majority the clerks can't be confirmed, so a recovery must come from the command-line client. */
+/**
+ * Explains why a request is refused while this kiosk can't tell whether the site has clerks. Only a majority can settle that, so `recover`,
+ * which is for a lost majority, has to come from the command-line client.
+ */
 function explainUnknownClerks({ op }: Request): MessageFields {
   return op === 'recover' ? messageFields('recover_by_client') : messageFields('clerks_unknown');
 }

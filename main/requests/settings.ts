@@ -4,7 +4,7 @@ import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { Collection } from '../storage/collection';
 
-/** The window's settings in their own datastore. If it can't be read, the defaults apply. */
+/** Stores the window's settings in a file of their own. If that file can't be read, the defaults apply. */
 export class SettingsFile {
   private readonly listeners: (() => void)[] = [];
 
@@ -33,7 +33,7 @@ export class SettingsFile {
     this.listeners.push(listener);
   }
 
-  /** Resolves when the settings are saved, or the error is logged. The window uses them in both cases. */
+  /** Applies the settings at once, and resolves when they are saved. If saving fails, the error is logged and they stay in effect. */
   set(settings: Settings): Promise<void> {
     this.current = settings;
     for (const listener of this.listeners) listener();

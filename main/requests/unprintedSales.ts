@@ -4,12 +4,12 @@ import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { Engine } from '../engine';
 import { needsPrinting, saleId, type Tickets } from '../tickets';
 
-/** After a start, only this many sales are searched, because unprinted sales are recent. */
+/** How many of the latest sales are scanned when the index is built. Older ones are skipped, because unprinted sales are recent. */
 const LOOK_BACK_SALES = 20_000;
 
 /**
- * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered again
- * after a restart, and at another kiosk if their own stays offline.
+ * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered for
+ * printing again after a restart, and at other kiosks if the kiosk that sold them stays offline.
  */
 export class UnprintedSales {
   /** For each kiosk, the rows in the table of sales that were unprinted when last checked, oldest first. */
@@ -42,7 +42,7 @@ export class UnprintedSales {
   private catchUp(): void {
     const { tickets } = this.engine;
     const { sales } = tickets;
-    // A snapshot from another kiosk replaces the whole state.
+    // Rebuild the index if the state is a new object, as it is after a snapshot from another kiosk has been installed.
     if (tickets !== this.indexedState) {
       this.indexedState = tickets;
       this.rows.clear();

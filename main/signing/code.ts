@@ -9,7 +9,7 @@ import { fromBase32, toBase32 } from './base32';
 export interface TicketKey {
   readonly uid: string;
   readonly privateKey: KeyObject;
-  /** Its own public key, and other valid ones of the site. */
+  /** The public keys that are accepted for the site's tickets, including the one that matches `privateKey`. */
   readonly publicKeys: readonly KeyObject[];
 }
 
@@ -21,15 +21,15 @@ export type Verified =
       readonly reason: 'unreadable' | 'other_site' | 'forged';
     } & MessageFields);
 
-/** Backups are signed with the same key in another context, so that neither signature can be used as the other. */
+/** The domain separator for ticket signatures. Backups are signed with the same key, and their signatures must not be interchangeable. */
 const CONTEXT = 'quorum-kiosk ticket 2';
-/** A code has this many bytes of the site's hash. They only explain a refusal ("another site"); the signature is what proves the site. */
+/** How many bytes of the site's hash a code contains. They serve only to report "another site"; the signature is the actual proof. */
 const SITE_BYTES = 2;
 const SECRET_BYTES = 4;
 const SIGNATURE_BYTES = 64;
 /** No valid code is this long, so longer texts are refused without decoding. */
 const CODE_LENGTH_MAX = 400;
-/** The longest varint. Eight groups of 7 bits hold any integer below 2^53. */
+/** The maximum length of a varint in bytes. Eight groups of 7 bits hold any integer below 2^53. */
 const NUMBER_BYTES_MAX = 8;
 const VARINT_BASE = 128;
 

@@ -26,22 +26,22 @@ interface DurableState {
   commitIndex: number;
 }
 
-/** Sees the whole site and checks the rules of `docs/protocol.md` after every step. It does not know how the replica decides. */
+/** Observes the whole site and checks the rules of `docs/protocol.md` after every step, independently of the replica's own logic. */
 export class Checker {
   private readonly chosen: ChosenEntry[] = [];
   private configurations: { readonly from: number; readonly members: readonly Member[]; readonly isChange: boolean }[] = [];
   /** The kiosk that is being recovered, and therefore decides without a majority. */
   private recoveringKiosk: SimulatedKiosk | null = null;
-  /** Durable accepted entries: slot -> ballot and value -> voters. */
+  /** The acceptances that are on disk. For each slot, it maps a ballot and value to the voters that accepted them. */
   private readonly accepted = new Map<number, Map<string, Set<string>>>();
   private readonly durable = new Map<string, DurableState>();
   private readonly signed = new Set<string>();
   private readonly sentPromises = new Map<string, Ballot>();
   /** The engine that campaigned in each ballot. */
   private readonly ownBallots = new Map<string, object>();
-  /** For each request id, the number of attempts whose clients have not been told that nothing was done. */
+  /** For each request id, the number of attempts that may take effect, because their clients were not told that they failed. */
   private readonly attempts = new Map<string, number>();
-  /** The slot up to which each incarnation has the log on disk as chosen. */
+  /** The commit index that each incarnation has on disk. */
   private readonly commitIndexes = new Map<string, number>();
   private version = 1;
   private readonly model = new Model();
@@ -51,7 +51,7 @@ export class Checker {
   /** Every membership change that any leader has proposed, with its slot. */
   private readonly proposedChanges = new Set<string>();
   private readonly lostData = new Set<string>();
-  /** The requests whose command is in the log, or whose offline sale is. */
+  /** The requests that have reached the log, either as a command or as a reported offline sale. */
   private readonly executed = new Set<string>();
   private highestAcknowledged = 0;
 
@@ -175,7 +175,7 @@ export class Checker {
     }
   }
 
-  /** A snapshot must have the same state as the log at its slot. */
+  /** Checks that an installed snapshot has the same state hash as the log had at the snapshot's slot. */
   onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
     this.raiseCommitIndex(voterKey(kiosk), snapshot.slot);
     demand(
@@ -193,7 +193,7 @@ export class Checker {
     this.recoveringKiosk = null;
   }
 
-  /** The kiosk's disk lost synced data: this incarnation must not vote again. */
+  /** Records that the kiosk's disk has lost synced data, so this incarnation must not vote again. */
   onLoss(kiosk: SimulatedKiosk): void {
     this.lostData.add(voterKey(kiosk));
   }
@@ -237,7 +237,7 @@ export class Checker {
     }
   }
 
-  /** A request must not take effect if all of its clients were told that nothing was done, whichever comes first. */
+  /** Checks that a request does not take effect if every attempt at it is reported as failed, whether before or after it is executed. */
   private checkNotRefused(requestId: string): void {
     this.executed.add(requestId);
     demand(this.attempts.get(requestId) !== 0, 'nothing was done', `${requestId} takes effect, but its client was told that it would not`);
@@ -255,7 +255,7 @@ export class Checker {
     this.highestAcknowledged = Math.max(this.highestAcknowledged, version.slot);
   }
 
-  /** Call when a read begins: its result must include every sale answered by now. */
+  /** Returns the highest slot whose result a client has received. A read that begins now must reflect at least that slot. */
   readFloor(): number {
     return this.highestAcknowledged;
   }
@@ -283,8 +283,8 @@ export class Checker {
   }
 
   /**
-   * A leader must not propose a change of its own while another is pending: proposed by it, or chosen and not yet in force. It must still
-   * propose those that it takes over.
+   * Checks that a leader proposes no new membership change while another is pending, that is, proposed by the same leader or chosen
+   * but not yet in force. Changes adopted from earlier leaders are exempt, because they must be proposed again.
    */
   private checkSingleChange(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
     const proposedSlots = this.changes.get(ballotKey(ballot)) ?? new Set();

@@ -1,21 +1,21 @@
 import type { Random } from './random';
 
-/** The faults of one run. Chances are per message, times in simulated ms. */
+/** The faults of one run. Network probabilities are per message, and times are in simulated ms. */
 export interface Faults {
   readonly loss: number;
   readonly duplication: number;
   readonly delayMin: number;
   readonly delayMax: number;
-  /** The probability that a message is delayed by seconds, across elections and restarts. */
+  /** The probability that a message is delayed by up to `lateMax`, which is long enough to span elections and restarts. */
   readonly lateChance: number;
   readonly lateMax: number;
-  /** Bytes per ms in each direction of a link; 0 for no limit. */
+  /** The bandwidth in bytes per ms in each direction of a link; 0 for no limit. */
   readonly bandwidth: number;
   readonly syncMin: number;
   readonly syncMax: number;
-  /** Chance of a crash at a rare crash point. */
+  /** The probability of a crash when a kiosk reaches one of the rare crash points. For the common ones it is scaled down. */
   readonly crashPointChance: number;
-  /** Rate per second of each kind of event. */
+  /** This and the other `Rate` fields say how many times per second, on average, each kind of fault occurs. */
   readonly crashRate: number;
   readonly cutRate: number;
   readonly pauseRate: number;
@@ -24,11 +24,11 @@ export interface Faults {
   /** The rate at which kiosks lose their data and are readmitted. */
   readonly wipeRate: number;
   readonly diskRate: number;
-  /** Chance of a request that is not a sale. */
+  /** The probability, in each step of a run, that a client sends a request other than a buy. */
   readonly otherRequestChance: number;
 }
 
-/** A quiet local network and good disks. */
+/** The settings for a run without faults: a fast, reliable network and healthy disks. */
 export const CALM: Faults = {
   loss: 0,
   duplication: 0,
@@ -51,8 +51,8 @@ export const CALM: Faults = {
 };
 
 /**
- * Swarm testing (Groce et al., ISSTA 2012): each seed draws its own faults and their strength. All at once would hide what a few alone
- * can find.
+ * Picks a random subset of the faults, each with a random strength. This is swarm testing (Groce et al., ISSTA 2012): enabling all
+ * faults in every run would hide the bugs that appear only when some are absent.
  */
 export function drawFaults(random: Random): Faults {
   const maybeUpTo = (max: number) => (random.chance(0.5) ? random.next() * max : 0);

@@ -8,18 +8,18 @@ const EVENT = 'flapping';
 const KEEP = 10;
 const CUSTOMER_MS = 2_000;
 const PRINT_DELAY_MS = 1_000;
-/** At least this share of the customers at each kiosk must have a printed ticket after this time. */
+/** At least this share of the customers at each kiosk must get a printed ticket within this time. */
 const SERVICE_TARGET = { share: 0.95, withinMs: 3_000 };
 const DOWN_MS = 5_000;
-/** A link is up for two to three seconds. The mesh may need half a second of that to notice. */
+/** How long a link stays up. This models two to three seconds, less the half second that a real kiosk may need to reconnect. */
 const UP_MS = { min: 1_500, max: 2_500 };
 
-/** Which links come and go: those of a follower, in both directions or in one, those of the leader, or all. */
+/** Which links flap: a follower's (in both directions, inbound only, or outbound only), the leader's, or all of them. */
 export const PATTERNS = ['follower', 'inbound', 'outbound', 'leader', 'all'] as const;
 export type Pattern = (typeof PATTERNS)[number];
 
 /**
- * Lets links fail silently and return for `ms`, while a customer comes to each member every two seconds.
+ * For `ms`, repeatedly cuts links without notice and restores them, while a customer comes to each member every two seconds.
  * @returns the share of customers who were served in time, at the kiosk where it is lowest
  * @throws Violation if that is below 95 %, or if a kiosk is without a reserve at any time
  */
@@ -94,7 +94,7 @@ class Customer {
     this.request = site.submit(kiosk, { op: 'buy', items: [{ event: EVENT, category: 'adult', n: 1 }] });
   }
 
-  /** Continues with the next step if the last one has ended, and reports whether all are done. */
+  /** Schedules the print request once the buy has succeeded, and reports whether the original ticket has been printed. */
   hasTicket(): boolean {
     const { result } = this.request;
     if (result?.ok && result.op === 'buy' && !this.isPrinting) {

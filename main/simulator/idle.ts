@@ -1,7 +1,7 @@
 import type { Site } from './site';
 import { demand } from './violation';
 
-/** A site is at rest after this long without a write. It is longer than a kiosk waits before it renews a reserve or saves a vote. */
+/** A site is at rest after this long without a write. That exceeds a kiosk's delay in renewing a reserve or saving a vote. */
 const REST_MS = 3_000;
 /** A site has this long, and this many slots per kiosk, to finish the work that its last clients caused. */
 const FINISH_MS = 60_000;

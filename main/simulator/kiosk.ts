@@ -24,13 +24,13 @@ export interface Variant {
   readonly restored?: (records: readonly JournalRecord[]) => readonly JournalRecord[];
   /** Changes the promise that a restart reads from the head of the journal. */
   readonly restoredPromise?: (promised: Ballot) => Ballot;
-  /** Also drops journal records above the snapshot. */
+  /** Makes journal compaction also drop records above the snapshot, which are still needed. */
   readonly dropsTooMuch?: boolean;
-  /** Continues from a disk that is older than what was written to it. */
+  /** Makes the kiosk keep using a disk that has been rolled back to an older copy. */
   readonly trustsCopies?: boolean;
   readonly corrupt?: (tickets: Tickets) => void;
   readonly ignoresDiskErrors?: boolean;
-  /** Changes what a restart reads from the ledger. @param before the application when the last run ended */
+  /** Changes what a restart reads from the ledger. `before` is the application's state at the end of the previous run. */
   readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
   /** Returns true for a ledger that the kiosk should trust, whatever is wrong with it. */
   readonly trustsLedger?: (ledgerState: FoundLedger) => boolean;
@@ -60,7 +60,7 @@ export interface World {
   log(id: KioskId, text: string | (() => string)): void;
 }
 
-/** A crash can come before each effect, and after each step of the disk before the engine hears of it. */
+/** Where a crash can be injected: before each effect, and after each disk operation but before the engine is told that it finished. */
 export const CRASH_POINTS = ['append', 'save', 'send', 'applied', 'installed', 'response', 'on disk', 'saved', 'dropped'] as const;
 /** The crash points of the ledger. Only runs with reserves reach them. */
 export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'ledger response'] as const;
@@ -69,7 +69,7 @@ export type CrashPoint = (typeof CRASH_POINTS | typeof LEDGER_CRASH_POINTS)[numb
 /** What survives a crash. */
 interface Disk {
   readonly records: JournalRecord[];
-  /** Highest promise in dropped records. */
+  /** The highest promise in the journal records that compaction has dropped. */
   promised: Ballot;
   snapshot: Snapshot | null;
   firstSlot: Slot;
@@ -95,7 +95,7 @@ const HISTORY_MS = { min: 100, max: 2_000 };
 
 const FENCE_WRITE_MS = 10;
 
-/** One kiosk: the engine that ships, on a simulated disk that loses unsynced writes. */
+/** A simulated kiosk. It runs the production engine on a simulated disk, which may lose unsynced writes in a crash. */
 export class SimulatedKiosk {
   engine: Engine | null = null;
   disk: Disk = { ...EMPTY_DISK, records: [] };
@@ -103,16 +103,16 @@ export class SimulatedKiosk {
   private highWaterMark = 0;
   /** The number of ledger records, as stored durably outside the data folder, or null if that counter is missing. */
   private counted: number | null = null;
-  /** The last ledger of each of its incarnations, as an operator may find it. */
+  /** The last ledger of each of this kiosk's incarnations, as an operator might salvage it from an old disk. */
   readonly ledgers = new Map<string, readonly LedgerRecord[]>();
   member: Member;
-  /** Why it stopped by itself: its disk lost data, or its program is too old for the log. */
+  /** Why the kiosk stopped by itself (its disk lost data, or its software is too old for the log), or null if it did not. */
   stopped: string | null = null;
   applied: Slot = 0;
-  /** When it last began to write to its disk, in simulated ms. */
+  /** When the kiosk last began to write to its disk, in simulated ms. */
   wroteAt = 0;
   private application = new Tickets();
-  /** False after its folder was lost: such a kiosk must not bootstrap a site. */
+  /** False once the kiosk knows that it has lost its data folder. Such a kiosk must not bootstrap a site. */
   private mayBootstrap = true;
   private pendingJournalRecords: readonly JournalRecord[] = [];
   private pendingLedgerRecords: readonly LedgerRecord[] = [];
@@ -148,7 +148,7 @@ export class SimulatedKiosk {
     return this.engine !== null;
   }
 
-  /** The state of the application; after a crash, the last one. */
+  /** The state of the application. While the kiosk is down, it is the state at the time of the crash. */
   get tickets(): Tickets {
     if (this.engine !== null) this.application = this.engine.tickets;
     return this.application;
@@ -166,18 +166,18 @@ export class SimulatedKiosk {
     return this.config.supports;
   }
 
-  /** This kiosk's own clock. It never goes back. */
+  /** Returns this kiosk's monotonic clock, in ms. */
   clock(): number {
     this.lastNow = Math.max(this.lastNow, Math.floor(this.offset + this.jumpedMs + this.site.now * this.drift));
     return this.lastNow;
   }
 
-  /** The clock of its machine, in ms since 1970. */
+  /** Returns the wall clock of the kiosk's machine, in ms since 1970. */
   private wallClock(): number {
     return Math.floor(EPOCH_MS + this.clockOff + this.jumpedMs + this.site.now * this.drift);
   }
 
-  /** Moves its clock ahead, as after sleep. */
+  /** Moves the kiosk's clocks ahead, as if its machine had been asleep. */
   jump(ms: number): void {
     this.jumpedMs += ms;
     // The wall clock is also reset, two times out of three to a wrong time.
@@ -265,13 +265,13 @@ export class SimulatedKiosk {
     };
   }
 
-  /** Moves its folder to another machine, which lacks the ledger's counter. */
+  /** Moves the kiosk's data folder to another machine, which lacks the ledger's counter. */
   moveFolder(): void {
     this.disk.original = false;
     this.counted = null;
   }
 
-  /** The counter is deleted, and only the first `keptRecords` records of the ledger remain. The journal is intact. */
+  /** Deletes the ledger's counter, and truncates the ledger to its first `keptRecords` records. The journal stays intact. */
   loseCounter(keptRecords: number): void {
     this.disk.ledger = this.disk.ledger.slice(0, keptRecords);
     this.counted = null;
@@ -283,18 +283,18 @@ export class SimulatedKiosk {
     return this.variant.trustsLedger?.(ledgerState) === true ? null : ledgerFault(ledgerState);
   }
 
-  /** The records of the ledger that are durable and counted. */
+  /** The records of the ledger that are on disk and included in the ledger's counter. */
   get recorded(): readonly LedgerRecord[] {
     return this.disk.ledger.slice(0, this.counted ?? 0);
   }
 
-  /** Whether the disk is older than what was written to it. The real kiosk then quarantines its data and joins as a new incarnation. */
+  /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and rejoins as a new incarnation. */
   get isBehind(): boolean {
     if (this.ledgerFault?.loses === 'folder') return true;
     return this.disk.written < this.highWaterMark && this.variant.trustsCopies !== true;
   }
 
-  /** Pauses the process, like SIGSTOP or sleep. Messages wait. */
+  /** Pauses the process, like SIGSTOP or sleep. Its inputs are queued until it resumes. */
   pause(ms: number): void {
     this.pausedUntil = this.site.now + ms;
     const { epoch } = this;
@@ -402,7 +402,7 @@ export class SimulatedKiosk {
     });
   }
 
-  /** All these writes take the same time, so they end in order. */
+  /** Writes the fences to disk. Each such write takes the same time, so they complete in the order in which they started. */
   private saveFences(fences: FencesByKind): void {
     this.later(FENCE_WRITE_MS, () => {
       if (this.writeFails()) return;
@@ -421,7 +421,7 @@ export class SimulatedKiosk {
     this.later(2 * this.site.syncMs(this), () => {
       if (this.writeFails()) return;
       this.disk.snapshot = snapshot;
-      // The history does not have the entries behind another kiosk's snapshot.
+      // A snapshot from another kiosk skips entries that this one never applied, so its history now starts after the snapshot.
       if (snapshot.slot > this.applied) this.disk.firstSlot = snapshot.slot + 1;
       this.site.checker.onSnapshot(this, snapshot.slot);
       if (!this.site.crashPoint(this, 'saved')) this.input({ type: 'saved' });
@@ -429,7 +429,7 @@ export class SimulatedKiosk {
   }
 
   /**
-   * Drops whole files from the start of the journal that have nothing above the snapshot.
+   * Simulates the deletion of old journal files, by dropping a random prefix of the journal that has no entries above the snapshot.
    * @param before number of records before the checkpoint
    */
   private drop(before: number): void {
@@ -462,7 +462,7 @@ export class SimulatedKiosk {
     });
   }
 
-  /** Runs later unless the kiosk crashed; waits while it is paused. */
+  /** Calls `run` after `ms`, unless the kiosk crashes first. If the kiosk is paused then, the call waits until it resumes. */
   private later(ms: number, run: () => void): void {
     const { epoch } = this;
     this.site.schedule.after(ms, () => {
@@ -474,7 +474,7 @@ export class SimulatedKiosk {
 
   private store(records: readonly JournalRecord[]): void {
     if (records.length === 0) return;
-    // Read the records through the real journal's schema.
+    // Pass the records through JSON and the real journal's schema, as writing and reading them would.
     const parsedRecords = records.map((record) => journalRecordSchema.parse(JSON.parse(JSON.stringify(record))));
     this.disk.records.push(...parsedRecords);
     this.disk.written += parsedRecords.length;

@@ -15,7 +15,7 @@ describe('random runs', () => {
     let slots = 0;
     const seenTypes = new Set<string>();
     const points = new Map<string, number>();
-    // V8 only counts whole functions of code that is loaded after the start.
+    // Start before importing the code under test. For code that is already loaded, V8 counts only whole functions, not branches.
     const coverage = new BranchCoverage();
     coverage.start();
     const { randomRun } = await import('./run');

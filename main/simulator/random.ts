@@ -8,11 +8,11 @@ export class Random {
   constructor(seed: number) {
     this.a = seed >>> 0;
     this.b = Math.floor(seed / 2 ** 32) >>> 0;
-    // Similar seeds give similar first outputs.
+    // Discard the first outputs, because they are similar for similar seeds.
     for (let round = 0; round < 12; round += 1) this.next();
   }
 
-  /** In [0, 1). */
+  /** Returns a number in [0, 1). */
   next(): number {
     const t = (((this.a + this.b) | 0) + this.counter) | 0;
     this.counter = (this.counter + 1) | 0;
@@ -23,7 +23,7 @@ export class Random {
     return (t >>> 0) / 2 ** 32;
   }
 
-  /** An integer in [min, max]. */
+  /** Returns an integer in [min, max]. */
   int(min: number, max: number): number {
     return min + Math.floor(this.next() * (max - min + 1));
   }

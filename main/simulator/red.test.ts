@@ -9,14 +9,14 @@ import { type RunOptions, randomRun } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 
-/** Each variant breaks one rule on purpose. The suite must report that rule within this many seeds. */
+/** How many seeds are tried per variant. Each red variant is a deliberate bug, which the simulator must catch within this many. */
 const SEEDS = 400;
 const SIZES = [3, 5, 5, 4];
 
 interface RedVariant extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'> {
   readonly name: string;
   readonly caughtBy: RegExp;
-  /** The seed that caught it last time, as the test prints it. The search begins there, which only saves time. */
+  /** The seed that last caught this variant, as printed by the test. The search starts there, purely to save time. */
   readonly firstSeed?: number;
 }
 
@@ -24,7 +24,7 @@ const DISAGREEMENT =
   /one value per slot|would change its value|two values in ballot|another value than the chosen one|equal state|quorum:|no ticket twice|should be a duplicate|one answer|nothing is held there/;
 
 const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
-/** The product and the model disagree about which tickets are on hold, and so about how many are left. */
+/** Matches the errors raised when the product and the model disagree about which tickets are on hold, and so about how many are left. */
 const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_enough|unknown_hold))/;
 
 const RED_VARIANTS: readonly RedVariant[] = [
@@ -56,7 +56,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
       restored: (records) =>
         records.map((record): JournalRecord => (record.t === 'accept' ? { t: 'promise', ballot: record.ballot } : record)),
     },
-    // The peers' memory often detects this before any harm is done.
+    // The peers remember this kiosk's votes, so they often detect the loss (as `amnesia`) before any harm is done.
     caughtBy: new RegExp(`${DISAGREEMENT.source}|amnesia`),
   },
   { name: 'does not re-propose what it finds (S2)', rules: { valueToRepropose: (_adopted, noOp) => noOp }, caughtBy: DISAGREEMENT },
@@ -398,7 +398,7 @@ function findViolation(
       randomRun({ seed, kiosks: SIZES[seed % SIZES.length]!, ...red });
     } catch (error) {
       const { message } = error as Error;
-      // A broken rule may also keep the site from converging or coming to rest. That alone does not count.
+      // A broken rule may also keep the site from converging or going idle. That alone does not count as catching the variant.
       if (!message.startsWith('liveness:') && (!message.startsWith('idle:') || caughtBy.test(message))) return { seed, message };
     }
   }

@@ -3,16 +3,16 @@ import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
 import type { ClientRequest, CommandContents, Site } from './site';
 
-/** How many of the last requests are searched for a sale, and for a shift or a hold. */
+/** How many recent requests are searched when picking a sale (RECENT_REQUESTS), or a shift or a hold (RECENT_OTHERS). */
 const RECENT_REQUESTS = 20;
 const RECENT_OTHERS = 100;
-/** The end of sales and the expiry of holds are drawn from this period. */
+/** A random end of sales or expiry of a hold lies at most this far in the future. */
 const SALES_MS = 10_000;
 const CAPACITY = { min: 1, max: 2_000 };
 /** An event that is created and cancelled during a run. */
 const SHORT_LIVED = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
 
-/** Sends a random buy, sometimes in a shift that was opened earlier and may be closed. */
+/** Sends a random buy, sometimes in a shift that was opened earlier and may have been closed since. */
 export function randomBuy(site: Site, random: Random, ids: readonly number[], requests: readonly ClientRequest[]): ClientRequest {
   const [kiosk, n, shift] = [random.pick(ids), random.int(1, 4), pickShift(random, requests)];
   if (random.chance(0.1)) return site.submit(kiosk, { op: 'buy', items: [{ event: SHORT_LIVED.id, category: 'adult', n }] });
@@ -68,7 +68,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
     }
   }
   if (random.chance(0.1)) return site.cancel(kiosk, 'itself', 'itself');
-  // The clerk's request timed out; then the clerk cancels it.
+  // Simulate a clerk whose request times out and who then cancels it.
   site.withdraw(command.kiosk, earlierRequest);
   return site.cancel(kiosk, command.requestId);
 }
@@ -90,7 +90,7 @@ function randomShiftAction(random: Random, shift: number | undefined): CommandCo
   return { op: 'shift', action: { kind, shift, cents: random.int(1, 3_000), reason: 'change' } };
 }
 
-/** Opens events more often than it closes them, so that the site can sell. */
+/** Returns a random event or clerk command. Some of them reopen the event, so that the site can go on selling after a close. */
 function randomManagerAction(random: Random, now: number): CommandContents {
   switch (random.int(0, 10)) {
     case 0:

@@ -14,7 +14,7 @@ import { demand } from './violation';
 
 /**
  * Checks the rules of docs/reserves.md that involve a kiosk's ledger; the model checks those that only involve the log. It sees the results
- * that clients get from ledgers, and each command in log order. The simulated operator only writes off numbers that are really unsold, so no
+ * that clients get from ledgers, and each command in log order. The simulated operator writes off only unsold numbers, so no
  * number may ever be sold twice.
  */
 export class ReserveChecker {
@@ -28,15 +28,15 @@ export class ReserveChecker {
   recalls = 0;
   /** The incarnation that holds each reserve. */
   private readonly holders = new Map<string | undefined, string>();
-  /** Tickets in customers' hands whose sale is not reported, with that sale. */
+  /** Maps each ticket that was sold offline, but not yet reported to the log, to its sale. */
   private readonly unreported = new Map<string, string>();
   private readonly newestReserves = new Map<number, string>();
-  /** The request that got each original, by "sale event number", and the sales of which a client got a page. */
+  /** `originals` maps "sale event number" to the request that printed the original. `printed` holds the sales with any printed ticket. */
   private readonly originals = new Map<string, string>();
   private readonly printed = new Set<string>();
   /** The request with which each gate has admitted a ticket, by "incarnation sale event number". */
   private readonly admitted = new Map<string, string>();
-  /** Sales for which a client has asked to release a claim, or to undo or end an admission. These may happen a second time. */
+  /** The sales that may be printed or admitted again, because a client asked to release a print claim, or to undo or end an admission. */
   private readonly repeatable = new Set<string>();
   servedOffline = 0;
 
@@ -61,7 +61,7 @@ export class ReserveChecker {
     if (command.op === 'print' && result.op === 'print' && !this.repeatable.has(`print ${command.sale}`)) this.onPrinted(command, result);
     if (command.op !== 'admit' || this.repeatable.has(`admit ${command.sale}`)) return;
     const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
-    // A request that was first made at another gate is answered by the log, after this gate may have admitted the ticket offline.
+    // Check only offline admissions. The log may answer a request first made at another gate after this gate admitted the ticket offline.
     const first = fromLedger ? (this.admitted.get(ticket) ?? requestId) : requestId;
     demand(first === requestId, 'once per gate', `kiosk ${kiosk.id} admits ticket ${ticket} for ${first} and ${requestId}`);
     if (!this.admitted.has(ticket)) this.admitted.set(ticket, requestId);
@@ -94,7 +94,7 @@ export class ReserveChecker {
     if (result.op === 'settle' || result.op === 'write-off') this.free(result.freed);
   }
 
-  /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. Each conflict between gates has its alarm. */
+  /** Checks that free, lent, sold and held-back numbers are disjoint and add up to the capacity, and that gate conflicts raise alarms. */
   checkPools({ inventory, reserves }: Tickets): void {
     const alarmCount = reserves.alarms.filter(({ note }) => 'scan' in note).length;
     demand(

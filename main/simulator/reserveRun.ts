@@ -8,20 +8,20 @@ import { demand } from './violation';
 
 // The additional faults and checks of a random run with reserves.
 
-/** The probability of each event in one step of the run. */
+/** The probability of each disturbance in one step of the run. */
 const CHANCE = { isolation: 0.015, flapping: 0.003, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
 const OFFLINE_MS = { min: 1_500, max: 5_000 };
-/** A flapping link is up for this long, which may be too short for a report. */
+/** A flapping link is up for this long, which may be too short to report offline sales. */
 const FLAP_MS = { min: 20, max: 600 };
 const LIVENESS_MS = 60_000;
-/** A recall takes at most this long on a good network. A kiosk that does not answer is awaited for that long again. */
+/** A recall takes at most this long on a good network. If a kiosk does not answer, it may take twice as long. */
 const RECALL_MS = 1_000;
 
 const MAX_EVENTS = 40;
 
 export const RESERVE_SIZES = [1, 3, 10, 10, 60];
 
-/** @param mayLoseData whether the site can do without one more member's data now */
+/** Injects one step's reserve-related faults and requests. `mayLoseData` reports whether the site can afford to lose a member's data. */
 export function disturbReserves(site: Site, random: Random, ids: readonly number[], mayLoseData: () => boolean): void {
   const id = random.pick(ids);
   if (random.chance(CHANCE.isolation)) {
@@ -50,7 +50,7 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
   if (random.chance(CHANCE.writeOff)) writeOffLost(site, random, id);
 }
 
-/** Sometimes the power fails just after a kiosk has seen its `settle`. It restarts cut off, and its log may end before that entry. */
+/** Sometimes crashes a kiosk just after it applies its own `settle`. It restarts offline, with a log that may end before that entry. */
 export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number): void {
   site.onApplied = (id, { value }) => {
     const isOwn = commandsIn(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
@@ -64,7 +64,7 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
   };
 }
 
-/** A kiosk that is offline gets more customers. Some have just bought there, and their tickets are printed, scanned or cancelled. */
+/** Sends an extra customer to an offline kiosk, with a new or an earlier purchase. The ticket may then be printed, scanned or cancelled. */
 export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], requests: ClientRequest[]): void {
   const id = random.pick(ids);
   if (site.kiosk(id).engine?.selling !== false || random.chance(0.5)) return;
@@ -87,7 +87,7 @@ export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly nu
   });
 }
 
-/** Copies a folder while its kiosk sells offline. The copy is put back, or started on another machine. */
+/** Copies a kiosk's data folder while it sells offline. Later restarts the kiosk from the copy, on the same machine or on another. */
 function restoreCopyLater(site: Site, random: Random, id: number, ms: number, mayLoseData: () => boolean): void {
   const kiosk = site.kiosk(id);
   if (kiosk.disk.ledger.length === 0) return;
@@ -101,7 +101,7 @@ function restoreCopyLater(site: Site, random: Random, id: number, ms: number, ma
   });
 }
 
-/** The operator writes off the reserves of lost folders, and imports some of their sales before or after that. */
+/** Acts as the operator: writes off the reserves of kiosks that lost their data folders, and imports some of their offline sales. */
 function writeOffLost(site: Site, random: Random, at: number): void {
   for (const { id, kiosk, incarnation, items } of site.kiosk(at).tickets.reserves.all) {
     const holder = site.kiosk(kiosk);
@@ -118,9 +118,9 @@ function writeOffLost(site: Site, random: Random, at: number): void {
 }
 
 /**
- * After the faults: every sale of a living kiosk is reported, the reserves come to rest, and all tickets that no lost kiosk holds can be
- * bought in time.
- * @param running the kiosks that run
+ * Checks that, once the faults have ended, every surviving kiosk reports its offline sales, the reserves stop changing, and every
+ * ticket that is not held by a lost kiosk can be bought in time.
+ * @param running the kiosks that are still running
  */
 export function checkReserves(site: Site, random: Random, running: readonly number[]): void {
   // A removal may still be waiting for a recall.
@@ -160,11 +160,11 @@ export function checkReserves(site: Site, random: Random, running: readonly numb
     for (const { result } of requests)
       demand(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);
   }
-  // A hold may end meanwhile, so this one may be sold or refused. Either way it must not wait for lost kiosks.
+  // A hold may end meanwhile, so this buy may succeed or be refused. Either way it must not wait for lost kiosks.
   awaitResults(site, [site.buy(at, 1)], 2 * RECALL_MS);
 }
 
-/** Adds up to 40 events. Then cuts off some kiosks, and sells or closes some events. The site has to come to rest both times. */
+/** Adds up to 40 events. Then cuts off some kiosks, and sells or closes some events. The site must go idle after each phase. */
 export function checkManyEvents(site: Site, random: Random): void {
   const running = [...site.kiosks.keys()].filter((id) => site.kiosk(id).alive);
   const at = random.pick(running);

@@ -10,10 +10,10 @@ import { randomBuy, randomRequest } from './requests';
 import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, queueAtOfflineKiosk, RESERVE_SIZES } from './reserveRun';
 import { type ClientRequest, Site } from './site';
 
-/** Simulated time of the phase with faults, and of the one without. */
+/** The simulated duration of the phase with faults, and the time that the site is given to converge afterwards. */
 const SAFETY_MS = 15_000;
 const LIVENESS_MS = 60_000;
-/** Simulated time of the phase with flapping links, which some runs have at the end. */
+/** The simulated duration of the phase with flapping links, which some runs have at the end. */
 const FLAPPING_MS = 40_000;
 /** The run injects faults and sends requests at this interval. */
 const STEP_MS = 50;
@@ -21,7 +21,7 @@ const DOWN_MS = { min: 50, max: 4_000 };
 const PAUSE_MS = { min: 100, max: 3_000 };
 const JUMP_MS = { min: 100, max: 5_000 };
 const CUT_MS = { min: 100, max: 4_000 };
-/** Chances per interval of a sale, a retry at another kiosk, and a read. */
+/** The probabilities, in each step, of a sale, a retry at another kiosk, and a read. */
 const BUY_CHANCE = 0.5;
 const RETRY_CHANCE = 0.08;
 const READ_CHANCE = 0.1;
@@ -32,7 +32,7 @@ const TIMEOUT_MS = { min: 10, max: 3_000 };
 export interface RunOptions {
   readonly seed: number;
   readonly kiosks: number;
-  /** The kiosks keep reserves, and are cut off more often. */
+  /** If true, the kiosks keep reserves and are cut off more often. */
   readonly reserves?: boolean;
   readonly rules?: Partial<EngineRules>;
   readonly variant?: Variant;
@@ -45,18 +45,18 @@ export interface RunResult {
   readonly steps: number;
   readonly slots: number;
   readonly sold: number;
-  /** Sales from reserves, and commands that had to recall reserves. */
+  /** The number of sales from reserves, and the number of commands that had to recall reserves. */
   readonly soldOffline: number;
   readonly recalls: number;
-  /** Print claims, scans and shifts that ledgers served. */
+  /** The number of print claims, scans and shift openings that kiosks served offline, from their ledgers. */
   readonly servedOffline: number;
   readonly messages: ReadonlyMap<string, number>;
   readonly crashPoints: Site['crashPoints'];
 }
 
 /**
- * One random run: a phase with faults and clients, then a quiet one in which the site must converge and sell (TigerBeetle's safety and
- * liveness modes). Throws at the first broken rule.
+ * Performs a random run: a phase with faults and clients, then a quiet one in which the site must converge and sell (like
+ * TigerBeetle's safety and liveness modes). Throws at the first broken rule.
  */
 export function randomRun(options: RunOptions): RunResult {
   const random = new Random(options.seed ^ 0x5eed);
@@ -70,10 +70,10 @@ export function randomRun(options: RunOptions): RunResult {
     faults,
     snapshotEvery: random.pick([5, 20, 60, 1_000_000]),
     keptSlots: random.pick([0, 3, 20]),
-    // One entry per page, a few, or all of them.
+    // These sizes make a page hold one entry, a few entries, or all of them.
     pageBytes: random.pick([1, 600, PAGE_BYTES]),
     batchesInFlight: random.pick([2, ALPHA, ALPHA]),
-    // All kiosks support a newer version than the log has, so a version entry comes first.
+    // In some runs all kiosks support a newer command version than the log starts with, so the leader first proposes a version entry.
     supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
     ...(options.reserves ? { keep: random.pick(RESERVE_SIZES), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
@@ -152,7 +152,7 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
   }
 }
 
-/** A member loses its data and returns as a new incarnation. The next one does so only after it has been readmitted. */
+/** Makes a random member lose its data. If one has already lost its data, asks for that member to be readmitted instead. */
 function wipe(site: Site, random: Random, ids: readonly number[], copies: Map<number, () => void>): void {
   const { members } = site.checker;
   const victim = lostMember(site);
@@ -179,11 +179,11 @@ function lostMember(site: Site) {
 
 function mayLoseData(site: Site, ids: readonly number[]): boolean {
   const { members, inForce } = site.checker;
-  // Until every kiosk has applied the bootstrap, a lost folder means starting over.
+  // Wait until every kiosk has applied the bootstrap entry. Losing a data folder before then would force the site to start over.
   return lostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0);
 }
 
-/** The faults end, except one that may last: a dead kiosk or a cut link. Returns the remaining kiosks, once they converge and sell. */
+/** Ends all faults, except perhaps one dead kiosk or cut link. Returns the surviving kiosks once they have converged and can sell. */
 function converge(site: Site, random: Random, ids: readonly number[]): readonly number[] {
   site.faults = {
     ...site.faults,
@@ -207,7 +207,7 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
   return survivors;
 }
 
-/** Kills a kiosk that the others don't need, or cuts its link to one of them. Returns the remaining kiosks. */
+/** May kill a kiosk that the others don't need, or cut its link to one of them. Returns the remaining kiosks. */
 function injectLastingFault(site: Site, random: Random, ids: readonly number[]): readonly number[] {
   const spare = random.pick(ids);
   const survivors = ids.filter((id) => id !== spare);
@@ -222,7 +222,7 @@ function injectLastingFault(site: Site, random: Random, ids: readonly number[]):
   return ids;
 }
 
-/** All kiosks but one are lost for good. That one is recovered, and the others join it with empty disks. */
+/** Simulates the permanent loss of all kiosks but one. The survivor is recovered, and the others rejoin it with empty disks. */
 function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): void {
   const last = random.pick(survivors);
   if (site.view(last).role === 'removed') return;

@@ -15,7 +15,7 @@ export class Schedule {
     this.push({ at: this.now + Math.max(0, delayMs), order: this.order, run });
   }
 
-  /** Runs the next task if it is due by `limit`. @returns false if none is */
+  /** Runs the next task if it is due by `limit`. Returns false if no task is due. */
   step(limit: number): boolean {
     const next = this.heap[0];
     if (next === undefined || next.at > limit) {

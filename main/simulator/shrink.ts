@@ -25,7 +25,8 @@ function findFailure(run: RunOptions, disabledFaults: readonly (keyof Faults)[])
 }
 
 /**
- * Leaves out each kind of fault that is not needed to break the same rule. Prints the rest and the end of the trace.
+ * Simplifies a failing run by disabling each kind of fault that is not needed to break the same rule. Prints the end of the trace and
+ * the faults that are still needed.
  * @returns the exit status: 1 if the seed breaks a rule
  */
 export function shrink(run: RunOptions): number {

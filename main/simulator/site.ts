@@ -20,7 +20,7 @@ import { demand } from './violation';
 
 /** How long a kiosk takes to notice a new link or a closed socket. */
 const LINK_MS = { min: 1, max: 20 };
-/** A silent link is noticed by the heartbeat after this time. */
+/** How long a kiosk takes to notice, from missing heartbeats, that a link has failed silently. */
 const SILENCE_MS = { min: 2_000, max: 3_000 };
 const REDIAL_MS = 2_000;
 const SNAPSHOT_EVERY = 100;
@@ -28,11 +28,11 @@ const KEPT_SLOTS = 20;
 /** The crash points that are rarely reached. To compensate, the others crash the kiosk with a lower probability. */
 const RARE_POINTS: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
 const COMMON_WEIGHT = 0.02;
-/** A response is less common than a message or a write, but not rare. */
+/** Scales the probability of a crash before a response. Responses are less common than messages and writes, but not rare. */
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
 const MAX_RECORDED = 20_000;
-/** One message in this many is checked by the wire's schema. All of them are sent as JSON. */
+/** One message in this many is validated against the wire schema. The others are only copied. */
 const SCHEMA_SAMPLE = 16;
 
 export interface SiteOptions {
@@ -43,20 +43,20 @@ export interface SiteOptions {
   /** The size of each kiosk's reserve. Setting it also makes all kiosks support reserves. */
   readonly keep?: number;
   readonly faults?: Faults;
-  /** Slots between two snapshots, and slots kept in memory below a snapshot. */
+  /** The number of slots between two snapshots, and the number of slots kept in memory below a snapshot. */
   readonly snapshotEvery?: number;
   readonly keptSlots?: number;
   /** The maximum size of the entries in one message. */
   readonly pageBytes?: number;
-  /** By default the whole window may be in flight, so that runs exercise it. */
+  /** How many batches may be in flight. The default is the whole window (ALPHA), so that runs exercise it. */
   readonly batchesInFlight?: number;
-  /** Version of the commands that each kiosk understands. Default: 1. */
+  /** The newest command version that each kiosk supports. The default is 1, or the current version if `keep` is set. */
   readonly supports?: ReadonlyMap<KioskId, number>;
   readonly priorities?: ReadonlyMap<KioskId, number>;
   readonly rules?: Partial<EngineRules>;
   readonly variant?: Variant;
   readonly trace?: (line: string) => void;
-  /** An initial member whose site file has another capacity. */
+  /** An initial member whose site file gives the event a different capacity from the other members' files. */
   readonly mismatched?: { readonly kiosk: KioskId; readonly capacity: number };
 }
 
@@ -65,7 +65,7 @@ export interface ClientRequest {
   result: CommandResult | null;
   /** Why the client's last attempt ended without a result. */
   failure?: Exclude<Outcome['kind'], 'applied'>;
-  /** Whether the client tries again after such an attempt, as a clerk's window does. */
+  /** Whether the client tries again after an attempt without a result, as the clerk's user interface does. */
   retries: boolean;
 }
 
@@ -87,7 +87,7 @@ export class Site implements World {
   /** The kiosks whose certificates are revoked in the site files of all other kiosks. */
   readonly revoked = new Set<KioskId>();
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
-  /** Returns the timeout of a new client, which then makes only one attempt. If it returns null, the client retries until it has a result. */
+  /** Returns a timeout for a new client, which then makes only one attempt, or null for a client that retries until it has a result. */
   drawTimeout: () => number | null = () => null;
   /** The kiosk whose state hash is altered in all messages to and from it, as if its state differed. */
   diverged: KioskId | null = null;
@@ -134,7 +134,7 @@ export class Site implements World {
     while (this.schedule.step(end)) this.steps += 1;
   }
 
-  /** Runs until the condition holds. @returns false if it does not hold in time */
+  /** Runs until the condition holds. Returns false if it does not hold within `withinMs`. */
   until(condition: () => boolean, withinMs: number): boolean {
     const end = this.now + withinMs;
     while (!condition()) {
@@ -177,7 +177,7 @@ export class Site implements World {
     this.start(id);
   }
 
-  /** Begins a new generation at this kiosk, which must have everything that was chosen. All links are made again. */
+  /** Begins a new generation at this kiosk, which must have everything that was chosen. Then reopens all of the kiosk's links. */
   recover(id: KioskId): void {
     this.log(id, 'is recovered');
     this.checker.recovering(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
@@ -205,7 +205,7 @@ export class Site implements World {
     };
   }
 
-  /** The disk of a stopped kiosk loses its newest records, though they were synced. */
+  /** Makes the disk of a stopped kiosk lose its newest journal records, even though they were synced. */
   lose(id: KioskId, records: number): void {
     this.log(id, `loses the last ${records} records of its journal`);
     this.kiosk(id).lose(records);
@@ -217,7 +217,7 @@ export class Site implements World {
     this.kiosk(id).pause(ms);
   }
 
-  /** From now on each sync of its disk takes this much longer. */
+  /** Makes every later sync of the kiosk's disk take `ms` longer. */
   slowDisk(id: KioskId, ms: number): void {
     this.log(id, `disk becomes ${ms} ms slower`);
     this.diskDelays.set(id, ms);
@@ -334,7 +334,7 @@ export class Site implements World {
     return this.kiosk(id).tickets.events()[0]?.sold ?? 0;
   }
 
-  /** Runs later, unless `cancelLater` is called first. */
+  /** Calls `run` after `ms`, unless `cancelLater` is called first. */
   later(ms: number, run: () => void): void {
     const { epoch } = this;
     this.schedule.after(ms, () => {
@@ -346,7 +346,7 @@ export class Site implements World {
     this.epoch += 1;
   }
 
-  /** Adds a line to the trace. Kiosk 0 stands for the whole site. A function is only called if the run is traced. */
+  /** Adds a line to the trace. Kiosk 0 stands for the whole site. If `text` is a function, it is called only if the run is traced. */
   log(kiosk: KioskId, text: string | (() => string)): void {
     this.options.trace?.(`${String(Math.round(this.now)).padStart(7)} ${kiosk || ' '}  ${typeof text === 'string' ? text : text()}`);
   }
@@ -391,7 +391,7 @@ export class Site implements World {
     this.kiosk(read.kiosk).input({ type: 'read', id, timeoutMs: Number.POSITIVE_INFINITY });
   }
 
-  /** The client repeats a read until it is confirmed. */
+  /** Handles the response to a read. The client repeats an unconfirmed read until it is confirmed. */
   onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void {
     const read = this.reads.get(id);
     demand(read !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one read`);
@@ -483,7 +483,7 @@ export class Site implements World {
   send(from: SimulatedKiosk, to: KioskId, message: Message): void {
     this.checker.onSend(from, message);
     this.messageCounts.set(message.t, (this.messageCounts.get(message.t) ?? 0) + 1);
-    // Messages are only sent over a link. None is kept for later.
+    // Without a link the message is dropped, not queued for later.
     if (!this.links.has(pair(from.id, to))) return;
     const { faults, random } = this;
     const copies = random.chance(faults.duplication) ? 2 : 1;
@@ -497,7 +497,7 @@ export class Site implements World {
     }
   }
 
-  /** How long a message takes on a narrow link, including those sent before it. */
+  /** Returns how long a message takes to cross a link of limited bandwidth, including the wait behind earlier messages. */
   private transferMs(link: string, bytes: number): number {
     const { bandwidth } = this.faults;
     const doneAt = Math.max(this.now, this.freeAt.get(link) ?? 0) + (bandwidth === 0 ? 0 : bytes / bandwidth);
@@ -515,7 +515,7 @@ export class Site implements World {
     this.kiosk(to).input({ type: 'message', from: identity, message });
   }
 
-  /** Both kiosks notice the link if it works both ways and both are running. */
+  /** Connects two kiosks after a short delay, provided that both are running and neither direction is cut. */
   private relink(a: KioskId, b: KioskId): void {
     for (const [self, other] of bothDirections(a, b)) {
       this.schedule.after(this.random.int(LINK_MS.min, LINK_MS.max), () => {
@@ -555,7 +555,7 @@ export class Site implements World {
           : this.kiosk(other).engine === oldEngine && !this.cuts.has(pair(self, other)) && !this.cuts.has(pair(other, self));
       if (isRestored || !this.links.delete(pair(self, other))) return;
       this.kiosk(self).input({ type: 'disconnected', kiosk: other });
-      // The mesh dials again by itself.
+      // Try to reconnect, as the real transport does automatically.
       this.relink(self, other);
     });
   }

@@ -1,4 +1,4 @@
-/** A broken rule. The message begins with its name. */
+/** The error for a broken rule. Its message begins with the name of the rule. */
 export class Violation extends Error {
   override readonly name = 'Violation';
 }

@@ -8,9 +8,9 @@ import { certificateName } from '../../shared/domain/site';
 x509.cryptoProvider.set(webcrypto as unknown as Crypto);
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
-/** More than two years, so that a certificate lasts for two seasons. `renew` makes new ones. */
+/** How many days a kiosk's certificate is valid: over two years, so that it lasts two seasons. `site renew` issues new ones. */
 export const KIOSK_DAYS = 800;
-/** The authority's own certificate is renewed, with the same key, before a kiosk's certificate would outlive it. */
+/** How many days the authority's certificate is valid. It is renewed, with the same key, before a kiosk's certificate would outlive it. */
 export const AUTHORITY_DAYS = 3_650;
 const DAY_MS = 24 * 60 * 60 * 1000;
 /** Certificates are valid from a day before they are made, because the kiosks' clocks may differ. */
@@ -22,7 +22,7 @@ export interface KeyAndCertificate {
   readonly cert: string;
 }
 
-/** @param days from now; 0 or less for an expired one */
+/** Returns a validity period that ends `days` from now. Zero or fewer days give an expired certificate. */
 function validity(days: number): { notBefore: Date; notAfter: Date } {
   const now = Date.now();
   const notAfter = new Date(now + days * DAY_MS);
@@ -31,7 +31,7 @@ function validity(days: number): { notBefore: Date; notAfter: Date } {
 
 function serialNumber(): string {
   const bytes = randomBytes(SERIAL_BYTES);
-  // Positive and without a leading zero byte.
+  // Make the serial number positive, and keep its first byte from being zero.
   bytes[0] = (bytes[0]! & 0x7f) | 0x40;
   return bytes.toString('hex');
 }
@@ -73,7 +73,7 @@ async function selfSigned(keys: CryptoKeyPair, site: string, uid: string, days: 
   return pem(keys, certificate);
 }
 
-/** Makes a kiosk's key and certificate, for both ends of a link. */
+/** Creates a kiosk's key and certificate. The certificate is valid both for a TLS server and for a TLS client. */
 export async function createKioskCertificate(
   authority: KeyAndCertificate,
   kiosk: KioskId,

@@ -23,13 +23,13 @@ import { loadTicketKey, loadTicketPublicKeys, TICKET_KEY_FILE, ticketPublicFile 
 const GROUP_OTHER_BITS = 0o077;
 
 export interface SiteCheck {
-  /** One message each; empty if everything is fine. */
+  /** One message per problem. The list is empty if everything is fine. */
   readonly problems: readonly string[];
   /** Number of bundles that were checked. An installed kiosk only has its own. */
   readonly bundles: number;
 }
 
-/** Checks a site's folder. Every kiosk's bundle must be there only if the authority is there too. */
+/** Checks a site's folder. A folder with the certificate authority needs every kiosk's bundle; any other folder needs at least one. */
 export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   const loaded = await loadSite(siteFileIn(folder));
   if (!loaded.ok) return loaded;
@@ -76,19 +76,19 @@ async function bundleProblems(
   const ticketKey = await loadTicketKey(folder, kiosk, uid);
   if (!ticketKey.ok) return [ticketKey.message];
   const publicKeys = await loadTicketPublicKeys(folder);
-  // The kiosk itself does not need this file. It is for checking tickets elsewhere.
+  // The public key file is only required next to the authority. A kiosk can do without it: it is for checking tickets elsewhere.
   if (!publicKeys.ok && authority !== null) return [publicKeys.message];
   const [ownKey] = ticketKey.value.publicKeys;
   const [newest] = publicKeys.ok ? publicKeys.value : [];
   if (publicKeys.ok && !publicKeys.value.some((key) => ownKey?.equals(key)))
     return [`the signing key in ${target} is not that of ${ticketPublicFile(folder)}: copy both from where the site was made`];
-  // A kiosk may get the new list before its new bundle.
+  // An old signing key is only an error next to the authority, because a kiosk may get the new public keys before its new bundle.
   if (authority !== null && newest !== undefined && ownKey?.equals(newest) === false)
     return [`the signing key in ${target} is an old one: run \`${ownCommand('site')} rotate ${folder}\`, which was cut short, again`];
   return [...(await checkKeyMode(path.join(target, BUNDLE_FILES.key))), ...(await checkKeyMode(path.join(target, TICKET_KEY_FILE)))];
 }
 
-/** The authority's certificate; null without an authority, as on an installed kiosk. */
+/** Checks the authority, adding to `problems`. Returns its certificate, or null if there is none, as on an installed kiosk. */
 async function checkAuthority(folder: string, problems: string[]): Promise<string | null> {
   const target = authorityFolder(folder);
   const [key, cert] = await Promise.all([
@@ -119,7 +119,7 @@ async function readBundle(folder: string): Promise<Partial<Bundle> | null> {
 }
 
 async function checkKeyMode(key: string): Promise<string[]> {
-  // On Windows the mode does not show the permissions.
+  // Skip the check on Windows, where the file mode does not reflect the permissions.
   if (process.platform === 'win32' || ((await stat(key)).mode & GROUP_OTHER_BITS) === 0) return [];
   return [`the key ${key} can be read by others: chmod 600 it`];
 }

@@ -27,11 +27,11 @@ export interface CreateOptions {
   readonly members: number;
   readonly host: string;
   readonly basePort: number;
-  /** Null for the one in `from`. */
+  /** The site's currency, or null to take it from the site file in `from`. */
   readonly currency?: string | null;
   readonly timeZone?: string | null;
   readonly events: readonly EventSpec[];
-  /** Another site file, for place, currency, time zone, and the kiosks' names and priorities. */
+  /** Another site file from which to copy the place, currency, time zone, and the kiosks' names and priorities. */
   readonly from: SiteFile | null;
 }
 
@@ -43,7 +43,7 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   const draft = draftSite(options);
   const parsed = parseSite(JSON.stringify(draft));
   if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
-  // Left by an interrupted creation, which can start over.
+  // This marker file exists while a site is being created. If an interrupted run has left it behind, creation may start over.
   const unfinished = path.join(folder, '.unfinished');
   const leftovers = [authorityFolder(folder), path.join(folder, 'certificates'), ticketPublicFile(folder)];
   if (!(await exists(unfinished)) && (await Promise.all(leftovers.map(exists))).includes(true)) {
@@ -61,7 +61,7 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   return { ok: true, value: { site: parsed.site } };
 }
 
-/** Makes a new key for signing tickets, or (`drop`) makes the old ones invalid. @returns the number of valid keys */
+/** Creates a new key for signing tickets or, with `drop`, invalidates the old keys instead. Returns the number of valid keys. */
 export async function changeTicketKeys(folder: string, drop: boolean): Promise<Result<number>> {
   const loaded = await loadSite(siteFileIn(folder));
   if (!loaded.ok) return loaded;
@@ -83,9 +83,9 @@ async function bundlesIn(folder: string, site: SiteFile): Promise<readonly strin
 export interface AddOptions {
   readonly folder: string;
   readonly kiosk: KioskId;
-  /** Null for the host of the site's kiosks, if they share one. */
+  /** The new kiosk's host, or null to use the host of the site's other kiosks, provided that they all share one. */
   readonly host: string | null;
-  /** Null for the first free port above those of the host's other kiosks. */
+  /** The new kiosk's port, or null to use the one after the highest port of the other kiosks on that host. */
   readonly port: number | null;
 }
 
@@ -154,7 +154,7 @@ function freeAddress(site: SiteFile, options: AddOptions): Result<{ host: string
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
 }
 
-/** Reads the authority, and checks that it is this site's. Another one would replace good bundles with useless ones. */
+/** Reads the certificate authority and checks that it belongs to this site. Another site's would issue unusable bundles over good ones. */
 export async function readAuthority(folder: string, { uid }: SiteFile): Promise<Result<KeyAndCertificate>> {
   const target = authorityFolder(folder);
   try {
@@ -173,7 +173,7 @@ export async function readAuthority(folder: string, { uid }: SiteFile): Promise<
   }
 }
 
-/** @param days how long the certificate is valid */
+/** Issues a new key and certificate for a kiosk, valid for `days` days, and writes the kiosk's bundle. */
 export async function writeBundle(
   folder: string,
   authority: KeyAndCertificate,

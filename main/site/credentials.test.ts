@@ -59,7 +59,7 @@ describe("a kiosk's certificate", () => {
     expect(await cli('site', 'renew', folder)).toMatchObject({ status: 0 });
     const renewed = await loadBundle(folder, 1);
     if (!renewed.ok) throw new Error(renewed.message);
-    // An incomplete copy: a key without its certificate.
+    // Simulate a half-copied bundle: the new key with the old certificate.
     await writeFile(certificate, bundle.cert);
     expect(await credentials.renewed()).toBeNull();
     await writeFile(certificate, 'nothing');

@@ -14,12 +14,12 @@ export interface CredentialsOptions {
   readonly sitePath: string;
   readonly kiosk: KioskId;
   readonly uid: string;
-  /** Wall clock, ms since 1970. */
+  /** Returns the wall-clock time in ms since 1970. */
   readonly now: () => number;
   readonly log: (line: string) => void;
 }
 
-/** The kiosk's key and certificate: watches their dates, and loads renewed ones. */
+/** Holds the kiosk's key and certificate, tracks their validity period, and loads renewed ones from disk. */
 export class Credentials {
   private warnedAt = Number.NEGATIVE_INFINITY;
 
@@ -41,12 +41,12 @@ export class Credentials {
     return this.current;
   }
 
-  /** The certificate is not valid yet, so this machine's clock is wrong. */
+  /** Whether the certificate is not valid yet, which means that this machine's clock is wrong. */
   get early(): boolean {
     return this.options.now() < this.beginsAt;
   }
 
-  /** Why no other kiosk links with this one: its certificate is not valid now. Null if it is. */
+  /** The error to show if other kiosks refuse this one because its certificate is expired or not yet valid. Null while it is valid. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, now } = this.options;
     if (!this.early && now() < this.expiresAt) return null;
@@ -59,7 +59,7 @@ export class Credentials {
     return { expiresAt, state: remainingMs <= 0 ? 'expired' : remainingMs < EXPIRY_WARNING_MS ? 'soon' : 'good' };
   }
 
-  /** Returns a renewed bundle, or null. Invalid and half-copied files are ignored. */
+  /** Returns the new bundle if it was renewed on disk since the last call, else null. Invalid and half-copied files are ignored. */
   async renewed(): Promise<Bundle | null> {
     const { sitePath, kiosk, uid, log } = this.options;
     this.warn();

@@ -10,14 +10,14 @@ export async function readIfThere(file: string): Promise<string | null> {
   });
 }
 
-/** Makes the folder of a site. If it is new or empty, git also ignores the site's public files in it. @throws the system's error */
+/** Creates a site's folder. If the folder is new or empty, the site's public files are git-ignored too. Throws file system errors. */
 export async function makeSiteFolder(folder: string, mode?: number): Promise<void> {
   await makeFolder(folder, mode);
   if ((await readdir(folder)).length === 0) await ignoreInGit(folder, ['site.json', 'tickets.pub', 'tickets.old.pub']);
 }
 
 /**
- * Writes a private key into a bundle or the authority's folder. Only the owner can read it, and the folder ignores itself in git.
+ * Writes a private key into a bundle or the authority's folder. Only the owner can read it, and a .gitignore keeps it out of git.
  * @throws the system's error
  */
 export async function writeKey(file: string, pem: string): Promise<void> {

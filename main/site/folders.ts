@@ -2,7 +2,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 
-/** The site of `npm start`, and the default of all programs. */
+/** The name of the site that `npm start` opens. All commands use this site by default. */
 const DEMO_SITE = 'demo';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -17,14 +17,14 @@ export function homeFolder(environment: Environment = process.env): string {
   return path.join(environment.XDG_DATA_HOME || path.join(home, '.local', 'share'), 'quorum-kiosk');
 }
 
-/** Where kiosks note how far their journals have got. It is outside the data folders, so that nobody restores both. */
+/** Where kiosks record how far their journals have got. It is outside the data folders, so that restoring one does not roll this back. */
 export function highWaterMarkFolder(environment: Environment = process.env): string {
   const home = os.homedir();
   if (process.platform === 'win32') return path.join(environment.LOCALAPPDATA ?? path.join(home, 'AppData', 'Local'), 'quorum-kiosk');
   return path.join(environment.XDG_STATE_HOME || path.join(home, '.local', 'state'), 'quorum-kiosk');
 }
 
-/** Resolves a path from the caller's folder. npm changes the folder and keeps the original one in INIT_CWD. */
+/** Resolves a path relative to the folder in which the user typed the command. npm changes directory, but keeps that one in INIT_CWD. */
 export function fromCaller(file: string, environment: Environment = process.env): string {
   return path.resolve(environment.INIT_CWD ?? process.cwd(), file);
 }

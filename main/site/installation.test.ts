@@ -72,7 +72,7 @@ describe('an unattended setup', () => {
     expect(await tryInstall({ provisioning: path.join(folder, 'none'), codeFile: code })).toContain('there is no provisioning file');
     expect(await tryInstall({ provisioning, codeFile: path.join(folder, 'none') })).toContain('with the code');
     expect(await tryInstall({ provisioning: code, codeFile: code })).toContain('not a provisioning file');
-    // A program that was packaged for another site.
+    // Simulate an app that was packaged for another site.
     const resources = path.join(folder, 'resources');
     await createSite({ ...SITE_OPTIONS, folder: path.join(resources, 'site'), site: 'other', kiosks: 1 });
     const packed = await installUnattended({ provisioning, codeFile: code, choices }, home, resources);

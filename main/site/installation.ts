@@ -11,16 +11,16 @@ import { fromCaller, homeFolder, installationFile, installedSiteFile } from './f
 import { loadSite, type Result, refused } from './load';
 import { installProvisioning, openProvisioning, type Provisioning } from './provisioning';
 
-/** How this machine was set up for this user: the kiosk to start if no other is named. */
+/** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
 const installationSchema = z.object({
   version: z.literal(1),
   site: siteIdSchema,
   kiosk: kioskIdSchema,
-  /** Full screen with locked keys; leaving takes a manager's PIN. */
+  /** Whether the window is full screen with locked keys, and can only be left with a manager's PIN. */
   kioskMode: z.boolean(),
   startAtLogin: z.boolean(),
   language: settingsSchema.shape.language,
-  /** Older programs did not write it. */
+  /** Whether tickets are printed without a preview. It has a default, because older versions did not write this field. */
   printsAtOnce: z.boolean().default(false),
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
 });
@@ -28,7 +28,7 @@ export type Installation = z.infer<typeof installationSchema>;
 
 export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'>;
 
-/** An unattended setup. Relative paths start from the folder of this file. */
+/** The format of unattended.json, which sets a machine up without questions. Relative paths are resolved against that file's folder. */
 const unattendedSchema = z.strictObject({
   provisioning: z.string().min(1),
   codeFile: z.string().min(1),
@@ -46,7 +46,7 @@ const UNATTENDED_FILE =
 const FILE_MODE = 0o600;
 const FOLDER_MODE = 0o700;
 
-/** How this machine was set up; null if it was not. */
+/** Reads how this machine was set up. The value is null if it has not been set up yet. */
 export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
   const file = installationFile(home);
   const text = await readText(file);
@@ -57,7 +57,7 @@ export async function readInstallation(home: string = homeFolder()): Promise<Res
   return refused(`${file} is damaged: remove it to set this kiosk up again; its data stay`);
 }
 
-/** Makes this machine the kiosk of an opened provisioning file. */
+/** Sets this machine up as the kiosk that a decrypted provisioning file describes. */
 export async function install(
   provisioning: Provisioning,
   choices: InstallationChoices,
@@ -74,7 +74,7 @@ export async function install(
   return { ok: true, value: installation };
 }
 
-/** Changes take effect at the next start. */
+/** Saves how this machine is set up. Changes take effect at the next start. */
 export async function writeInstallation(installation: Installation, home: string = homeFolder()): Promise<void> {
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
 }
@@ -90,8 +90,8 @@ export interface UnattendedSource {
 }
 
 /**
- * Looks for an unattended setup: `--provision FILE --code-file FILE`, or the operator's file. Null if there is none and somebody
- * has to be asked.
+ * Looks for an unattended setup, first in the arguments (`--provision FILE --code-file FILE`), then in the operator's unattended.json.
+ * The value is null if there is none, in which case the user has to be asked.
  */
 export async function findUnattended(args: readonly string[], file: string = UNATTENDED_FILE): Promise<Result<UnattendedSource | null>> {
   const option = (name: string) => {
@@ -128,14 +128,14 @@ export async function findUnattended(args: readonly string[], file: string = UNA
   };
 }
 
-/** The site that this installer was built for (`npm run dist -- --site`); null for any. */
+/** Returns the site that this app was packaged for (`npm run dist -- --site`), or null if it may be used for any site. */
 export async function packedSite(resources: string | undefined = process.resourcesPath): Promise<SiteFile | null> {
   if (resources === undefined) return null;
   const loaded = await loadSite(path.join(resources, 'site', 'site.json'));
   return loaded.ok ? loaded.value : null;
 }
 
-/** Opens a provisioning file with its code. Refuses one of another site than this installer was built for. */
+/** Decrypts a provisioning file with its code. If this app was packaged for one site (`packed`), files for other sites are refused. */
 export async function openOwn(text: string, code: string, packed: SiteFile | null): Promise<Result<Provisioning>> {
   const opened = await openProvisioning(text, code);
   if (!opened.ok || packed === null || opened.value.site.uid === packed.uid) return opened;
@@ -158,7 +158,7 @@ export async function installUnattended(
   return install(opened.value, before.ok ? mergeChoices(before.value, opened.value, choices) : choices, home);
 }
 
-/** A new provisioning file for the same kiosk keeps the earlier choices, except those given again. */
+/** Merges setup choices. When the same kiosk is provisioned again, options that were on stay on, and the language stays unless given. */
 function mergeChoices(before: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
   if (!isSameKiosk(before, provisioning)) return choices;
   return {

@@ -7,12 +7,12 @@ import { authorityFolder } from './load';
 
 const FILE_MODE = 0o644;
 
-/** A list of all certificates ever made, oldest first: kiosk and serial number. */
+/** Returns the path of the file that lists every certificate ever issued, oldest first, as a kiosk name and a serial number per line. */
 function issuedFile(siteFolder: string): string {
   return path.join(authorityFolder(siteFolder), 'issued.txt');
 }
 
-/** Call this before writing the certificate anywhere: one that is not in the list can't be revoked. */
+/** Adds a certificate to the issued list. Call this before writing the certificate anywhere, because an unlisted one can't be revoked. */
 export async function recordIssued(siteFolder: string, kiosk: KioskId, serial: string): Promise<void> {
   const file = issuedFile(siteFolder);
   await writeDurably(file, `${(await readIfThere(file)) ?? ''}${certificateName(kiosk)} ${serial}\n`, FILE_MODE);
@@ -25,7 +25,7 @@ export async function issuedTo(siteFolder: string, kiosk: KioskId): Promise<read
   return lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length));
 }
 
-/** Whether a kiosk's newest certificate is revoked: it was stolen and has not been replaced yet. */
+/** Reports whether a kiosk's newest certificate is revoked, which means that the kiosk was stolen and has not been replaced yet. */
 export async function isFenced(siteFolder: string, kiosk: KioskId, { revoked = [] }: SiteFile): Promise<boolean> {
   const newest = (await issuedTo(siteFolder, kiosk)).at(-1);
   return newest !== undefined && revoked.includes(newest);

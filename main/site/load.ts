@@ -27,17 +27,17 @@ export function siteFileIn(folder: string): string {
   return path.join(folder, 'site.json');
 }
 
-/** This folder stays with the operator: whoever has its key can make a kiosk of this site. */
+/** Returns the certificate authority's folder. It must stay with the operator, because anyone with its key can create a kiosk. */
 export function authorityFolder(siteFolder: string): string {
   return path.join(siteFolder, 'authority');
 }
 
-/** Separate from the kiosks' data folders, which may be next to the site file with the same names. */
+/** Returns a kiosk's bundle folder. It is under `certificates`, because the data folder next to the site file may have the same name. */
 export function bundleFolder(siteFolder: string, kiosk: KioskId): string {
   return path.join(siteFolder, 'certificates', certificateName(kiosk));
 }
 
-/** Reads and checks a site file. An error names the file and the place in it. */
+/** Reads and validates a site file. An error message names the file and the location of the problem in it. */
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
   const demo = isInstalled() ? '' : ', or run `npm start` for the demo site';
   const createHint = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demo}`;
@@ -63,7 +63,7 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
 
 /**
  * Reads and checks a kiosk's bundle. With `uid`, it must also belong to that site.
- * @param now null accepts a bundle that is not valid at this time: the clock may be set later
+ * @param now the time at which the bundle must be valid; null skips that check, for a machine whose clock may be set later
  */
 export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: string, now: Date | null = new Date()): Promise<Result<Bundle>> {
   const folder = bundleFolder(siteFolder, kiosk);
@@ -120,12 +120,12 @@ export function readValidFrom(bundle: Bundle): number {
   return Math.max(...[bundle.cert, bundle.ca].map((text) => Date.parse(new X509Certificate(text).validFrom)));
 }
 
-/** The serial number, as in the site file's list of revoked certificates. */
+/** Returns a certificate's serial number, in the format of the site file's list of revoked certificates. */
 export function readSerial(certificate: string): string {
   return new X509Certificate(certificate).serialNumber.toUpperCase();
 }
 
-/** Reads synchronously: while a kiosk starts, waiting for another thread takes longer than reading a small file. */
+/** Reads a text file synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file. */
 function readText(file: string, what: string, remedy: string): Result<string> {
   try {
     return { ok: true, value: readFileSync(file, 'utf8') };

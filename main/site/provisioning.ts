@@ -29,7 +29,7 @@ const PRIVATE_FOLDER_MODE = 0o700;
 const hex = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes * 2}}$`), `must be ${bytes} bytes in hexadecimal`);
 const pem = z.string().min(1).max(16_384);
 
-/** The part that can be read without the code. */
+/** The header of a provisioning file, which can be read without the code. */
 const headerSchema = z.strictObject({
   format: z.literal(FORMAT),
   version: z.literal(1),
@@ -54,13 +54,13 @@ const contentsSchema = z.strictObject({
   site: siteSchema,
   kiosk: kioskIdSchema,
   bundle: z.strictObject({ key: pem, cert: pem, ca: pem }),
-  /** This kiosk's key for signing tickets, and the public keys; null if the file is missing. */
+  /** This kiosk's private key for signing tickets, and the site's public keys. Each is null if its file is missing. */
   ticketKey: pem.nullable(),
   ticketPublicKey: pem.nullable(),
 });
 export type Provisioning = z.infer<typeof contentsSchema>;
 
-/** Authenticated together with the contents, so that the header can't be changed. */
+/** Returns the header as the cipher's associated data. It is authenticated along with the contents, so tampering is detected. */
 function associatedData(
   { format, version, site, uid, kiosk, name }: ProvisioningHeader,
   { cost, salt }: Pick<Envelope, 'cost' | 'salt'>,
@@ -127,7 +127,7 @@ export interface WrittenProvisioning {
   readonly code: string;
 }
 
-/** Writes a provisioning file with its own code for one kiosk, or (null) for all that are not revoked. */
+/** Writes a provisioning file, each with its own code, for the kiosk `only` or, if that is null, for every kiosk that is not revoked. */
 export async function writeProvisioning(
   siteFolder: string,
   target: string,
@@ -167,7 +167,7 @@ function readEnvelope(text: string): Result<Envelope> {
   }
 }
 
-/** Reads which kiosk a provisioning file is for. This is only verified when the file is opened. */
+/** Reads which kiosk a provisioning file is for. The header is not authenticated until the file is decrypted. */
 export function readProvisioningHeader(text: string): Result<ProvisioningHeader> {
   const envelope = readEnvelope(text);
   if (!envelope.ok) return envelope;
@@ -220,7 +220,7 @@ export async function installProvisioning(
   await writeDurably(path.join(target, BUNDLE_FILES.ca), bundle.ca, FILE_MODE);
   if (ticketKey !== null) await writeKey(path.join(target, TICKET_KEY_FILE), ticketKey);
   if (ticketPublicKey !== null) await writeDurably(ticketPublicFile(folder), ticketPublicKey, FILE_MODE);
-  // Write this file last: if it exists, everything is there.
+  // Write the site file last, so that its presence means that the installation is complete.
   await writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
   return { ok: true, value: file };
 }

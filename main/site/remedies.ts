@@ -4,7 +4,7 @@ import { homeFolder } from './folders';
 
 /** Whether this program is installed, not run from a checkout. `--installed` simulates that. */
 export function isInstalled(): boolean {
-  // Only Electron's main thread can tell.
+  // Only Electron's main thread can detect this, so it passes the answer to the worker thread.
   if (workerData?.isInstalled !== undefined) return workerData.isInstalled;
   return process.versions.electron !== undefined && (process.defaultApp !== true || process.argv.includes('--installed'));
 }
@@ -18,9 +18,9 @@ export function ownCommand(program: string): string {
 const PROVISION = 'quorum-kiosk-tool provision FILE --code-file FILE';
 
 /**
- * How a kiosk gets missing or damaged files. An installed one gets them by a provisioning file.
- * @param file one of them
- * @param copy what to do if they are copied by hand
+ * Returns advice on how to replace a missing or damaged file. An installed kiosk gets its files from a new provisioning file.
+ * @param file the missing or damaged file
+ * @param copy the advice for a kiosk whose files are copied by hand
  */
 export function replacementRemedy(file: string, copy: string): string {
   const provisioned = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);

@@ -8,7 +8,7 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 
 export interface RenewOptions {
   readonly folder: string;
-  /** Null for all kiosks. */
+  /** The kiosk whose certificate is renewed, or null for all kiosks. */
   readonly kiosk: KioskId | null;
   readonly days: number | null;
 }
@@ -42,7 +42,7 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
 }
 
 export interface Revoked {
-  /** Number of the kiosk's certificates. All of them are now revoked. */
+  /** How many certificates the kiosk has ever had. All of them are now revoked. */
   readonly certificates: number;
   readonly others: readonly KioskId[];
 }
@@ -63,7 +63,7 @@ export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Resul
   return { ok: true, value: { certificates: issued.length, others: await kiosksInUse(folder, updatedSite) } };
 }
 
-/** Revokes a stolen kiosk, and makes a new signing key that it does not have. */
+/** Revokes a stolen kiosk's certificates, and creates a new key for signing tickets, which that kiosk does not get. */
 export async function fenceStolen(folder: string, kiosk: KioskId): Promise<Result<Revoked>> {
   // Revoke first, so that the kiosk does not get the new key.
   const revoked = await revokeKiosk(folder, kiosk);

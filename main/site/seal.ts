@@ -1,9 +1,9 @@
 import { randomInt, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
 
-/** Crockford's base 32, without letters that look like digits. */
+/** The characters of a code: Crockford's base 32, which leaves out letters that look like digits. */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
-/** 20 characters of 5 bits: 100 bits can't be guessed. */
+/** The number of characters in a code. At 5 bits each, they give 100 bits, which is too many to guess. */
 const CODE_LENGTH = 20;
 const CODE_GROUP = 5;
 
@@ -11,13 +11,13 @@ export const SALT_BYTES = 16;
 export const TAG_BYTES = 16;
 export const CIPHER = 'aes-256-gcm';
 const KEY_BYTES = 32;
-/** log2 of scrypt's cost: 32 MiB and a few tenths of a second per attempt. A file may not ask for more. */
+/** The log2 of scrypt's cost: 32 MiB and a few tenths of a second per attempt. A file may ask for a higher cost, up to COST_MAX. */
 export const COST = 15;
 export const COST_MAX = 18;
 const BLOCK_SIZE = 8;
 const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 
-/** A new code, in groups that are easy to read aloud. */
+/** Generates a random code, split into groups that are easy to read aloud. */
 export function newCode(): string {
   const characters = Array.from({ length: CODE_LENGTH }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
   return characters.match(new RegExp(`.{${CODE_GROUP}}`, 'g'))!.join('-');
@@ -32,14 +32,14 @@ function plainCode(code: string): string {
     .replace(/[IL]/g, '1');
 }
 
-/** Whether a code is at least as long as those made here. */
+/** Reports whether a code is at least as long as those that `newCode` generates. */
 export function isLongCode(code: string): boolean {
   return plainCode(code).length >= CODE_LENGTH;
 }
 
 const derive = promisify<string, Buffer, number, object, Buffer>(scrypt);
 
-/** @param salt in hexadecimal */
+/** Derives an encryption key from a code with scrypt. `salt` is in hexadecimal. */
 export function deriveKey(code: string, salt: string, cost: number): Promise<Buffer> {
   return derive(plainCode(code), Buffer.from(salt, 'hex'), KEY_BYTES, { N: 2 ** cost, r: BLOCK_SIZE, p: 1, maxmem: SCRYPT_MEMORY_MAX });
 }

@@ -103,7 +103,7 @@ describe('create', () => {
 
   it.each([
     ['America/Los_Angeles', true],
-    // Not in the list of time zones, but valid.
+    // These two are valid, although Intl's list of supported time zones may lack them.
     ['UTC', true],
     ['Asia/Kolkata', true],
     ['Europe/Atlantis', false],
@@ -250,7 +250,7 @@ describe('signing keys', () => {
     expect(await run('drop-old-keys', folder)).toMatchObject({ status: 0 });
     expect(await countValidKeys()).toBe(1);
     expect(await run('check', folder)).toMatchObject({ status: 0 });
-    // Old backups are signed with them.
+    // The dropped public keys are kept, because they are needed to verify old backups.
     const dropped = await readFile(path.join(folder, 'tickets.old.pub'), 'utf8');
     expect(dropped.match(/BEGIN/g)).toHaveLength(2);
     expect(dropped.endsWith(list)).toBe(true);
@@ -275,7 +275,7 @@ describe('signing keys', () => {
     await rm(path.join(folder, 'authority'), { recursive: true });
     for (const command of ['rotate', 'drop-old-keys'])
       expect(await run(command, folder)).toMatchObject({ status: 1, error: expect.stringContaining('authority is not in') });
-    // The folder of a kiosk that has the new list but not yet its new bundle.
+    // Without the authority, this is a kiosk's folder, which passes even if it has the new public keys but not yet its new bundle.
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 });
@@ -553,7 +553,7 @@ describe('renew and revoke', () => {
     const first = await serials(2);
     await run('renew', site);
     const second = await serials(2);
-    // Its bundle may have been deleted.
+    // A certificate must be revoked even if the bundle that held it has been deleted.
     await rm(bundleFolder(site, 2), { recursive: true });
     await run('add', site, '--kiosk', '2');
     const third = await serials(2);

@@ -9,14 +9,14 @@ import { type Bundle, findKiosk, loadBundle, loadSite, parseSiteText, type Resul
 import { loadTicketKey, ticketKeyFiles } from './ticketKeys';
 import { Watched } from './watched';
 
-/** `add_kiosk` waits at most this long for the site file. */
+/** How long `add_kiosk` waits for the site file to be read again. */
 const SITE_FILE_MS = 2_000;
 
 export interface Files {
   readonly site: SiteFile;
   readonly self: KioskSpec;
   readonly bundle: Bundle;
-  /** Without a key the kiosk sells but can't print tickets. */
+  /** The key for signing tickets, or the reason why there is none. Without a key, the kiosk can sell but can't print tickets. */
   readonly ticketKey: Result<TicketKey>;
 }
 
@@ -27,7 +27,7 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
   if (!self.ok) return self;
   const folder = path.dirname(sitePath);
   const [bundle, ticketKey] = await Promise.all([
-    // Dates are not checked: the machine's clock may be set later, by the network.
+    // Don't check the certificates' dates, because the machine's clock may only be set later, over the network.
     loadBundle(folder, kiosk, site.value.uid, null),
     loadTicketKey(folder, kiosk, site.value.uid),
   ]);
@@ -37,7 +37,7 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
 
 export interface SiteFilesDeps {
   readonly onRenewed: (bundle: Bundle) => void;
-  /** The site file revokes more certificates. */
+  /** Called when the site file has changed and revokes additional certificates. */
   readonly onRevoked: () => void;
   readonly onSite: (site: SiteFile) => void;
   readonly log: (line: string) => void;
@@ -76,9 +76,9 @@ export class SiteFiles {
     return this.site.revoked?.includes(serial) === true;
   }
 
-  /** Reads changed files. Called regularly. */
+  /** Reloads any files that have changed. It is called periodically. */
   async tick(): Promise<void> {
-    // On a disk that hangs, each further call would take more of the threads that the journal needs.
+    // Run one check at a time. If the disk hangs, overlapping checks would use up the I/O threads that the journal needs.
     if (this.isChecking) return;
     this.isChecking = true;
     await this.readChanges().finally(() => {
@@ -101,7 +101,7 @@ export class SiteFiles {
     await withTimeout(this.refreshing, SITE_FILE_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
   }
 
-  /** An unreadable, invalid or half-copied file is ignored. */
+  /** Reloads the site file. An unreadable, invalid or half-copied file is ignored. */
   private async readSite(): Promise<void> {
     const read = ++this.latestRead;
     const loaded = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));

@@ -10,18 +10,18 @@ import { bundleFolder, type Result, refused } from './load';
 import { ownCommand, replacementRemedy } from './remedies';
 
 /**
- * The site's key for signing tickets. The private key is with the authority and in each kiosk's bundle, because a kiosk must be able to
- * print without a network. The public key is next to site.json, for checking tickets. After a change, older public keys stay in that
- * file, and their tickets stay valid until the keys are dropped.
+ * The site's key for signing tickets. The private key is kept in the authority's folder and in each kiosk's bundle, because a kiosk must
+ * be able to print without a network. The public key, which verifies tickets, is in a file next to site.json. After a key rotation, older
+ * public keys stay in that file, and their tickets stay valid until those keys are dropped.
  */
 export const TICKET_KEY_FILE = 'tickets.key';
 const TICKET_PUBLIC_FILE = 'tickets.pub';
-/** Dropped public keys. Their tickets are invalid, but old backups are still checked with them. */
+/** The file of dropped public keys. Tickets signed with those keys are invalid, but old backups are still verified with them. */
 const DROPPED_FILE = 'tickets.old.pub';
 const FILE_MODE = 0o644;
 const KIND = 'ed25519';
 const PUBLIC_KEYS = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
-/** Limited because a forged code is checked with each of them. */
+/** The maximum number of valid public keys. It is limited because a forged ticket code has to be checked against every key. */
 const PUBLIC_KEYS_MAX = 16;
 
 export function ticketPublicFile(siteFolder: string): string {
@@ -39,7 +39,7 @@ export function ticketKeyFiles(siteFolder: string, kiosk: KioskId): readonly str
 export async function makeTicketKey(siteFolder: string, authority: string, bundles: readonly string[]): Promise<void> {
   const key = (await readIfThere(path.join(authority, TICKET_KEY_FILE))) ?? newKey();
   await distributeKey(key, authority, bundles);
-  // Write this file last: if it exists, everything is there.
+  // Write the public key last, so that its presence means that every bundle has the private key.
   await writeDurably(ticketPublicFile(siteFolder), publicText(createPublicKey(createPrivateKey(key))), FILE_MODE);
 }
 
@@ -59,7 +59,7 @@ export async function rotateTicketKey(siteFolder: string, authority: string, bun
   return { ok: true, value: validKeys.length };
 }
 
-/** From now on only tickets signed with the newest key are valid. @returns the number of valid keys: one */
+/** Drops all but the newest key, which invalidates tickets signed with older ones. Returns the number of valid keys, which is 1. */
 export async function dropOldTicketKeys(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Result<number>> {
   const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
   if (key === null) return refused(`there is no signing key in ${authority}; make one with ${ownCommand('site')} create of the same site`);
@@ -89,13 +89,13 @@ async function distributeKey(key: string, authority: string, bundles: readonly s
   for (const folder of [authority, ...bundles]) await writeKey(path.join(folder, TICKET_KEY_FILE), key);
 }
 
-/** Copies the site's key into a new bundle. A site that is being created has none yet. */
+/** Copies the site's signing key into a new bundle. It does nothing while the site is being created and has no key yet. */
 export async function copyTicketKey(authority: string, bundle: string): Promise<void> {
   const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
   if (key !== null) await writeKey(path.join(bundle, TICKET_KEY_FILE), key);
 }
 
-/** Reads a kiosk's signing key and the valid public keys. Without a key it sells but does not print. */
+/** Reads a kiosk's signing key and the valid public keys. A kiosk without a signing key can sell, but can't print tickets. */
 export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: string): Promise<Result<TicketKey>> {
   const file = path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE);
   const key = read(file, localized('ticket_key_missing', file));
@@ -109,7 +109,7 @@ export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: str
       return { ok: true, value: { uid, privateKey, publicKeys: [ownKey, ...others] } };
     }
   } catch {
-    // Reported below.
+    // A key that can't be parsed is reported below, like a key of the wrong type.
   }
   return refused(localized('ticket_key_wrong', file));
 }

@@ -6,7 +6,7 @@ export class Watched {
 
   constructor(private readonly files: readonly string[]) {}
 
-  /** Returns false at the first call, which must come right before the files are read. A deleted file counts as changed. */
+  /** Reports whether any file has changed or was deleted. The first call only records their state, so make it just before reading them. */
   async changed(): Promise<boolean> {
     const fingerprints = await Promise.all(
       this.files.map((file) =>
@@ -19,7 +19,7 @@ export class Watched {
     const now = fingerprints.join();
     const changed = this.lastFingerprint !== null && this.lastFingerprint !== now;
     this.lastFingerprint = now;
-    // The callers read synchronously. If a file hangs, this read waits in their place, and the kiosk goes on selling.
+    // Callers read these files synchronously. Read them asynchronously first, so that a hung disk stalls only this call, not the kiosk.
     if (changed) for (const file of this.files) await readFile(file).catch(() => undefined);
     return changed;
   }

@@ -41,7 +41,7 @@ describe('the log file', () => {
     file.write('one');
     await waitForSuffix('one\n');
     file.write('two');
-    // The file is being written.
+    // Yield, so that `finish` is called while the background write is in progress.
     await new Promise(setImmediate);
     file.finish();
     file.write('three');
@@ -75,7 +75,7 @@ describe('the log file', () => {
     const file = new LogFile(dataFolder);
     file.write('x'.repeat(LOG_BYTES + 1));
     await waitForSuffix('x\n');
-    // The oldest one can't be deleted either: it is a folder.
+    // Make the rotation fail by putting a folder where the oldest log file would be, so that it can't be deleted.
     mkdirSync(path.join(folder(), `kiosk.${LOGS_KEPT}.log`));
     file.write('next');
     await waitForSuffix('next\n');

@@ -10,9 +10,7 @@ const LOG_NAME = 'kiosk.log';
 export const LOG_BYTES = 1024 * 1024;
 export const LOGS_KEPT = 5;
 
-/**
- * The log file of a kiosk. A line that can't be written is dropped. Lines are written in the background, because the disk may hang.
- */
+/** A kiosk's log file. Lines are written in the background, because the disk may hang. A line that can't be written is dropped. */
 export class LogFile {
   private readonly folder: string;
   private readonly queue: string[] = [];
@@ -33,7 +31,7 @@ export class LogFile {
     return [...(this.lineInFlight === null ? [] : [this.lineInFlight]), ...this.queue.splice(0)];
   }
 
-  /** Writes the waiting lines at once, before the process ends. The first of them may then be in the file twice. */
+  /** Writes the queued lines synchronously, just before the process exits. A line that was already being written may appear twice. */
   finish(): void {
     const lines = this.take();
     if (lines.length === 0) return;
@@ -60,7 +58,7 @@ export class LogFile {
     const file = this.filePath(LOG_NAME);
     const size = await fileSize(file);
     if (size !== null && process.platform !== 'win32') await chmod(file, FILE_MODE);
-    // If that fails, the file keeps growing, and the next line tries again.
+    // If the rotation fails, the file keeps growing, and the rotation is retried with the next line.
     if (size !== null && size > LOG_BYTES) await this.rotate().catch(() => undefined);
     await appendFile(file, line, { mode: FILE_MODE });
   }

@@ -1,7 +1,7 @@
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 
-/** Upper bounds of the histogram buckets for a sale's time, in seconds. */
+/** The upper bounds of the histogram buckets for sale latency, in seconds. */
 const BUCKETS_S = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] as const;
 const MS_PER_SECOND = 1_000;
 
@@ -11,9 +11,9 @@ interface Histogram {
   count: number;
 }
 
-/** Counts requests, and writes them with the kiosk's state in Prometheus' text format. */
+/** Counts requests, and renders the counts and the kiosk's state in the Prometheus text format. */
 export class Meter {
-  /** By operation, and then by outcome. */
+  /** The number of responses, keyed by operation and then by outcome. */
   private readonly responses = new Map<string, Map<string, number>>();
   private readonly sale: Histogram = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
 

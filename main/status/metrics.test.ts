@@ -84,7 +84,7 @@ describe('metrics', () => {
     expect(await get(port, '/metrics')).toEqual({ status: 200, type: 'text/plain; version=0.0.4; charset=utf-8', body: 'a 1\n' });
     expect(await get(port, '/')).toMatchObject({ status: 404, body: '' });
     expect(await get(port, '/metrics', 'POST')).toMatchObject({ status: 404 });
-    // A used port is reported once, and taken when it is free.
+    // If the port is in use, the error is logged once, and the server binds the port as soon as it is free.
     await start('b 2\n');
     await first.close();
     await expect.poll(() => get(port, '/metrics').catch(() => null), { timeout: 20_000 }).toMatchObject({ body: 'b 2\n' });

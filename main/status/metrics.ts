@@ -3,7 +3,7 @@ import http from 'node:http';
 import net from 'node:net';
 import type { MetricsAddress } from './metricsAddress';
 
-/** A scraper needs one or two connections. */
+/** The maximum number of open connections. A scraper needs only one or two. */
 const CONNECTIONS_MAX = 8;
 const TIMEOUT_MS = 5_000;
 const RETRY_MS = 2_000;
@@ -14,9 +14,9 @@ export interface Metrics {
 }
 
 /**
- * Serves `GET /metrics` and nothing else. It has no secrets and changes nothing. If the address is not available, the kiosk runs
- * without metrics and keeps trying.
- * @param text makes the page for each request
+ * Serves `GET /metrics` and nothing else. The endpoint is read-only and exposes no secrets. If the address is unavailable, the kiosk runs
+ * without metrics and keeps retrying.
+ * @param text returns the response body for each request
  */
 export async function startMetrics({ host, port }: MetricsAddress, text: () => string, log: (line: string) => void): Promise<Metrics> {
   const server = http.createServer(
@@ -37,7 +37,7 @@ export async function startMetrics({ host, port }: MetricsAddress, text: () => s
     retryTimer = setTimeout(() => server.listen(port, host), RETRY_MS);
   });
   server.listen(port, host);
-  // The error was logged above.
+  // A failure to listen is logged and retried by the `error` handler above.
   await once(server, 'listening').catch(() => {});
   return {
     close: () =>

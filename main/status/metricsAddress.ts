@@ -6,7 +6,7 @@ export interface MetricsAddress {
 const LOCAL_HOST = '127.0.0.1';
 const PORT_MAX = 65_535;
 
-/** Reads `9100`, `0.0.0.0:9100` or `[::1]:9100`; without a host, only this machine can connect. Null if invalid. */
+/** Parses `9100`, `0.0.0.0:9100` or `[::1]:9100`, or returns null if the text is invalid. The host defaults to loopback. */
 export function readMetricsAddress(text: string): MetricsAddress | null {
   const [, bracketed, plain, digits = ''] = /^(?:(?:\[([0-9a-fA-F:]+)\]|([A-Za-z0-9.-]+)):)?(\d{1,5})$/.exec(text) ?? [];
   const port = Number(digits);

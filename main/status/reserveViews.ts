@@ -8,7 +8,7 @@ import type { Driver } from '../kiosk/driver';
 import type { Identity } from '../paxos';
 import { numbersOfReserve, type Tickets } from '../tickets';
 
-/** An alarm ends when its cause is remedied, or after this time. For a ticket sold twice, the event must also be over. */
+/** An alarm expires after this time, unless it is resolved sooner. An alarm for a ticket sold twice also lasts until the event is over. */
 const ALARM_MS = 24 * 60 * 60 * 1_000;
 
 /** Returns the non-empty reserves, ordered by kiosk. `running` lists this kiosk and its linked peers. */
@@ -35,12 +35,12 @@ export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]
   ];
 }
 
-/** Tells the operator how to free the numbers of a reserve that this kiosk has lost. Returns null if none is lost. */
+/** Returns a warning that explains how to free the ticket numbers of a reserve that this kiosk has lost, or null if none is lost. */
 export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | null {
   return reserve === null ? null : localized('own_reserve_lost', reserve.id);
 }
 
-/** Tells the manager of events that should have a reserve and get less or none, because of their quotas or for lack of room. */
+/** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */
 export function missingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
   const reservePools = inventory.pools.filter(({ open, spec }) => open && spec.keep);
   if (reservePools.length === 0) return [];

@@ -13,7 +13,7 @@ import { currentReserves, lostReserveWarning, missingReserveWarnings, reserveAla
 import { buildView } from './view';
 import type { ViewFeed } from './viewFeed';
 
-/** A starting kiosk may be without links for this long before it says so. */
+/** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
 const STARTING_MS = 1_000;
 /** If writing a file other than the journal takes this long, the kiosk warns of it. */
 const WRITE_STALLED_MS = 5_000;
@@ -34,11 +34,11 @@ export interface StatusDeps {
 /** Collects the state of a kiosk's parts into the view for screens, and writes new warnings to the log file. */
 export class Status {
   private loggedWarnings: readonly string[] = [];
-  /** The members that another kiosk reaches and this one does not, and since when. */
+  /** When each member became unreachable from this kiosk while still being reachable from another one. */
   private unlinkedSince = new Map<KioskId, number>();
-  /** How this kiosk could sell after the last step. */
+  /** The selling mode after the last engine step. */
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
-  /** Until then the screen says "starting" instead of reporting a lost connection. That ends as soon as a sale is possible. */
+  /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -61,7 +61,7 @@ export class Status {
     this.mode = mode;
   }
 
-  /** Logs new warnings, and updates the ages on the screen. Call it regularly. */
+  /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
     const warnings = this.warnings().map(toEnglish);
     for (const warning of warnings) if (!this.loggedWarnings.includes(warning)) this.deps.log(`warning: ${warning}`);
@@ -128,7 +128,7 @@ export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | '
   return engine.tickets.locality ?? pickLocality(files.site);
 }
 
-/** @param offMs how far this machine's clock is ahead of the site's time; 0 if it is right */
+/** Returns a warning about a wrong clock, or null if `offMs` is 0. `offMs` is how far this machine is ahead of the site's time. */
 function clockWarning(offMs: number): LocalizedMessage | null {
   if (offMs === 0) return null;
   const minutes = Math.round(Math.abs(offMs) / MINUTE_MS);

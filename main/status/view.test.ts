@@ -6,7 +6,7 @@ import type { EngineView } from '../engine';
 import { Addresses } from '../mesh/addresses';
 import { buildView, classifyConnection } from './view';
 
-/** One of three kiosks that has heard nobody yet. */
+/** A kiosk in a site of three that has not heard from the others yet. */
 const ISOLATED_KIOSK = {
   replica: { canPropose: false, role: 'follower', bootstrap: null, members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }], connected: [] },
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
@@ -63,7 +63,7 @@ describe('the list of kiosks', () => {
   } as unknown as Sources['site'];
   type Sources = Parameters<typeof buildView>[0];
 
-  /** Kiosk 1 of three members. 2 leads, 3 is away, 4 is a learner, 5 was never seen. */
+  /** Builds the view of kiosk 1, one of three members. Kiosk 2 leads, 3 is unreachable, 4 is a learner, and 5 has never been seen. */
   function view(rest: Partial<Sources> = {}, replica: object = {}) {
     return buildView({
       replica: {

@@ -12,7 +12,7 @@ import type { ChosenPrinters } from './chosenPrinters';
 
 export const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 
-/** The time since a peer was heard is shown in seconds, then minutes, so that the screen of a quiet site rarely changes. */
+/** The time since a peer was last heard from is rounded to seconds, and later to minutes, so that an idle site's screen rarely changes. */
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
@@ -90,7 +90,7 @@ function reachedMembers(replica: EngineView, self: number): readonly number[] {
   return replica.members.filter((member) => member.kiosk === self || isReached(member)).map(({ kiosk }) => kiosk);
 }
 
-/** @param reached the members reached, this kiosk included if it is one */
+/** Returns the connection state to display. `reached` lists the reachable members, including this kiosk if it is a member. */
 export function classifyConnection(
   sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom' | 'early'>,
   reached: readonly number[],
@@ -113,7 +113,7 @@ function explainNotSelling(
   const isCutOff = early || (!replica.majority && replica.bootstrap?.kind !== 'disagreement');
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   const slot = reportedRemovedFrom ?? replica.removedFrom;
-  // A new machine with the id of a removed kiosk would otherwise wait for a site that is already open.
+  // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
   if (slot !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.fetching !== null) return { kind: 'fetching', ...replica.fetching };

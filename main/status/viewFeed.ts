@@ -2,23 +2,23 @@ import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskView } from '../../shared/api/service';
 
-/** Screens get a new view at most this often, apart from urgent changes. Nobody reads a number that changes faster. */
+/** Screens get a new view at most this often, except for urgent changes. Nobody could read numbers that change faster. */
 export const VIEW_MS = 1_000;
-/** The view after an urgent one comes sooner. It shows what the other kiosks have reported with their next heartbeat. */
+/** The shorter delay for the view that follows an urgent one, so that the peers' next heartbeats show up promptly. */
 export const FOLLOW_UP_VIEW_MS = 200;
 
 /** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
 export class ViewFeed {
   private readonly changes = new EventEmitter<{ change: [KioskView] }>();
   private timer: NodeJS.Timeout | undefined;
-  /** The time from the next change to its view. */
+  /** How long the next change will wait before it is published. */
   private delayMs = 0;
   private published: unknown = null;
   private version = 0;
 
   constructor(private readonly build: () => Omit<KioskView, 'version'>) {}
 
-  /** The current view, which may be newer than the published one of the same version. */
+  /** A freshly built view. It has the version number of the last published view, but may be more recent. */
   get view(): KioskView {
     return { version: this.version, ...this.build() };
   }

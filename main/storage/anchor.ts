@@ -7,7 +7,7 @@ import { birthTime, fileSize, writeDurably } from './files';
  * longer matches that record.
  */
 
-/** The fields in which a file records where it was written. */
+/** The fields that a file stores so that a copy of it can be detected. */
 export interface Origin {
   /** The result of `ensureAnchor`. Files from earlier versions lack it. */
   readonly anchor?: unknown;
@@ -37,8 +37,8 @@ function anchorFile(file: string): string {
 }
 
 /**
- * Both parts are needed: copies on macOS and Windows can keep the birth time, and Linux reuses inode numbers. Without a birth time, the
- * time of the last status change takes its place. That errs on the safe side, because `chmod` changes it too.
+ * Returns an anchor's inode number and birth time. Both are needed: copies on macOS and Windows can keep the birth time, and Linux reuses
+ * inode numbers. If there is no birth time, the ctime is used. That errs on the safe side: after a `chmod` the file looks like a copy.
  */
 async function identify(anchor: string): Promise<string> {
   const { ino, birthtimeNs, ctimeNs } = await stat(anchor, { bigint: true });

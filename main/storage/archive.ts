@@ -25,14 +25,14 @@ interface SlotRange {
 }
 
 /**
- * The file being written, and a copy of it in memory. The copy is bytes: as objects, thousands of entries would live just long
- * enough for the garbage collector to copy each of them twice.
+ * The archive file that is being written, with a copy of it in memory. The copy is kept as bytes, because thousands of entry objects would
+ * live just long enough for the garbage collector to copy each of them twice.
  */
 class OpenFile {
   private length = 0;
   private readonly lineOffsets: number[] = [];
 
-  /** @param bytes buffer for the copy, reused from the previous file: a new one each time would trigger full garbage collections */
+  /** `bytes` holds the in-memory copy. It is reused from the previous file, because new buffers would trigger full garbage collections. */
   constructor(
     readonly first: Slot,
     readonly handle: FileHandle,
@@ -96,7 +96,7 @@ export class Archive {
   static async open(dataFolder: string): Promise<Archive> {
     const archive = new Archive(dataFolder);
     await mkdir(archive.folder, { recursive: true, mode: FOLDER_MODE });
-    // File names left by a killed process may not be durable yet.
+    // Sync the folder, because directory entries that a killed process created may not be durable yet.
     await syncFolder(archive.folder);
     for (const name of (await readdir(archive.folder)).sort()) {
       const [, first, last] = SEALED_NAME.exec(name) ?? [];
@@ -115,7 +115,7 @@ export class Archive {
     return this.current?.last ?? this.sealed.at(-1)?.last ?? 0;
   }
 
-  /** The archive is complete from this slot up to the newest. */
+  /** The oldest slot from which the archive has no gaps. */
   get firstSlot(): Slot {
     let first = this.current?.first ?? (this.sealed.at(-1)?.last ?? 0) + 1;
     for (let index = this.sealed.length - 1; index >= 0 && this.sealed[index]!.last >= first - 1; index -= 1)
@@ -124,9 +124,9 @@ export class Archive {
   }
 
   /**
-   * Appends entries in slot order. There may be a gap where a snapshot replaced the log. Entries that are applied again after a restart are
-   * skipped.
-   * @throws StorageError if those differ from the archived ones, or if the write fails
+   * Appends entries in slot order. There may be a gap where a snapshot replaced the log. Entries that are already archived, such as those
+   * replayed after a restart, are skipped.
+   * @throws StorageError if the replayed entries differ from the archived ones, or if the write fails
    */
   async append(entries: readonly AppliedEntry[]): Promise<void> {
     try {
@@ -163,8 +163,8 @@ export class Archive {
   }
 
   /**
-   * Fills a gap with consecutive entries that the caller has verified. If the archive already has one of them, only the later ones are
-   * inserted, and the caller requests the earlier ones next. It must not run concurrently with `append`.
+   * Fills a gap with consecutive entries that the caller has verified. If the archive already has some of them, only the entries after
+   * those are inserted, and the caller requests the earlier ones next. It must not run concurrently with `append`.
    * @throws StorageError if the write fails
    */
   async insert(page: readonly AppliedEntry[]): Promise<void> {
@@ -191,7 +191,7 @@ export class Archive {
   }
 
   private async appendAll(entries: readonly AppliedEntry[]): Promise<void> {
-    // State hashes are chained: if they agree in one slot, everything before it is the same.
+    // Comparing one replayed slot is enough, because state hashes are chained: if they match there, all earlier slots match too.
     const replayedEntry = entries.find(({ slot }) => slot === this.lastAtOpen);
     if (replayedEntry !== undefined) {
       const [archivedEntry] = await this.read(replayedEntry.slot, 1);
@@ -261,7 +261,7 @@ function encodeEntry({ slot, ballot, value, results, hash }: AppliedEntry): stri
   return asciiJson(JSON.stringify({ slot, ballot, value, results, hash }));
 }
 
-/** The complete lines at the beginning of a file, as long as their slots are consecutive from `first` on. */
+/** Decodes the entries at the start of a file. It stops at the first bad line, or where the slots stop counting up from `first`. */
 function decodeEntries(bytes: Buffer, first: Slot): AppliedEntry[] {
   const entries: AppliedEntry[] = [];
   for (const payload of scan(bytes).payloads) {
@@ -272,7 +272,7 @@ function decodeEntries(bytes: Buffer, first: Slot): AppliedEntry[] {
   return entries;
 }
 
-/** Returns no entries if the file is gone or unreadable. */
+/** Reads the entries of an archive file. Returns none if the file is missing or the disk reports an I/O error. */
 async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
   try {
     return decodeEntries(await readWhole(file), first);
@@ -320,7 +320,7 @@ export type ArchiveEnd =
 interface ArchiveFile {
   readonly name: string;
   readonly first: Slot;
-  /** Null for the file being written. */
+  /** The file's last slot, or null for the file that is still being written. */
   readonly last: Slot | null;
 }
 
@@ -353,7 +353,7 @@ export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEn
       next += 1;
       yield entry;
     }
-    // The file being written may end within a line.
+    // The file that is still being written may end in the middle of a line, which is not damage.
     const isComplete = file.last === null ? tail !== 'damaged' && position === file.first + payloads.length : position > file.last;
     if (!isComplete) return { kind: 'damaged', file: path.join(folder, file.name), slot: position };
     if (file.last === null) return { kind: 'end' };

@@ -59,7 +59,7 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
       await (fault === 'kill' ? Promise.race([injected, work()]) : work());
       await disk.restart(random.pick(['cut', 'kept']));
     };
-    // In the first run the fault may hit the import.
+    // The first run skips the initial load, so that its fault can hit the import of the old JSON file.
     for (let run = 0; run < 5; run += 1) await runOnce(run, run > 0);
     expect(logLines, `seed ${seed}`).toEqual([]);
   }

@@ -14,7 +14,7 @@ export interface CollectionOptions<T> {
   readonly schema: z.ZodType<T>;
   /** Matches the JSON files in the same folder in which older versions kept one value each. Its first group is the id. */
   readonly oldFiles: RegExp;
-  /** Reports whether a value must be dropped if a damaged line may have replaced it. */
+  /** Reports whether a value is unsafe when out of date. Such a value is dropped if a later line, which may have replaced it, is lost. */
   readonly isUnsafeIfStale?: (value: T) => boolean;
   readonly log: (line: string) => void;
 }
@@ -30,7 +30,7 @@ export class Collection<T> {
 
   constructor(private readonly options: CollectionOptions<T>) {}
 
-  /** Returns all values. What can't be read is logged and left out. It creates no file for an empty collection. */
+  /** Returns all values. Unreadable ones are logged and skipped. Loading an empty collection does not create its file. */
   async load(): Promise<T[]> {
     const { file, log } = this.options;
     try {
@@ -73,7 +73,7 @@ export class Collection<T> {
       return result;
     } catch (error) {
       this.data = null;
-      // A restart must not find a change that was refused. Truncating works on a full disk, too.
+      // Roll back, so that the failed change does not reappear after a restart. Truncating works even on a full disk.
       await truncate(file, bytes)
         .then(() => syncFile(file))
         .catch(() => undefined);
@@ -92,19 +92,19 @@ export class Collection<T> {
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
       const oldFile = path.join(folder, name);
-      // A file that can't be read now must not be imported later, over newer values. So only invalid contents are skipped.
+      // Invalid contents are skipped, but a read error is thrown. If that file were skipped, a later import would overwrite newer values.
       const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
       if (value === undefined) continue;
       await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
       await rm(oldFile);
-      // If a power cut brought the old file back, it would replace later changes.
+      // Make the deletion durable. If a power cut brought the old file back, it would be imported again over newer values.
       await syncFolder(folder);
     }
     this.compactAt = 2 * data.bytes + SLACK_BYTES;
     return data;
   }
 
-  /** NeDB can't load a file without rewriting it, which fails on a full disk. */
+  /** Reads the documents without NeDB. This is the fallback for a full disk, because NeDB can't load a file without rewriting it. */
   private async readWithoutWriting(cause: Error): Promise<Document[]> {
     const { file, log } = this.options;
     log(`${file} can't be rewritten: ${cause.message}`);

@@ -91,7 +91,7 @@ export class DataFile {
     // If the file is missing, NeDB would load an unfinished rewrite as if it were the data.
     await rm(`${file}~`, { force: true });
     const before = (await fileSize(file)) === null ? null : await readFile(file);
-    // NeDB syncs the file too, but loses the code of an error.
+    // Sync the file here first. NeDB syncs it too, but discards the error code if that fails.
     if (before !== null) await syncFile(file);
     [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];
     let linesRead = 0;
@@ -130,7 +130,7 @@ export class DataFile {
     let attempts = 0;
     this.writing = retryWhileBusy(async () => {
       attempts += 1;
-      // On Windows, another program may keep NeDB from opening the file. NeDB must forget the change before it is repeated.
+      // On Windows, another program may keep NeDB from opening the file. Reload before retrying, so that NeDB forgets the failed change.
       if (attempts > 1) await this.load();
       await this.writeAndSync(change);
     });
@@ -138,16 +138,16 @@ export class DataFile {
   }
 
   private async writeAndSync(change: () => Promise<unknown>): Promise<void> {
-    // Open it before the write: fsync may not report errors that are older than its descriptor.
+    // Open the handle before the write, because fsync may not report errors that occurred before its descriptor was opened.
     this.handle ??= await open(this.file, 'r+');
     const before = this.bytes;
     await change();
     if (this.bytes === before) return;
     await this.handle.datasync();
-    // These checks block the thread, so they come after the disk has responded. If the file was replaced, the wrong one was synced.
+    // Check that the synced file has not been replaced. These calls are synchronous, so they run only after the disk has responded.
     const { ino, size } = statSync(this.file);
     invariant(size === this.bytes && (ino === this.inode || process.platform === 'win32'), `${this.file} was replaced while it was open`);
-    // While ext4 turns read-only after an error, a sync may report success and write nothing.
+    // Check that the file is still writable: while ext4 is turning read-only after an error, a sync may succeed without writing anything.
     accessSync(this.file, constants.W_OK);
   }
 }

@@ -14,12 +14,12 @@ export class StorageError extends AppError {
   }
 }
 
-/** Returns the error for an intact file that a newer version wrote. Its votes still count, so it must not be quarantined. */
+/** Returns the error for an intact file that a newer version wrote. The votes in such a file still count, so it must not be quarantined. */
 export function newerFormatError(file: string): StorageError {
   return new StorageError('newer', localized('data_newer', file));
 }
 
-/** Turns a system error into a fault that names the error code, the file and a remedy. */
+/** Wraps a system error in a StorageError whose message names the error code, the file and a remedy. */
 export function ioError(work: FileWork, file: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error;
   const { code, message } = error as NodeJS.ErrnoException;

@@ -11,7 +11,10 @@ const FILE = 'fences.json';
 
 const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
 
-/** Reads the fences in a data folder. A damaged file counts as a fence. @throws the system's error if the file can't be read */
+/**
+ * Reads the fences (stored reasons not to sell) in a data folder. A damaged file itself counts as a fence.
+ * @throws the system's error if the file can't be read
+ */
 export async function readFences(folder: string): Promise<FencesByKind> {
   const file = path.join(folder, FILE);
   if ((await fileSize(file)) === null) return {};

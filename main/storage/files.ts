@@ -7,7 +7,7 @@ export const FILE_MODE = 0o600;
 export const FOLDER_MODE = 0o700;
 /** The suffix of a file while `writeDurably` writes it. A crash may leave such a file behind. */
 export const UNFINISHED = '.new';
-/** Windows refuses to replace a file that another program has open, such as a virus scanner. These are its error codes, and the retry delays. */
+/** The error codes and retry delays for a file that Windows won't replace because another program, such as a virus scanner, has it open. */
 const BUSY_CODES = ['EPERM', 'EACCES', 'EBUSY'];
 const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
@@ -19,7 +19,7 @@ export async function fileSize(file: string): Promise<number | null> {
   return (await stat(file).catch(nullIfMissing))?.size ?? null;
 }
 
-/** An argument for `catch`: returns null if the error says that a file does not exist, and throws any other error. */
+/** A `catch` handler that returns null if the file does not exist, and rethrows any other error. */
 export function nullIfMissing(error: NodeJS.ErrnoException): null {
   if (error.code !== 'ENOENT') throw error;
   return null;
@@ -89,8 +89,8 @@ export function findStalledWrite(ms: number): string | null {
 }
 
 /**
- * Creates or replaces a file atomically, and resolves once it is durable. A reader, also after a crash, finds either the old contents or
- * the new ones. Every whole file of the product is written here. Calls for the same file must not overlap.
+ * Creates or replaces a file atomically, and resolves once it is durable. Even after a crash, a reader finds either the old contents or the
+ * new ones. All whole-file writes in the product go through this function. Calls for the same file must not overlap.
  * @param mode permission bits; by default only the owner has access
  * @throws the error of the system or the stream
  */
@@ -114,7 +114,7 @@ async function replaceFile(file: string, contents: FileContents, mode: number): 
     await rm(temporary, { force: true }).catch(() => undefined);
     throw error;
   }
-  // Windows can't sync a folder. Flushing the file also flushes its metadata.
+  // Windows can't sync a folder, so sync the file there instead, which also flushes its metadata.
   await (process.platform === 'win32' ? retryWhileBusy(() => syncFile(file)) : syncName(file));
 }
 
@@ -146,8 +146,8 @@ export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Makes a file's directory entry durable. It ignores file systems that can't sync a folder, so that a backup can go to a network share. The
- * store itself calls `syncFolder`, which does not.
+ * Makes a file's directory entry durable. It tolerates file systems that can't sync a folder, so that a backup can go to a network share.
+ * The store itself calls `syncFolder`, which fails on such file systems.
  */
 async function syncName(file: string): Promise<void> {
   await syncFolder(path.dirname(file)).catch((error: NodeJS.ErrnoException) => {
@@ -166,9 +166,9 @@ export async function backUpAndTruncate(file: string, bytes: number, contents: B
 }
 
 /**
- * Makes a folder and its missing parents, durably. Node's recursive mkdir never returns where the system refuses a new folder with ENOENT,
- * as in /proc.
- * @throws the system's error, with the path that can't be made
+ * Durably creates a folder and its missing parents. It avoids Node's recursive mkdir, which loops forever if the system rejects a new
+ * folder with ENOENT, as it does in /proc.
+ * @throws the system's error, with the path that can't be created
  */
 export async function makeFolder(folder: string, mode?: number): Promise<void> {
   const missingFolders: string[] = [];

@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { fileSize, UNFINISHED, writeDurably } from './files';
 
-/** Keeps keys and sales out of `git add .`. Call these functions before the secret is written. All throw the system's errors. */
+/** This module keeps keys and sales out of `git add .`. Call its functions before writing such data. They all throw system errors. */
 
 export const GITIGNORE = '.gitignore';
 

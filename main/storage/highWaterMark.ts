@@ -26,7 +26,7 @@ export class HighWaterMark {
 
   private constructor(private handle: FileHandle | null) {}
 
-  /** Reads the mark of an incarnation. `folder` holds the marks, and `dataFolder` is the data folder. */
+  /** Reads the mark of an incarnation. `folder` holds all marks, and `dataFolder` determines the fallback location. */
   static async read(folder: string, dataFolder: string, incarnation: Incarnation): Promise<MarkReading> {
     const readings = await Promise.all(markFiles(folder, dataFolder, incarnation).map(readMarkFile));
     return readings.reduce((best, other) => (other.last > best.last ? other : best));

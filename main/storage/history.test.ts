@@ -162,7 +162,7 @@ describe('the journal below a snapshot', () => {
     await store.checkpoint([{ t: 'chosen', slot: 2 }]);
     expect(await journals()).toEqual(['journal-000002.db']);
     await store.append([accept(3)]);
-    // Slot 3 is above the snapshot: its file stays.
+    // Slot 3 is newer than the snapshot, so the segment that holds it is kept.
     await store.checkpoint([{ t: 'chosen', slot: 2 }]);
     expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
     const reopened = await reopen();
@@ -324,7 +324,7 @@ describe('the archive', () => {
     expect(store.archive.firstSlot).toBe(101);
     await store.archive.insert(entries(61, 100));
     expect(store.archive.firstSlot).toBe(61);
-    // Overlaps the entries before the gap.
+    // This page overlaps the entries before the gap.
     await store.archive.insert(entries(4, 60));
     expect(store.archive.firstSlot).toBe(1);
     store = await reopen();
@@ -345,7 +345,7 @@ describe('the archive', () => {
   it('accepts a page that overlaps its entries', async () => {
     const store = await reopen();
     await store.archive.append(entries(1, 10));
-    // The state of slot 12 was installed.
+    // This is the page that would be fetched after a snapshot of slot 12 was installed.
     await store.archive.insert(entries(6, 12));
     expect([store.archive.firstSlot, store.archive.last]).toEqual([1, 12]);
   });

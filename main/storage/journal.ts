@@ -35,9 +35,9 @@ const headSchema = z.strictObject({
   chosen: z.int().min(0),
   /** The `_id` of the last record before this segment. */
   last: z.int().min(0),
-  /** Slot of the snapshot below the journal; 0 for none. */
+  /** The slot of the snapshot that the journal builds on, or 0 if there is none. */
   snapshot: z.int().min(0),
-  /** Segments with lower numbers hold nothing that the snapshot lacks. */
+  /** The number of the oldest segment that is still needed. The snapshot covers everything in earlier ones. */
   first: z.int().min(1),
   /** True if this kiosk's earlier data were lost or quarantined, in which case it must not bootstrap a site. */
   rejoins: z.boolean(),
@@ -103,7 +103,7 @@ export class JournalReader {
     const hasFault = result.tail !== 'whole';
     if (hasFault && (result.tail === 'damaged' || !last)) throw this.damaged(file, `is damaged at byte ${result.at}`);
     if (result.payloads.length === 0) {
-      // Only the last segment may lack a complete head: a crash came before its first record.
+      // Only the last segment may lack a complete head, which means that a crash interrupted its creation.
       if (!last || (this.head === null && hasMarker)) throw this.damaged(file, 'is empty');
       await this.dropUnused(file, bytes);
       return;

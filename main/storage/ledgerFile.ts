@@ -12,7 +12,8 @@ const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;
 
 /**
  * Reads all intact records of a ledger. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
- * @returns also the numbers of the records that are `missing`, counting from 1. If the file ends in damage, the last stands for the rest
+ * @returns the records, and in `missing` the 1-based numbers of lost ones. If the end of the file is damaged, the last of those numbers
+ * stands for all the records that were lost there
  * @throws the system's error, or a StorageError for a record that it does not understand
  */
 export async function readLedger(file: string) {
@@ -41,8 +42,8 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
 }
 
 /**
- * The ledger in the data folder, together with a counter of its records that is stored outside that folder. An offline kiosk has no peer
- * that could notice that its folder was restored from a copy, so the counter has to. Both files are created with the first record.
+ * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. The counter reveals
+ * that the folder was restored from a copy, which an offline kiosk has no peer to notice. Both files are created with the first record.
  */
 export class LedgerFile {
   private readonly file: string;
@@ -75,7 +76,7 @@ export class LedgerFile {
     this.data = await openLog(file, scannedRecords.length);
     const records = parseRecords(file, await this.data.find());
     if (fault !== null) {
-      // This record must be durable before there is a new counter, which makes the next start trust the ledger.
+      // Make the `lost` record durable before writing a new counter, because a valid counter makes the next start trust the ledger.
       records.push({ t: 'lost' });
       await appendToLog(this.data, [{ _id: records.length, record: records.at(-1) }]);
       notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);

@@ -67,7 +67,7 @@ export function intactPayload(line: string): string | null {
   return payload.length === header?.length && hex(crc32(payload)) === header.payloadCrc ? payload : null;
 }
 
-/** Returns the payloads of all intact lines of a file, whatever is between them. */
+/** Returns the payloads of all intact lines in a file, skipping any damage between them. */
 export function salvage(bytes: Buffer): string[] {
   const text = bytes.toString('latin1');
   return [...text.matchAll(/(?=[0-9a-f]{32} )/g)].flatMap(({ index }) => {
@@ -95,9 +95,9 @@ function readHeader(text: string): Header | null {
 
 export interface Scan {
   readonly payloads: readonly string[];
-  /** End of the last complete line, with its newline if it has one. */
+  /** The offset at which the last complete line ends, including its newline if it has one. */
   readonly goodBytes: number;
-  /** 'torn': the last append group was cut short and nothing else is wrong; 'damaged': anything else. */
+  /** How the file ends: `whole` if it has no fault, `torn` if only the last append group was cut short, and otherwise `damaged`. */
   readonly tail: 'whole' | 'torn' | 'damaged';
   /** Offset of the first fault. */
   readonly at: number;

@@ -186,7 +186,7 @@ class Kiosk {
     return { t: 'accept', slot, ballot: recordBallot, value: entry(slot).value, chosen: this.snapshot?.slot ?? 0 };
   }
 
-  /** Returns a record that stands for the state that a checkpoint must repeat. */
+  /** Returns a unique `follow` record. It represents the state that a checkpoint must carry over into the new segment. */
   private follow(): JournalRecord {
     this.count += 1;
     return { t: 'follow', generation: this.count, recovery: 'r'.repeat(this.random.int(1, 80)) };

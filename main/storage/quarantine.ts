@@ -24,8 +24,8 @@ export async function readRetirement(folder: string): Promise<string | null> {
 }
 
 /**
- * Moves all data except the RETIRED file into a new subfolder for inspection, and returns its path. A crash in between is harmless, because
- * that file stays until there is a new journal.
+ * Moves all data except the RETIRED file into a new subfolder for inspection, and returns its path. A crash partway through is harmless,
+ * because the RETIRED file stays until there is a new journal, so the next start quarantines the rest.
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {

@@ -34,7 +34,7 @@ async function writeJournal(groups: readonly (readonly JournalRecord[])[]): Prom
   return groups.flat();
 }
 
-/** Simulates a power cut before the last group was synced. */
+/** Deletes the high-water mark, to simulate a power cut that came before the last append group was synced and the mark was raised. */
 async function cutPower(): Promise<void> {
   await rm(options.marksFolder, { recursive: true });
 }
@@ -188,8 +188,8 @@ describe('a damaged journal (S13)', () => {
     const bytes = await readFile(journalFile());
     expect(scan(bytes).payloads.length).toBeGreaterThan(300);
     const ends = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
-    // The scanner keeps no state between groups. So each flip is tested from the beginning of its group, and some from the
-    // beginning of the file.
+    // The scanner keeps no state between append groups, so each bit flip is scanned from the start of its group only. A sample of the flips
+    // is also scanned from the start of the file.
     const sizes = [1, ...longGroups().map(({ length }) => length)];
     const starts = sizes.map((_, index) => ends[sizes.slice(0, index).reduce((sum, size) => sum + size, 0) - 1] ?? 0);
     const undetectedBits: number[] = [];
@@ -369,7 +369,7 @@ describe('a data folder', () => {
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
     await writeJournal([[accept(2)]]);
-    // Overwrites the existing files, so that folder and files keep their inodes.
+    // Overwrite the files in place, so that they and the folder keep their inodes.
     for (const name of await readdir(copy)) {
       const file = path.join(copy, name);
       if (!isRestored(name)) await rm(path.join(options.folder, name), { recursive: true });

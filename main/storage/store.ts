@@ -96,14 +96,14 @@ export class Store {
     return persisted;
   }
 
-  /** The first write error, or null. After one, every write is rejected. */
+  /** The first write error, or null. Once a write has failed, all later writes are rejected. */
   get fault(): StorageError | null {
     return this.firstError;
   }
 
   /**
    * Appends records to the journal as one group, and resolves once they are durable. Calls must not overlap.
-   * @throws StorageError. It is never retried, because after a failed fsync the kernel may report the same data as written ("fsyncgate")
+   * @throws StorageError. A failed write is never retried, because the next fsync may falsely report success ("fsyncgate")
    */
   async append(records: readonly JournalRecord[]): Promise<void> {
     if (this.firstError !== null) throw this.firstError;
@@ -265,7 +265,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   }
 }
 
-/** Reports whether the journal knows of a chosen entry. An unreadable journal is assumed to. */
+/** Reports whether the journal records any chosen entry. To be safe, it returns true if the journal can't be read. */
 async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   const reader = new JournalReader(options, []);
   try {
@@ -291,7 +291,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const owner = await readMarker(options);
   if (numbers.length === 0 && (owner !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
-  // After a power cut during a checkpoint, some deleted segments may be back.
+  // Set aside the segments before the last gap in the numbering. A power cut during a checkpoint can bring deleted segments back.
   const staleSegments = numbers.splice(
     0,
     numbers.findLastIndex((number, index) => number !== (numbers[index - 1] ?? 0) + 1),
@@ -362,7 +362,7 @@ async function findArchivedBeyond(records: readonly JournalRecord[], archive: Ar
   return learnRecords;
 }
 
-/** Begins a new incarnation in an empty folder. The marker is durable before the first vote. */
+/** Begins a new incarnation in an empty folder. It writes the marker durably, so that the marker exists before the kiosk first votes. */
 async function beginIncarnation(
   options: StoreOptions,
   lock: Lock,
@@ -443,7 +443,7 @@ function checkNotOutdated({ folder }: StoreOptions, owner: Marker | null, markRe
       'damaged',
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
     );
-  // The marker is written before the second record.
+  // The marker is written before the second journal record, so an original folder can lack it only if its journal has just one record.
   const original = owner === null ? last === 1 : owner.origin === 'original';
   if (!original && !markReading.original)
     throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);

@@ -81,7 +81,7 @@ export class Admissions {
   }
 }
 
-/** Bytes of the key at the start of a row: sale (4) and index (1). */
+/** The size in bytes of the key at the start of a row: the sale's row number (4) and the ticket index (1). */
 const KEY_BYTES = 5;
 const STATE_AT = KEY_BYTES;
 /** The states of a row. PAST marks an admission that was undone, or superseded by a re-entry. */

@@ -1,4 +1,4 @@
-/** What the reference model does not cover (see properties.test.ts): reports, views, dates and secrets. */
+/** Tests for what the reference model (see properties.test.ts) does not cover: reports, views, dates and secrets. */
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
@@ -312,7 +312,7 @@ describe('shifts', () => {
     applyOne(tickets, { ...buy('card', '1 match'), shift: 1, payment: { kind: 'card' } });
     applyOne(tickets, { ...buy('none', '1 match'), shift: 2 });
     cancel('before');
-    // One batch: the report includes commands before the closing and none after it.
+    // Close the shift and cancel a sale in the same batch. The Z report must include only the commands that precede the closing.
     tickets.apply(
       tickets.applied + 1,
       batch(shift({ kind: 'close', shift: 1, counted: 1_000 }), { op: 'cancel', ...base(), target: 'cash' }),

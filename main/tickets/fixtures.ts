@@ -6,7 +6,7 @@ import { LOCALITY } from '../../shared/testing/locality';
 import type { Bootstrap, Value } from '../log/values';
 import type { Tickets } from './tickets';
 
-/** The hash of a PIN, for tests that never check one. */
+/** A dummy PIN hash, for tests that never verify a PIN. */
 export const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
 
 /** Builds an event with two categories, adult (12.00) and child (5.00). */

@@ -11,7 +11,7 @@ export function chainHash(previousHash: string, slot: Slot, value: Value, result
   return hashText(`${previousHash} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
 }
 
-/** Results are hashed without their message, so that versions with other texts have the same hash. */
+/** Strips the message from a result before hashing, so that app versions with different wording compute the same hash. */
 export function withoutMessage(result: CommandResult | undefined): unknown {
   if (result === undefined || result.ok) return result;
   const { said: _, ...rest } = result;
@@ -30,7 +30,7 @@ interface Link {
 export class HashChain {
   private pending: Link[] = [];
 
-  /** @param newest the hash of the last slot applied before */
+  /** @param newest the state hash of the last applied slot, from which the chain continues */
   constructor(private newest: string) {}
 
   add(slot: Slot, value: Value, results: readonly CommandResult[]): void {

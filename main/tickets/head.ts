@@ -3,11 +3,11 @@ import { InvariantError, invariant } from '../../shared/invariant';
 import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeadSchema } from '../log/snapshot';
 import type { SnapshotPartKind } from '../log/values';
 
-/** The version of the commands in a log that has no version entry. */
+/** The command version that applies to a log until an entry sets a higher one. */
 export const FIRST_VERSION = 1;
 const SNAPSHOT_VERSION = 1;
 
-/** The state apart from the tables. Its locality is null only before slot 1, of which there is no snapshot. */
+/** The part of the state that is not stored in tables. `locality` is null only in the empty state before slot 1, which is never saved. */
 export type SnapshotHead = Omit<ReturnType<typeof snapshotHeadSchema.parse>, 'format' | 'locality' | 'membership'> & {
   readonly locality: Locality | null;
   readonly membership: readonly MembershipEntry[];

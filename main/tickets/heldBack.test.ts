@@ -9,7 +9,7 @@ function recovery(heldBack?: { event: string; upTo: number }[]) {
   return { kind: 'recovery' as const, generation: 2, members: [SELF], at: 0, ...(heldBack === undefined ? {} : { heldBack }) };
 }
 
-/** Ten tickets sold in two sales of five. The first sale was voided. */
+/** Returns a state with two sales of five tickets each, the first of which was cancelled. */
 function makeSales(): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(event('a', 20), event('b', 20)));

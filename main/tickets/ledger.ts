@@ -22,9 +22,9 @@ type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 
 /**
- * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. It stands in for the log until they are
- * reported, and decides by the log's rules, from the applied state plus the unreported records. It is not part of the replicated state.
- * The caller must make each record durable before it reveals the outcome to anybody.
+ * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. Until these are reported, the ledger stands
+ * in for the log, applying the same rules to the applied state plus the unreported records. It is not part of the replicated state. The
+ * caller must make each record durable before revealing the outcome to anybody.
  */
 export class Ledger {
   length = 0;
@@ -33,7 +33,7 @@ export class Ledger {
   /** The offline sales by sale id, and their ids by request. */
   private readonly sales = new Map<string, SaleRecord>();
   private readonly byRequest = new Map<RequestId, string>();
-  /** The other commands, by the id of the client's request. */
+  /** The offline commands other than sales, by the id of the client's request. */
   private readonly commands = new Map<RequestId, CommandRecord>();
   /** For each clerk, the last command that opened a shift. */
   private readonly openings = new Map<string, ShiftCommand>();
@@ -42,7 +42,7 @@ export class Ledger {
   private readonly closedReserves = new Set<string>();
   /** The ledger may have lost records of the reserves and sales before this slot. */
   private completeFrom = 0;
-  /** The sale ids, and the commands grouped by subject, that were not yet in the log at the last check. Both are oldest first. */
+  /** The sales (by id) and commands (grouped by `subjectOf`) that were not yet in the log when last checked, oldest first. */
   private readonly salesToReport = new Set<string>();
   private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
@@ -72,7 +72,7 @@ export class Ledger {
     return parseSaleSlot(id) >= this.completeFrom;
   }
 
-  /** True from a `lost` record until the next `resumed`. */
+  /** Whether the ledger has lost records and has not been resumed yet. It is true from a `lost` record until the next `resumed` record. */
   get mustResume(): boolean {
     return this.completeFrom === Number.POSITIVE_INFINITY;
   }
@@ -92,7 +92,7 @@ export class Ledger {
     return [...this.salesToReport].flatMap((name) => this.unreportedSale(name) ?? []);
   }
 
-  /** Returns a sale as it is to be reported, or null if the log has it or this ledger does not. */
+  /** Returns an offline sale in the form in which it is reported. Returns null if it is already in the log, or is not in this ledger. */
   unreportedSale(name: string): ReserveSale | null {
     if (!this.salesToReport.has(name)) return null;
     const { sale, opening } = this.sales.get(name)!;
@@ -117,12 +117,12 @@ export class Ledger {
     this.commandsToReport.delete(subjectOf({ op: 'print', sale: name }));
   }
 
-  /** The commands that the log does not have. Those with the same subject are in order. */
+  /** Returns the offline commands that are not yet in the log. Commands with the same subject are listed oldest first. */
   unreportedCommands(): readonly OfflineCommand[] {
     return [...this.commandsToReport.keys()].flatMap((subject) => this.unreportedFor(subject));
   }
 
-  /** Returns up to `limit` commands that may be reported now, in any order: the oldest of each subject, if the log has its sale. */
+  /** Returns up to `limit` commands that can be reported now, in any order: the oldest for each subject, unless its sale is unreported. */
   nextReports(limit: number): readonly OfflineCommand[] {
     const next: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
@@ -145,7 +145,7 @@ export class Ledger {
     return opening === undefined || this.isReported(opening) ? null : opening;
   }
 
-  /** Whether the log lacks a sale or a shift, so that it does not know how much cash is in a drawer. */
+  /** Whether an offline sale or shift is still unreported, in which case the log does not know how much cash is in the drawers. */
   get hasUnreportedCash(): boolean {
     return this.hasUnreportedOpening || this.unreported().length > 0;
   }
@@ -171,7 +171,7 @@ export class Ledger {
     return this.sales.get(this.byRequest.get(id) ?? '')?.sale;
   }
 
-  /** Returns the ids of the sales that a damaged ledger lacks, as far as later sales from the same reserve show. */
+  /** Returns the ids of the sales that are missing from a damaged ledger, inferred from gaps in each reserve's sequence of sale ids. */
   missingSales(): readonly string[] {
     const missing = new Set<string>();
     for (const id of this.sales.keys()) {
@@ -231,7 +231,7 @@ export class Ledger {
   /**
    * Returns the record of a command with its result, or a refusal. It changes nothing.
    * @param at the time in ms since 1970
-   * @param inFlight other commands of this kiosk that may have taken effect in the log. Their claims and admissions count
+   * @param inFlight other commands of this kiosk that may have taken effect in the log. Their print claims and admissions count as applied
    */
   plan(request: OfflineCommand, at: number, inFlight: readonly Command[]): CommandRecord | Refused {
     const requestId = `offline:${request.kiosk}:${at.toString(36)}:${this.length}`;
@@ -322,7 +322,7 @@ export class Ledger {
     return commands;
   }
 
-  /** Reports whether the log has a command. Prints of a sale without an owner were reported as part of that sale; see `standalone`. */
+  /** Reports whether the log has a command. Prints of an ownerless sale count as reported along with that sale; see `standalone`. */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
@@ -334,7 +334,7 @@ export class Ledger {
     const { requests, shifts, applied } = this.state();
     const result = requests.findResult(opening, applied)?.result;
     if (result === undefined) return null;
-    // A refusal means that an earlier request had opened the clerk's shift after all.
+    // If the log refused the opening, an earlier request had already opened a shift for this clerk, so use that shift.
     return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);
   }
 
@@ -396,7 +396,7 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
   const results = commands.map((command) => {
     if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
     invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${saleId(sale)}`);
-    // Only the owner of a sale records claims. It omits its incarnation if it may have lost some, and then gets copies.
+    // Only a sale's owner prints offline. If it may have lost claims, its command has no incarnation, so it gets copies, not originals.
     return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
   });
   return { marks, result: results.at(-1) };

@@ -6,10 +6,13 @@ import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
-/** The number of reserve-sized shares that stay in the pool. Reserves therefore shrink as the event sells out. */
+/** Remaining tickets are divided into one share per kiosk plus this many for the pool, so reserves shrink as the event sells out. */
 const POOL_SHARES = 7;
 
-/** A recall ends this long after the last attempt of its buyer, who tries every second. Before version 3 it lasted a minute. */
+/**
+ * A recall ends this long after the last attempt of the buy that caused it, which is retried every second. Before version 3, a recall
+ * lasted a minute.
+ */
 export const RECALL_MS = 10_000;
 const LEGACY_RECALL_MS = 60_000;
 
@@ -19,7 +22,7 @@ export type Range = readonly [first: number, count: number];
 export type PoolSpec = PoolState['spec'];
 type Category = PoolSpec['categories'][number];
 
-/** New times of an event. Null removes one. */
+/** Changes to an event's times. A null value removes that time. */
 type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
 
 /**
@@ -27,7 +30,7 @@ type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | n
  * if the old majority is still running, it and the recovered kiosk sell from opposite ends.
  */
 export class Pool {
-  /** Free numbers as ascending ranges with gaps between them. */
+  /** The free ticket numbers, as ascending, non-adjacent ranges. */
   private free: Range[];
   private freeCount: number;
   /** Numbers that no longer exist, because the capacity was lowered after a higher number had been taken. They are ascending. */
@@ -70,7 +73,7 @@ export class Pool {
     return Math.max(0, this.freeCount - this.holds.tickets);
   }
 
-  /** Returns how many tickets the customer of this hold can buy. After a recovery, this may be fewer than the hold has. */
+  /** Returns how many tickets the customer with this hold can buy. After a recovery, this may be fewer than were held. */
   availableWith({ n }: Hold): number {
     return Math.min(this.freeCount, this.available + n);
   }
@@ -95,7 +98,7 @@ export class Pool {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
   }
 
-  /** Suspends lending for `ms`, or until more tickets are left, so that recalled numbers reach the waiting buyer. */
+  /** Suspends lending for `ms`, or until `remaining` increases, so that the recalled numbers go to the waiting buyer. */
   recall(now: number, ms: number | undefined): void {
     this.recalled = { left: this.remaining, at: now, ms };
   }
@@ -332,8 +335,8 @@ export class Pool {
 
   /**
    * Adapts the pool to a recovery, after which other kiosks may have sold tickets that this log lacks. Reverses the selling order.
-   * @param soldTo the last number that others may have sold, in selling order. All free numbers up to it are held back
-   * @param reserves how many reserves this log may lack. That many more are held back
+   * @param soldTo the last number that others may have sold, in selling order. All free numbers up to that one are held back
+   * @param reserves how many reserves may be missing from this log. For each, another `keep` numbers are held back
    * @returns a function that reports whether others may have sold a number
    */
   recover(soldTo: number | undefined, reserves: number): (number: number) => boolean {
@@ -516,8 +519,8 @@ export class Inventory {
   }
 
   /**
-   * Computes what a recovery holds back from the highest ticket numbers that the operator has seen. Even if none was seen (0), numbers are
-   * held back for an event with reserves, because the lost part of the log may have lent more.
+   * Computes which numbers a recovery holds back, given the highest ticket numbers that the operator has seen. For an event with reserves,
+   * numbers are held back even if the operator saw none (0), because the lost part of the log may have lent more.
    */
   heldBack(seen: HeldBack): HeldBack {
     return seen.flatMap(({ event, upTo }) => {

@@ -14,7 +14,7 @@ const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
 const SLOTS = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
-/** The random logs must reach each of these outcomes, so that the comparison with the model covers them. Refusals are named by message. */
+/** The outcomes that the random logs must reach, so that the comparison with the model covers them. Refusals go by message code. */
 const OUTCOMES = {
   buy: `ok sold_out not_enough category_sold_out category_not_enough closed sales_ended event_cancelled unknown_event unknown_category
     unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused`,
@@ -32,7 +32,7 @@ const OUTCOMES = {
   change: 'ok change_pending no_member withdrawn',
 };
 
-/** Draws a command. It mostly refers to sales, holds and shifts that exist, and its amounts are often just at a limit. */
+/** Generates a random command. It usually refers to existing sales, holds and shifts, and often uses boundary values as amounts. */
 function drawCommand(random: Random, tickets: Tickets, earlier: readonly Command[], now: number): Command {
   const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
   const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
@@ -134,7 +134,7 @@ function throughJson(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
 
-/** Draws a log and applies it. Half of the sites use Swiss francs, in which cash is rounded. */
+/** Generates a random log and applies it. About half of the sites use Swiss francs, for which cash amounts are rounded. */
 function drawLog(seed: number) {
   const random = new Random(seed);
   const tickets = new Tickets();

@@ -10,7 +10,7 @@ export type Refused = Extract<CommandResult, { ok: false }>;
 /** The maximum number of names listed in a message before it says how many more there are. */
 const NAMES_MAX = 12;
 
-/** The names to list, and how many were left out. */
+/** Returns the names to list in a message, and how many were left out. */
 function truncateNames(names: readonly string[]): [names: readonly string[], more: number] {
   return [names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)];
 }

@@ -5,7 +5,7 @@ const SHARD_BITS = 8;
 const SHARD_COUNT = 1 << SHARD_BITS;
 const CAPACITY_MIN = 16;
 const MAX_LOAD_FACTOR = 0.7;
-/** FNV-1a, 32 bits. */
+/** The offset basis and the prime of the 32-bit FNV-1a hash. */
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
@@ -47,7 +47,7 @@ export class RequestIndex {
 class Table {
   /** The row number plus 1 for each bucket; 0 marks an empty bucket. */
   private rows = new Uint32Array(CAPACITY_MIN);
-  /** Hash of each row's id, so that growing does not read the rows. */
+  /** The hash of the id in each bucket, stored so that the table can grow without reading the rows. */
   private hashes = new Uint32Array(CAPACITY_MIN);
   private count = 0;
 

@@ -5,7 +5,7 @@ import { sortByDate } from '../../shared/domain/eventTimes';
 import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
 import type { Inventory, Pool } from './pool';
 
-/** A kiosk whose removal has begun gets no reserve for this long. */
+/** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
 /** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
 const IDS_PER_RESERVE = MAX_RESERVE + 1;
@@ -29,7 +29,7 @@ export function parseSaleSlot(id: string): number {
   return Number.parseInt(id, 10);
 }
 
-/** Returns the sale without an owner and with all tickets claimed, so that every print through the log is a copy. */
+/** Returns the sale with no owner and with all tickets marked as claimed, so that any later print is a copy and not an original. */
 export function asPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
   return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
@@ -72,7 +72,7 @@ export class Reserves {
     return this.all.find((reserve) => reserve.id === id);
   }
 
-  /** Returns the reserves of an incarnation, oldest first. It holds two while it replaces one by the next. */
+  /** Returns the reserves that an incarnation holds, oldest first. There are two while an old reserve is being replaced by a new one. */
   heldBy(incarnation: string): readonly Reserve[] {
     return this.all.filter((reserve) => reserve.incarnation === incarnation);
   }
@@ -86,7 +86,10 @@ export class Reserves {
     return this.borrower(kiosk)?.newest ?? null;
   }
 
-  /** Whether a `lend` is current: it names the kiosk's newest reserve. Before version 3, the incarnation also had to hold none. */
+  /**
+   * Whether a `lend` is current, meaning that `after` names the kiosk's newest reserve. A `lend` from before version 3 also requires that
+   * the incarnation holds no reserve.
+   */
   isNext({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
     return after === this.findNewest(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
   }
@@ -182,7 +185,7 @@ export class Reserves {
     return freed.filter(({ tickets }) => tickets.length > 0);
   }
 
-  /** Marks lent numbers that may have been returned and sold in log entries which a recovery has lost. They are never freed. */
+  /** Marks the lent numbers that may have been returned and sold in log entries lost in a recovery. Such numbers are never freed. */
   markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))
       if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));

@@ -3,7 +3,7 @@ import { RowReader, Rows, RowWriter } from './rows';
 
 /** A refund or cancellation of some tickets of a sale: who made it, when and why. */
 export interface Reversal {
-  /** Row of the sale. */
+  /** The sale's row number in the sales table. */
   readonly sale: number;
   /** The tickets, by their indexes in the sale. */
   readonly ticketIndexes: readonly number[];
@@ -21,7 +21,7 @@ export interface Reversal {
   readonly reason: string | null;
 }
 
-/** The values of the byte that follows the sale's row number. */
+/** The values of a row's status byte, which follows the sale's row number. */
 const CANCELLED = 0;
 const VOID = 1;
 const CANCELLED_AFTER_CLOSE = 2;

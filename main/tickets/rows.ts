@@ -26,9 +26,9 @@ export interface Row {
 }
 
 /**
- * A table of binary rows, numbered from 0. Rows are only added at the end, in chunks of SNAPSHOT_PART_BYTES. A million sales need a sixth
- * of the memory that objects would. Full chunks are written to disk and sent to other kiosks as they are, and snapshots share the
- * unchanged ones.
+ * A table of binary rows, numbered from 0. Rows are appended to chunks of SNAPSHOT_PART_BYTES. Stored this way, a million sales need a
+ * sixth of the memory that objects would. Full chunks are written to disk and sent to other kiosks as they are, and unchanged chunks are
+ * shared with snapshots.
  */
 export class Rows {
   private chunks: Chunk[] = [];
@@ -69,7 +69,7 @@ export class Rows {
   set(row: number, offset: number, value: number): void {
     const chunk = this.findChunk(row);
     if (chunk.shared) {
-      // A snapshot from the disk consists of Buffers, whose `slice` would not copy.
+      // Copy with the constructor, because a snapshot read from disk consists of Buffers, whose `slice` does not copy.
       chunk.bytes = new Uint8Array(chunk.bytes);
       chunk.view = toDataView(chunk.bytes);
       chunk.shared = false;

@@ -7,7 +7,7 @@ import type { Row, Rows } from './rows';
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
 export type Status = SaleStatus | 'never';
 export const STATUSES: readonly Status[] = ['live', 'cancelled', 'void', 'never'];
-/** Low bits of the status byte that hold the status. The others count the print claims of the receipt. */
+/** How many low bits of the status byte hold the status. The remaining bits count the receipt's print claims. */
 const STATUS_BITS = 2;
 export const RECEIPTS_MAX = 63;
 
@@ -30,7 +30,7 @@ export function unpackReceipts(byte: number): number {
  */
 export const ROW = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
 
-/** Conditions for a sale. All that are given must hold. */
+/** Search criteria for sales. A sale matches if it meets all criteria that are given. */
 export interface SaleCriteria {
   readonly status?: SaleStatus | undefined;
   readonly kiosk?: KioskId | undefined;
@@ -42,15 +42,15 @@ export interface SaleCriteria {
   readonly to?: number | undefined;
   /** Index of the event among all events of the site. */
   readonly event?: number | undefined;
-  /** Number of a ticket, of that event if one is given. */
+  /** A ticket number that the sale must include. If `event` is given, the ticket must be for that event. */
   readonly ticket?: number | undefined;
 }
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
-/** Bytes of a line without its ranges: event (2), category (2), price (4), number of ranges (2). */
+/** The size in bytes of a sale line, excluding its ranges: event (2), category (2), price (4), number of ranges (2). */
 const LINE_BYTES = 10;
-/** Bytes of a range: first number (4), count (2). */
+/** The size in bytes of a range of ticket numbers: first number (4), count (2). */
 const RANGE_BYTES = 6;
 
 /** Matches sales against the raw bytes of their rows, without allocating. Scanning 100,000 sales takes about 10 ms. */
@@ -117,7 +117,7 @@ export interface SaleFacts {
   readonly at: number;
   readonly payment: PaymentKind;
   readonly lines: readonly {
-    /** Index of the event, and of its category. */
+    /** The index of the event among all events, and the index of the category within that event. */
     readonly event: number;
     readonly category: number;
     readonly tickets: number;

@@ -33,7 +33,7 @@ const RETURNED = 64;
 const CONFIRMED = 128;
 /** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
 const OFFLINE_FLAG = 0x8000;
-/** Another flag in that field. It marks a sale that its kiosk owns. */
+/** A flag in a row's index field. It marks a sale that is owned by the kiosk that made it; see `NewSale.own`. */
 const OWNED_FLAG = 0x4000;
 const FLAGS = OFFLINE_FLAG | OWNED_FLAG;
 
@@ -43,7 +43,7 @@ export type PrintTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 
 /** One line of a sale: tickets of one category. */
 export interface SaleItem {
   readonly pool: Pool;
-  /** Index among all categories that the event ever had. */
+  /** The index of the category in its event's list of categories, including retired ones. */
   readonly categoryIndex: number;
   /** Price of one ticket at the time of the sale, in cents. */
   readonly price: number;
@@ -55,9 +55,9 @@ export interface SaleItem {
 export interface NewSale {
   readonly requestId: RequestId;
   readonly slot: Slot;
-  /** Index of its command in the batch, from 1. */
+  /** The position of the sale's command in its batch, starting at 1. */
   readonly index: number;
-  /** The id of a sale from a reserve. Its slot and index are those of the command that reported it. */
+  /** The sale id, set only for an offline sale. For such a sale, `slot` and `index` refer to the command that reported it. */
   readonly name?: string | undefined;
   /** True if only the kiosk that made the sale may print its originals or cancel it; see `State.findOwner`. */
   readonly own?: boolean | undefined;
@@ -68,7 +68,7 @@ export interface NewSale {
   readonly payment: Paid;
   /** The shift whose cash drawer got the money; null for none. */
   readonly shift: number | null;
-  /** The secret in its tickets' codes; 0 for none. */
+  /** The secret that is embedded in the codes of the sale's tickets; 0 if there is none. */
   readonly secret: number;
   /** Tickets left for the first item's event after this sale. */
   readonly remaining: number;
@@ -78,9 +78,9 @@ export interface NewSale {
 export interface Sale extends NewSale {
   readonly row: number;
   readonly status: Status;
-  /** Number of print claims of its receipt. */
+  /** How many times the sale's receipt has been claimed for printing. */
   readonly receipts: number;
-  /** Number of print claims of each ticket, in the order of the items. */
+  /** How many times each ticket has been claimed for printing, in the order of the items. */
   readonly claims: readonly number[];
   /** Whether each ticket is known to be printed, in the same order. */
   readonly confirmed: readonly boolean[];
@@ -255,7 +255,7 @@ export class Sales {
     return readSaleFacts(this.rows, row);
   }
 
-  /** Returns the kiosk that made the sale in this row; null if each of its tickets was printed or given back. */
+  /** Returns the kiosk that made the sale in this row, or null if all of the sale's tickets have been printed, refunded or cancelled. */
   kioskIfUnprinted(row: number): KioskId | null {
     const reader = new RowReader(this.rows.read(row));
     const kiosk = reader.skip(ROW.kiosk).u8();
@@ -376,7 +376,7 @@ export function validTicketIndexes({ returned }: Sale): number[] {
   return returned.flatMap((isReturned, ticketIndex) => (isReturned ? [] : [ticketIndex]));
 }
 
-/** Whether a valid ticket of the sale is not known to be printed. Tickets for a cancelled event don't count. */
+/** Whether the sale has a valid ticket that is not confirmed as printed. Tickets for a cancelled event don't count. */
 export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
   const cancelled = items.flatMap(({ pool, tickets }) => tickets.map(() => pool.cancelled));
   return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);

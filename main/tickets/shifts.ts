@@ -25,22 +25,22 @@ export interface Transaction {
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
- * The shifts with their cash drawers. A clerk has at most one open shift per kiosk. Its sums are counted as sales are applied. A closed
- * shift never changes: later sales are refused, and later cancellations are listed separately. The Z number of a closed shift is its row
- * number, so there are no gaps.
+ * The shifts with their cash drawers. A clerk has at most one open shift per kiosk, whose totals are updated as sales are applied. A closed
+ * shift never changes: later sales are refused, and later cancellations are listed separately. The number of a closed shift's Z report
+ * (closing report) is derived from its row, so these numbers have no gaps.
  */
 export class Shifts {
   private readonly open: Map<number, OpenShift>;
   private readonly writer = new RowWriter();
   private readonly closedRows = new Map<number, number>();
-  /** For each closed shift, the sales in its report that were cancelled since. */
+  /** For each closed shift, the totals of its sales that were cancelled after it closed. */
   private readonly cancelledSince = new Map<number, SumsByKind>();
 
   constructor(
     open: readonly OpenShift[] = [],
     private lastShift = 0,
     private readonly closed = new Rows(),
-    /** For each closed shift, its sales from a reserve that were reported since. */
+    /** For each closed shift, the totals of its offline sales that were reported after it closed. */
     readonly reportedSince = new Map<number, SumsByKind>(),
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));

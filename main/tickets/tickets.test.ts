@@ -53,7 +53,7 @@ it('knows which commands are too new for the version in the log', () => {
     expect(tickets.isTooNew(buy('a', '1 match'))).toBe(false);
     const newer = { ...buy('b', '1 match'), expects: 0 };
     expect(tickets.isTooNew(newer)).toBe(true);
-    // The command is not refused for good, because this kiosk may just be behind.
+    // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
     expect(tickets.knownResult(newer)).toBeNull();
     tickets.apply(2, { kind: 'version', version: 2 });
     expect(tickets.isTooNew(newer)).toBe(false);
@@ -227,7 +227,7 @@ describe('exactly once', () => {
     expect(tickets.knownResult(buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1' });
     expect(applyOne(tickets, buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1', duplicate: true });
     expect(tickets.knownResult(change('done', 'add', 1))).toMatchObject({ ok: true, slot: 2 });
-    // The late repeat was remembered as a new refusal.
+    // The late retry with other items was stored as a new refusal, so the original request now counts as a reuse of its id.
     expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'id_reused' });
   });
 });
@@ -366,7 +366,7 @@ describe('the hash chain', () => {
     tickets.apply(1, bootstrap(pool));
     run(tickets, buy('a', '2 match'), buy('b', '2 match'));
     tickets.apply(3, NO_OP);
-    // Written by hand: sorted keys, no ballots, no messages.
+    // The expected hash input is written out by hand. It has sorted keys, and contains no ballots or message texts.
     const bootstrapJson =
       '{"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"founding",' +
       '"locality":{"currency":"USD","place":"Harder Stadium","timeZone":"America/Los_Angeles"},' +

@@ -67,7 +67,7 @@ function offlineRequest(command: Command): Command | null {
   return { ...rest, requestId };
 }
 
-/** Returns a text that is equal for two commands if they ask for the same thing, whoever issued them, where and when. */
+/** Returns a string that is the same for two commands that ask for the same thing, regardless of who issued them, where or when. */
 export function commandFingerprint(command: Command): string {
   return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
 }
@@ -178,7 +178,7 @@ export class Tickets implements State {
     return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
   }
 
-  /** Returns how many reserves the members may hold at once. Since version 3, each borrows the next before it returns the last. */
+  /** Returns how many reserves the members may hold at once. Since version 3, each borrows a new one before returning its old one. */
   maxReserves({ members }: MembershipEntry): number {
     return members.length * (this.version >= OFFLINE_VERSION ? 2 : 1);
   }
@@ -195,12 +195,15 @@ export class Tickets implements State {
     return this.slot;
   }
 
-  /** The log's time, in ms since 1970: that of the last batch. */
+  /** The log's time, in ms since 1970. It is the latest timestamp of any applied batch or recovery. */
   get now(): number {
     return this.time;
   }
 
-  /** The next time at which sales, a hold or a recall expire, in ms since 1970, or null. The leader then proposes an empty batch. */
+  /**
+   * When sales, a hold or a recall will next end, in ms since 1970, or null. The leader proposes an empty batch then, to advance the log's
+   * time.
+   */
   get deadline(): number | null {
     const next = Math.min(this.inventory.deadline, this.reserves.findDeadline(this.time));
     return Number.isFinite(next) ? next : null;
@@ -260,7 +263,7 @@ export class Tickets implements State {
     return saleView(sale, this.reversals.findBySale(sale.row), (ticketIndex) => isUsed(this, sale, ticketIndex));
   }
 
-  /** Index of an event among all events, as sales store it; undefined for none. */
+  /** Returns the index of an event among all events, which is how sales refer to it; undefined if the event is unknown. */
   eventIndex(id: string): number | undefined {
     const index = this.inventory.pools.findIndex(({ spec }) => spec.id === id);
     return index === -1 ? undefined : index;
@@ -357,7 +360,7 @@ export class Tickets implements State {
 
   /** Applies a command at most once. A repeat gets the original result, and a request that is too old to deduplicate is refused. */
   private applyOnce(slot: Slot, index: number, command: Command): CommandResult {
-    // These two are idempotent, and they must not expire, because a kiosk may be offline for days.
+    // `lend` and `settle` skip deduplication and expiry: they are idempotent, and their kiosk may have been offline for days.
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const storedResult = this.requests.lookup(command, slot);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
@@ -386,7 +389,7 @@ export class Tickets implements State {
     return findHandler(command).apply(this, { ...command, at: this.time }, slot, index);
   }
 
-  /** The log's time never goes back, whatever the leaders' clocks say. */
+  /** Advances the log's time and ends whatever is due. The time never goes back, even if a leader's clock is behind. */
   private advance(now: number): void {
     this.time = Math.max(this.time, now);
     this.inventory.advance(this.time);

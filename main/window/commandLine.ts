@@ -1,6 +1,6 @@
 const TOOL_SWITCH = '--tool';
 
-/** Returns the arguments for one of the operator's programs, or null to run a kiosk. */
+/** Returns the arguments after `--tool`, which runs one of the operator's command-line tools. Returns null if a kiosk is to run. */
 export function toolArguments(argv: readonly string[]): readonly string[] | null {
   const index = argv.indexOf(TOOL_SWITCH);
   return index === -1 ? null : argv.slice(index + 1);

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import type * as Electron from 'electron';
 import { TimeoutError, withTimeout } from '../timeout';
 
-// An `import` would load all of Electron's modules, which takes 20 ms of the start. This way each is loaded when first used.
+// Use `require`, which loads each of Electron's modules on first use. An `import` would load them all and add 20 ms to startup.
 const electron = createRequire(import.meta.url)('electron') as typeof Electron;
 
 export const { app, BrowserWindow, dialog, ipcMain, Menu, nativeTheme, powerMonitor, powerSaveBlocker, protocol, session } = electron;
@@ -13,8 +13,8 @@ export type BrowserWindow = Electron.BrowserWindow;
 const OPEN_TIMEOUT_MS = 5_000;
 
 /**
- * Opens a file in the desktop's program for it. Resolves with the error; '' for none. A timeout is no error: failures are reported at once,
- * but some desktops report success only when the viewer is closed.
+ * Opens a file in its default application. Resolves with an error message, or '' on success. A timeout counts as success, because failures
+ * are reported at once, whereas some desktops report success only when the viewer is closed.
  */
 export function openPath(file: string): Promise<string> {
   return withTimeout(electron.shell.openPath(file), OPEN_TIMEOUT_MS, 'the viewer').catch((error: Error) =>

@@ -20,7 +20,7 @@ failStop();
 /** Chromium's switches that turn off all or part of the page's sandbox. ELECTRON_DISABLE_SANDBOX sets the first one. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
-/** Returns the arguments after the app's own path. Only an unpacked app has its path on the command line. */
+/** Returns the app's own arguments. An unpackaged app also has its path on the command line, which is skipped. */
 function appArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
   const appPathIndex = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());

@@ -55,8 +55,9 @@ export async function openWindowFor({ args, installation }: KioskSetup): Promise
 }
 
 /**
- * Starts the kiosk in the worker thread and connects it with its window. If an installed kiosk can't start, it shows why and keeps trying,
- * because nobody may be there to start it again. So does any kiosk whose disk fails. Other errors end the process.
+ * Starts the kiosk in the worker thread and connects it to its window. If an installed kiosk can't start, the window shows why and the
+ * start is retried, because nobody may be there to restart it. The same goes for any kiosk with a disk error. Otherwise a failed start ends
+ * the process.
  */
 export async function startKioskInWorker(
   worker: Worker,
@@ -77,7 +78,7 @@ export async function startKioskInWorker(
     ...createDesktop(kioskWindow),
     log,
     onFolder(folder) {
-      // Another attempt must not quarantine the data again.
+      // `--rejoin` moves the old data into quarantine. If this start fails, the next attempt must not do that again.
       rejoin = false;
       attachLogFile(new LogFile(folder));
     },
@@ -97,7 +98,7 @@ export async function startKioskInWorker(
       kioskWindow.mayClose = true;
       limitShutdown(status);
       flushLog();
-      // After a broken invariant, end at once. `app.exit` would let Chromium clean up first.
+      // After an invariant violation, exit immediately. `app.exit` would let Chromium clean up first.
       if (status === FATAL_STATUS) process.exit(status);
       app.exit(status);
     },
@@ -119,7 +120,7 @@ export async function startKioskInWorker(
     startResult = await start();
   }
 
-  // If the start script is killed, stdout breaks. That must not end the kiosk.
+  // In the demo, stdout is a pipe to `npm start`. If that script is killed, the broken pipe must not crash the kiosk.
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
   kioskWindow.stop = stop;
   app.on('before-quit', (event) => {
@@ -139,7 +140,7 @@ function windowMode(installation: Installation | null): WindowMode {
   return process.argv.includes('--demo') ? 'demo' : 'plain';
 }
 
-/** Calls `onSleep` on both suspend and resume, because the other kiosks may have sold tickets in between. */
+/** Calls `onSleep` on both suspend and resume, because the other kiosks may sell tickets while this machine is asleep. */
 export function watchSleep(onSleep: () => void): void {
   powerMonitor.on('suspend', onSleep);
   powerMonitor.on('resume', onSleep);

@@ -1,7 +1,7 @@
 import type { BrowserWindow, Input } from 'electron';
 import { powerSaveBlocker } from './electron';
 
-/** Keys that a locked kiosk accepts with Control or Command: they edit text. */
+/** The text-editing keys, which are the only ones that kiosk mode allows in combination with Control or Command. */
 const EDITING_KEYS = new Set(['a', 'c', 'v', 'x', 'z', 'backspace', 'delete', 'arrowleft', 'arrowright', 'home', 'end']);
 
 /** Whether a key would leave the kiosk's page or change how it is shown. */
@@ -15,8 +15,8 @@ export function isLockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'co
 }
 
 /**
- * Locks a window to the counter: full screen, no menu, no keys that leave the page, and no closing. To get out, stop the kiosk, which
- * needs a manager's PIN.
+ * Puts a window into kiosk mode: full screen, no menu, no keys that leave the page, and no closing. The only way out is to stop the kiosk,
+ * which needs a manager's PIN.
  */
 export function lockToCounter(window: BrowserWindow, mayClose: () => boolean): void {
   window.setKiosk(true);

@@ -22,7 +22,7 @@ export function zoomFor({ width, height }: Size): number {
 
 /**
  * Returns the bounds of one of several windows that share a screen side by side.
- * @param column from 1; beyond `columns` it starts over at the left, a little lower
+ * @param column the window's position, starting at 1. Positions beyond `columns` wrap around to the left and sit a little lower.
  */
 export function columnBounds(screen: Rectangle, column: number, columns: number): Rectangle {
   const width = Math.floor(screen.width / columns);

@@ -7,24 +7,30 @@ const MISSED_PINGS_MAX = 6;
 const MISSED_PINGS_MAX_LOADING = 20;
 /** The minimum interval between reloads, so that a crash loop can't starve the kiosk of CPU time. */
 const RELOAD_INTERVAL_MS = 5_000;
-/** If Chromium fails this often in a row to start a process for the page, its zygote has probably died. It never starts a new one. */
+/**
+ * The limit on consecutive failures to launch the page's process. Reaching it suggests that Chromium's zygote, the process that forks all
+ * renderers, has died. Chromium never restarts the zygote.
+ */
 const FAILED_LAUNCHES_MAX = 6;
 const ERR_ABORTED = -3;
-/** Chromium exits if its GPU process dies several times in a row, but tolerates one crash per interval of this length. */
+/** The minimum time between kills of the GPU process. Chromium exits if that process dies several times in quicker succession. */
 const GPU_KILL_INTERVAL_MS = 600_000;
 const NETWORK_SERVICE = 'network.mojom.NetworkService';
-/** A frame keeps Chromium's compositors busy for much longer than a ping, so one is requested only after this many pings. */
+/** An animation frame is requested only once per this many pings, because drawing one costs Chromium far more than a ping does. */
 const PINGS_PER_FRAME = 3;
 /** The GPU process counts as hung after this many pings without the requested frame. */
 const MISSED_FRAMES_MAX = 5;
-/** Requests a frame if one is due, and returns whether an earlier request is still waiting. A page without a body has nothing to draw. */
+/**
+ * The script that each ping runs in the page. It requests an animation frame if one is due, and returns whether an earlier request is still
+ * waiting. A page without a body is skipped, because it has nothing to draw.
+ */
 const PING_SCRIPT = `window.pingsSinceFrame = document.body === null ? 0 : (window.pingsSinceFrame ?? 0) + 1;
 if (window.pingsSinceFrame === ${PINGS_PER_FRAME}) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
 window.pingsSinceFrame > ${PINGS_PER_FRAME}`;
 
 /**
- * Loads `url` in a visible window. Until the window is closed, reloads it whenever the page crashes, hangs, fails to load or leaves. If
- * Chromium can't start pages any more, it throws an uncaught error, which ends the process, because only a restart helps.
+ * Loads `url` in a window, and reloads it whenever the page crashes, hangs, fails to load or navigates away, until the window is closed. If
+ * Chromium can no longer start pages, only a restart helps, so this throws an uncaught error to end the process.
  */
 export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: string) => void): void {
   const contents = window.webContents;
@@ -35,7 +41,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   const onFrameReport = watchFrames(window, log);
   const load = () => {
     missedPings = 0;
-    // A failure also arrives as one of the events below.
+    // The rejection can be ignored, because a failed load also fires one of the events handled below.
     if (!window.isDestroyed()) window.loadURL(url).catch(() => undefined);
   };
   const reload = (reason: string) => {
@@ -49,7 +55,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
     }, delayMs);
   };
   contents.on('render-process-gone', (_event, { reason }) => {
-    // A page that was started and has crashed shows that Chromium can still start pages.
+    // Any other kind of crash resets the count, because it shows that Chromium can still launch pages.
     failedLaunches = reason === 'launch-failed' ? failedLaunches + 1 : 0;
     if (failedLaunches >= FAILED_LAUNCHES_MAX) throw new Error("Chromium can't start a process for the page");
     reload(`crashed (${reason})`);
@@ -57,15 +63,15 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   contents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
     if (isMainFrame && code !== ERR_ABORTED) reload(`failed to load (${description})`);
   });
-  // Chromium does not ask before it opens `about:blank`.
+  // Navigation is normally blocked in `will-navigate`, but Chromium skips that event for `about:blank`.
   contents.on('did-navigate', (_event, address) => {
     if (address !== url) reload(`changed to ${address}`);
   });
 
-  // Electron's `unresponsive` event needs input, and comes too late. Pings are counted rather than timed, so that the page is not blamed
-  // for time in which this process was busy or the machine was asleep.
+  // Detect hangs with pings, because Electron's `unresponsive` event fires only after user input, and too late. Pings are counted rather
+  // than timed, so that the page is not blamed for time in which this process was busy or the machine was asleep.
   const ping = async () => {
-    // Unlike the method of WebContents, this one does not wait for the end of a load.
+    // Unlike `WebContents.executeJavaScript`, the frame's method does not wait for the page to finish loading.
     const isFrameLate = await contents.mainFrame.executeJavaScript(PING_SCRIPT);
     // During a load the previous blank page responds, which says nothing about the new one.
     if (contents.isLoadingMainFrame()) return;
@@ -109,7 +115,7 @@ function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDr
  * crash, which a stopped process can't do.
  */
 export function killPage(contents: WebContents): boolean {
-  // Every load waits for the network service, even that of a local file. Chromium starts a new one.
+  // A stuck load may be waiting for the network service, as even local files do. Kill that service too; Chromium will restart it.
   if (contents.isLoadingMainFrame()) for (const { serviceName, pid } of app.getAppMetrics()) if (serviceName === NETWORK_SERVICE) kill(pid);
   return kill(contents.getOSProcessId());
 }

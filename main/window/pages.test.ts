@@ -26,7 +26,7 @@ describe('app:// addresses', () => {
     'nonsense',
   ])('never lead outside the folder: %s', (address) => {
     const page = pageFile(address, FOLDER);
-    // The URL parser resolves plain dots. The result must be inside the folder.
+    // The URL parser normalizes plain `..` segments away, so such an address may be accepted, but its file must be inside the folder.
     if (page !== null) expect(page.file.startsWith(FOLDER + path.sep)).toBe(true);
     if (/%2f|%5c|%00|other|https?:|file:|nonsense|journal/.test(address)) expect(page).toBeNull();
   });
@@ -37,7 +37,7 @@ describe('app:// addresses', () => {
   });
 
   it('allow no script, style or connection from outside', () => {
-    // Every directive is checked here: those not named fall back to the first, except the last three.
+    // Directives that are not listed fall back to `default-src`. The last three have no such fallback, so they must be listed.
     expect(CONTENT_SECURITY_POLICY.split('; ')).toEqual([
       "default-src 'none'",
       "script-src 'self'",

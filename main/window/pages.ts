@@ -3,7 +3,7 @@ import path from 'node:path';
 export const SCHEME = 'app';
 export const HOST = 'kiosk';
 export const PAGE_URL = `${SCHEME}://${HOST}/index.html`;
-/** The page on a machine that is not set up yet. */
+/** The setup assistant's page, which is shown on a machine that is not set up yet. */
 export const ASSISTANT_URL = `${SCHEME}://${HOST}/assistant.html`;
 
 /** The page has no network, inline scripts or inline styles. It asks the main process for everything it needs. */
@@ -44,7 +44,7 @@ export function pageFile(address: string, folder: string): { readonly file: stri
   return { file, type };
 }
 
-/** Whether a frame's address belongs to the app's own pages. Node gives such addresses the `origin` "null", so it can't be used. */
+/** Reports whether a URL belongs to the app's own pages. Comparing `origin` would not work, because Node reports "null" for app:// URLs. */
 export function isOwnPage(address: string): boolean {
   try {
     const { protocol, host } = new URL(address);

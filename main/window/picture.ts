@@ -4,7 +4,7 @@ import type { BrowserWindow } from 'electron';
 import { writeDurably } from '../storage/files';
 import { withTimeout } from '../timeout';
 
-/** The first picture is taken when the kiosk sells, or after this time. */
+/** The first screenshot is taken as soon as the kiosk is ready to sell, or after this time at the latest. */
 const FIRST_PICTURE_MS = 10_000;
 const INTERVAL_MS = 2_000;
 const DRAW_DELAY_MS = 400;

@@ -4,7 +4,10 @@ import path from 'node:path';
 import { log } from '../kiosk/failStop';
 import { app } from './electron';
 
-/** Chromium's lock is a socket up to 46 bytes below the temporary folder. Chromium crashes if that path exceeds Linux's 107 bytes. */
+/**
+ * The maximum length of the temporary folder's path. Chromium's lock is a socket in that folder, which adds up to 46 bytes to the path, and
+ * Chromium crashes if the total exceeds Linux's limit of 107 bytes.
+ */
 const TMPDIR_BYTES_MAX = 61;
 
 /**

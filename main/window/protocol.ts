@@ -32,8 +32,8 @@ export function setupSession(): void {
 }
 
 /**
- * Serves the page's files, and nothing else, under app://kiosk/. `protocol.handle` would ask the main process for each part of a file
- * while it starts the kiosk, and load an HTTP client, which takes another 35 ms.
+ * Serves the page's files, and nothing else, under app://kiosk/. The newer `protocol.handle` is avoided because it is slower: it streams
+ * each file through the main process, which is busy starting the kiosk, and it loads an HTTP client, which takes another 35 ms.
  */
 function setupProtocol(session: Session, folder: string): void {
   session.protocol.registerFileProtocol(SCHEME, (request, callback) => {

@@ -7,7 +7,7 @@ vi.mock('./electron', () => ({
   app: { on: (_name: 'web-contents-created', listener: (event: unknown, contents: unknown) => void) => created.push(listener) },
 }));
 
-/** A locked-down session: its handlers, by the name of the method that set them. */
+/** Locks down a fake session, and returns the handlers that were installed, keyed by the name of their setter method. */
 function lockedSession() {
   const handlers: Record<string, (...args: unknown[]) => unknown> = {};
   const session = new Proxy(

@@ -16,7 +16,7 @@ export async function showStartFailure(kioskWindow: KioskWindow, reason: Localiz
   }
   ipc.serve(async () => ({ ok: false, error: reason }));
   if (kioskWindow.failure === null) {
-    // The page may already show a kiosk.
+    // Reload the page so that it shows the error, because it may already be showing the kiosk's screen.
     window.webContents.reload();
     window.once('closed', () => {
       if (kioskWindow.failure !== null) app.exit(0);

@@ -1,7 +1,10 @@
 import type { EventEmitter } from 'node:events';
 
 const PING_MS = 1_000;
-/** The limit is far higher than the page's, because killing a kiosk that is merely busy could cost the site its majority. */
+/**
+ * A thread counts as hung after this many missed pings. The limit is far higher than the page's, because killing a kiosk that is merely
+ * busy could cost the site its majority.
+ */
 const MISSED_PINGS_MAX = 30;
 
 /**
@@ -24,8 +27,9 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
 }
 
 /**
- * Returns the function with which the kiosk's thread responds to those pings. From the first ping on, it kills the process if they stop.
- * The main thread hangs then: the window is frozen, and signals have no effect. Nothing is logged, because that thread writes the log.
+ * Watches the main thread from the kiosk's thread, and returns the handler for its pings. If the pings stop once they have started, the
+ * process is killed: the main thread is hung, so the window is frozen and signals have no effect. Nothing is logged, because the main
+ * thread is the one that writes the log file.
  */
 export function watchMainThread(): () => void {
   let missedPings: number | null = null;

@@ -31,7 +31,7 @@ export interface KioskWindow {
   failure: string | null;
 }
 
-/** Ends the process with status 1 and a message on stderr. A dialog would wait for somebody at the screen and ignore signals meanwhile. */
+/** Exits with status 1 and a message on stderr. It shows no dialog, because a dialog would block, ignoring signals, until dismissed. */
 export function exitWithError(message: string): void {
   process.stderr.write(`${message}\n`);
   flushLog();
@@ -62,7 +62,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
   const window = createBrowserWindow(title, locked, () => kioskWindow.mayClose);
   const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
-  // Starting the kiosk again shows this window.
+  // If the user launches the same kiosk a second time, bring this window to the front.
   app.on('second-instance', () => {
     if (window.isDestroyed()) return;
     if (window.isMinimized()) window.restore();
@@ -73,8 +73,8 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
 }
 
 /**
- * Unless `mayClose` returns true, closing the window kills the process at once, so that a visitor can simulate a power cut. A window that
- * is locked to the counter ignores the attempt instead.
+ * Creates the window and loads the page. Unless `mayClose` returns true, closing the window kills the process at once, so that someone
+ * trying the demo can simulate a power cut. A window in kiosk mode (`locked`) refuses to close instead.
  */
 function createBrowserWindow(title: string, locked: boolean, mayClose: () => boolean): BrowserWindow {
   const window = new BrowserWindow({
@@ -92,7 +92,7 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
     // A minimised window has no size on Windows.
     if (!window.isMinimized()) window.webContents.setZoomFactor(zoomFor(window.getContentBounds()));
   };
-  // A window that is zoomed before its first paint may never be ready to show (Electron issue 51972). The zoom survives a reload.
+  // Zoom only after the first paint, or `ready-to-show` may never fire (Electron issue 51972). The zoom factor survives a reload.
   window.once('ready-to-show', () => {
     window.show();
     zoom();

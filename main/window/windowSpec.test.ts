@@ -55,7 +55,7 @@ describe('the kiosk to open a window for', () => {
     await write(path.join(home, 'installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
     expect(peekWindowSpec([], true)).toMatchObject({ folder: path.join(home, 'match', 'kiosk-1'), locked: true });
     expect(peekWindowSpec([], false)).toBeNull();
-    // Setting up the machine again needs the full reading.
+    // These options change the installation, so `peekWindowSpec` gives up and leaves them to the full startup code.
     expect(peekWindowSpec(['--provision', 'a.kiosk', '--code-file', 'a.txt'], true)).toBeNull();
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
   });

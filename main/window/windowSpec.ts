@@ -9,7 +9,7 @@ export interface WindowSpec {
   /** The kiosk's data folder. */
   readonly folder: string;
   readonly title: string;
-  /** Whether the window is locked to the counter: see `lockToCounter`. */
+  /** Whether the window runs in kiosk mode: full screen and impossible to leave. See `lockToCounter`. */
   readonly locked: boolean;
 }
 
@@ -18,10 +18,10 @@ export function windowTitle(kiosk: KioskId, name: string, site: string): string 
 }
 
 /**
- * Finds the window for the kiosk on the command line, or for the installed one, without loading the code that validates a site.
+ * Returns the window spec of the kiosk named on the command line, or of the installed one, without loading the code that validates a site.
  * It is synchronous because Chromium's profile, which is in the kiosk's folder, must be set before the app is ready.
  * @param mayBeInstalled whether to use the installed kiosk if the command line names none
- * @returns null if anything is missing or invalid; the steps that follow then report the error, or ask
+ * @returns null if anything is missing or invalid. The full startup code then reports the error, or runs the setup assistant.
  */
 export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
   const args = peekArguments(argv);
@@ -29,7 +29,7 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   const dataPath = args.get('--data') ?? null;
   const id = args.get('id');
   if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? demoSiteFile(), dataPath, false);
-  // These options change the installation, so the saved one does not count.
+  // `--provision` and `--metrics` change the installation, so the saved one can't be relied on if either is given.
   if (!mayBeInstalled || args.has('--provision') || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
   const { site, kiosk, kioskMode } = installation ?? {};

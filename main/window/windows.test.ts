@@ -17,7 +17,7 @@ import { openWindow } from './window';
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
 vi.mock('./setup/supervisor', () => ({ isSupervised: () => true }));
 
-// The profile's folder can be written.
+// Stub the file system, so that the profile's folder appears to be writable.
 vi.mock('node:fs', async (original) => ({
   ...(await original<object>()),
   mkdirSync: vi.fn(),
@@ -109,7 +109,7 @@ describe("the kiosk's window", () => {
     expect(mainFrame.url).toBe(PAGE_URL);
     expect(await callRoute('view', mainFrame)).toEqual({ ok: true, value: null });
     for (const frame of [null, { url: PAGE_URL }]) expect(await callRoute('view', frame)).toEqual(REFUSED);
-    // Any page in this window has the preload script.
+    // Any page loaded in this window gets the preload script and can make calls, so the server must also check the page's URL.
     for (const url of ['about:blank', 'data:text/html,', 'https://kiosk/index.html', 'app://other/index.html']) {
       await window.loadURL(url);
       expect(await callRoute('view', window.webContents.mainFrame), url).toEqual(REFUSED);

@@ -50,9 +50,9 @@ export interface KioskThread {
 /** What this thread can ask of the main thread (`kiosk.ts`). The spooler is used on Windows only. */
 export interface MainThread extends Desktop, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
-  /** The data folder is locked, so a log file may be opened in it. */
+  /** Called once this process has locked the data folder, so that a log file may be opened in it. */
   onFolder(folder: string): void;
-  /** The kiosk is still starting, but these routes can be called. */
+  /** Called while the kiosk is still starting, with the routes that can already be served. */
   onStartRoutes(routes: readonly string[]): void;
   onUpdate(route: string, update: Update): void;
   onMenuTexts(texts: Catalogue['menu']): void;
@@ -61,7 +61,7 @@ export interface MainThread extends Desktop, Omit<Spooler, 'tracksJobs'> {
   printToPdf: DocumentPrinter;
 }
 
-// An uncaught error ends this thread at once, and the main thread then ends the process.
+// Rethrow unhandled rejections. An uncaught error ends this thread at once, and the main thread then ends the process.
 process.on('unhandledRejection', (error) => {
   throw error;
 });
@@ -70,21 +70,21 @@ process.on('unhandledRejection', (error) => {
 const PRINT_STEP_MS = 500;
 
 let runningKiosk: RunningKiosk | undefined;
-/** The main thread holds back all calls until this is set. */
+/** Routes the page's calls. The main thread holds back all calls until this is set. */
 let router: Router;
 
 const functions: KioskThread = {
   start,
   call(route, argument) {
     runningKiosk?.touched();
-    // A page that asks for a result does not have it, for example after a reload.
+    // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
     publisher.reset(route);
-    // The page may fetch a transient state that the feed never sees and so never replaces. Publish again shortly to correct it.
+    // This call may return a short-lived state that the view feed never notices, so no update would replace it. Publish again shortly.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_MS);
     return router(route, argument);
   },
   isSelling: () => runningKiosk?.service.view().connection === 'selling',
-  // Without a supervisor that restarts it, a kiosk with a frozen window is better off running: it still votes.
+  // Kill a kiosk with a hung main thread only if systemd will restart it. Otherwise it is better left running, because it still votes.
   ping: isSupervised() ? watchMainThread() : () => undefined,
   slept: () => runningKiosk?.slept(),
   stop: () => void runningKiosk?.stop(),
@@ -108,7 +108,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
       void main.onFolder(folder);
       saved = await loadSaved(folder, options.installed);
     },
-    // The window shows the kiosk while it links with the others.
+    // Serve the first routes early, so that the window can show the kiosk while it is still connecting to the others.
     onMade(kiosk) {
       routes = startRoutes(kiosk, saved.settings, options.mode);
       router = createRouter(routes, () => kiosk.session.view(), log);
@@ -116,7 +116,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
       void main.onStartRoutes(Object.keys(routes));
     },
     onStopping() {
-      // Either thread may hang, so each limits the time.
+      // Both threads set a deadline for the shutdown, because either of them may hang.
       limitShutdown();
       void main.onStopping();
     },
@@ -189,7 +189,7 @@ function serve(
   kiosk.session.open();
 }
 
-/** Tells the page at once when a job begins or ends. The steps between usually pass too quickly to be read. */
+/** Publishes the print queue to the page: at once when a job starts or ends, and with a delay for the short-lived states in between. */
 function publishQueue(queue: PrintQueue): void {
   let inFlight = 0;
   let timer: NodeJS.Timeout | undefined;

@@ -19,12 +19,12 @@ type Routes = KioskRoutes & AssistantRoutes;
 export type RouteName = keyof Routes;
 export type Argument<N extends RouteName> = RouteArgument<Routes[N]>;
 export type Result<N extends RouteName> = RouteResult<Routes[N]>;
-/** The argument as a parameter list, so that routes without one can leave it out. */
+/** A route's argument as a parameter list, so that callers can omit it if the route takes none. */
 export type Arguments<N extends RouteName> = undefined extends Argument<N> ? [] : [Argument<N>];
 
 /**
- * Calls a route of the main process once. Screens read with `useRoute` and change the log with `useAction`.
- * @throws AppError with the main process's message if it refuses
+ * Calls a route of the main process once. Screens normally use `useRoute` to read data and `useAction` to change the log.
+ * @throws AppError with the main process's message if the call is refused
  */
 export async function call<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
   const reply = await window.kiosk.call(route, argument);
@@ -32,7 +32,7 @@ export async function call<N extends RouteName>(route: N, ...[argument]: Argumen
   return reply.value as Result<N>;
 }
 
-/** Calls a route whose result nobody needs. All errors are ignored, such as the refusal after the screen was locked. */
+/** Calls a route whose result nobody needs. Errors are ignored, such as a refusal because the screen is now locked. */
 export function notify<N extends RouteName>(route: N, ...argument: Arguments<N>): void {
   call(route, ...argument).catch(() => undefined);
 }

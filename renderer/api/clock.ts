@@ -7,7 +7,7 @@ export function siteTime(): number {
   return Date.now() - (cached('view')?.clockOffMs ?? 0);
 }
 
-/** The site's time in ms since 1970, updated at this interval. */
+/** Returns `siteTime()`, and re-renders the component with a new value every `everyMs` milliseconds. */
 export function useNow(everyMs: number): number {
   const [now, setNow] = useState(siteTime);
   useEffect(() => {

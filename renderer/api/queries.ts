@@ -5,8 +5,8 @@ import type { KioskView } from '../../shared/api/service';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /**
- * The page's only cache. A query follows the log unless its `staleTime` is 'static', and is dropped when no screen uses it. The main
- * process is reachable without a network, so `networkMode` is 'always'.
+ * The page's only cache. A query is refetched whenever the log changes, unless its `staleTime` is 'static', and is dropped when no
+ * screen uses it. The main process is reachable without a network, so `networkMode` is 'always'.
  */
 export const queryClient = new QueryClient({
   defaultOptions: {
@@ -17,9 +17,9 @@ export const queryClient = new QueryClient({
 // Render results at once. By default, TanStack Query defers them with a timer.
 notifyManager.setScheduler(queueMicrotask);
 
-/** The main process pushes the changes of these routes. */
+/** Routes that never need refetching, because the main process pushes their changes to the page. */
 const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
-/** These are loaded before the first render, and stay cached while no screen uses them. */
+/** Routes that are loaded before the first render and stay cached even while no screen uses them. */
 export const PRELOADED = ['view', 'settings', 'windowMode', 'till'] as const;
 
 for (const route of PUSHED_ROUTES) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
@@ -32,7 +32,7 @@ function keepNewer(old: unknown, next: unknown): unknown {
   return version(old) > version(next) ? old : replaceEqualDeep(old, next);
 }
 
-/** Returns the options that read a route with `useQuery` and its relatives. */
+/** Returns the query options for reading a route with `useQuery`, `useQueries` or `prefetchQuery`. */
 export function routeQuery<N extends RouteName>(route: N, ...argument: Arguments<N>) {
   return queryOptions<Result<N>>({ queryKey: [route, ...argument], queryFn: () => call(route, ...argument) });
 }
@@ -41,7 +41,7 @@ export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N
   return useQuery(routeQuery(route, ...argument));
 }
 
-/** Reads a sale, and keeps it up to date. Returns null for no id, for an unknown one, and while loading. */
+/** Reads a sale, and keeps it up to date. Returns null if the id is null or unknown, and while loading. */
 export function useSaleView(id: string | null) {
   return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null }).data ?? null;
 }
@@ -59,20 +59,20 @@ export function windowMode(): WindowMode {
   return cached('windowMode') ?? 'plain';
 }
 
-/** Changes whenever somebody else uses the window, or the clerk's permissions change. */
+/** Returns a key that changes whenever the session's state, its clerk or the clerk's permissions change. */
 export function sessionKey({ session: { state, clerk } }: KioskView): string {
   return [state, clerk?.id, clerk?.permissions].join();
 }
 
-/** Connects the cache with the main process. Call it once, before the first query. */
+/** Subscribes the cache to updates from the main process. Call it once, before the first query. */
 export function subscribeToKiosk(): void {
   const logPosition = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
-  /** The result of each route's last update. The cache can't be patched directly, because responses change it too. */
+  /** The last pushed result of each route, to which the next patch applies. The cached copy won't do, as call responses overwrite it. */
   const lastResults = new Map<string, object>();
   window.kiosk.onUpdate((route, update) => {
     const base = lastResults.get(route);
     const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;
-    // Ignore a patch to a result that the page received before it was reloaded.
+    // Ignore a patch that has no base result to apply to. This happens right after the page is reloaded.
     if (result === undefined) return;
     lastResults.set(route, result);
     const before = cached('view');
@@ -80,7 +80,7 @@ export function subscribeToKiosk(): void {
     const after = cached('view');
     if (before && after && sessionKey(before) !== sessionKey(after))
       queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
-    // Prints of an offline kiosk and the list of open sales also change while the log stands still.
+    // Refetch when the log advances, and also when the print queue or the open sales change, which can happen without a log entry.
     if (route === 'printQueue' || route === 'openSales' || logPosition(before) !== logPosition(after))
       for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
   });
@@ -88,7 +88,10 @@ export function subscribeToKiosk(): void {
 
 const queuedRefetches = new Set<Query>();
 
-/** Fetches a query again after the fetch in flight, which may have missed the change. Cancelling that one would starve slow queries. */
+/**
+ * Refetches a query after a change. A fetch in flight may have missed the change, but it is allowed to finish first, because cancelling it
+ * on every change would starve slow queries.
+ */
 async function refetch(query: Query): Promise<void> {
   if (query.isStatic() || queuedRefetches.has(query)) return;
   queuedRefetches.add(query);

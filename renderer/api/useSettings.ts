@@ -20,7 +20,7 @@ function updateSettings(setting: Partial<Settings>): void {
   notify('setSetting', setting);
 }
 
-/** Sets the page's language and theme. Until the settings are loaded, these are the machine's. */
+/** Applies the language and theme settings to the page. Until the settings are loaded, the system's language and theme are used. */
 export function applySettings(): void {
   const settings = currentSettings();
   const language = settings.language ?? matchLanguage(navigator.language);

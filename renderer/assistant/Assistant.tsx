@@ -15,7 +15,7 @@ const POLL_MS = 2_000;
 
 const STEPS = ['file', 'code', 'options'] as const;
 
-/** Sets up this machine: the kiosk's file, its code, and some options. */
+/** The setup assistant. It asks for the kiosk's provisioning file, then for the code that decrypts it, and then for some options. */
 export function Assistant() {
   const language = useLanguage();
   const state = useQuery({ ...routeQuery('state'), refetchInterval: POLL_MS }).data ?? null;
@@ -107,7 +107,7 @@ interface FileStepProps {
   readonly onFile: (file: FoundFile) => void;
 }
 
-/** Asks for the kiosk's provisioning file: from a USB stick, by drag and drop, by a dialog, or as text. */
+/** Asks for the kiosk's provisioning file, which can be found on a USB stick, dropped here, picked in a dialog or pasted as text. */
 function FileStep({ state, onFile }: FileStepProps) {
   const [isDragOver, setDragOver] = useState(false);
   // `load` takes the text of a file, or null to ask for a file in the system's dialog.
@@ -175,7 +175,7 @@ function FileStep({ state, onFile }: FileStepProps) {
   );
 }
 
-/** Stands for "PDF to a folder" in the list. No printer has an empty name. */
+/** The value of the "PDF to a folder" option in the printer list. It can't clash with a printer, whose name is never empty. */
 const PDF_FOLDER_OPTION = '';
 
 interface OptionsStepProps {

@@ -62,7 +62,7 @@ function permissionsText({ permissions }: ClerkView): string {
 }
 
 interface ClerkDialogProps {
-  /** Null for a new clerk. The caller keeps it up to date. */
+  /** The latest state of the clerk being edited, or null when adding a new clerk. */
   readonly clerk: ClerkView | null;
   readonly view: KioskView;
   readonly onClose: () => void;

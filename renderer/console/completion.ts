@@ -1,13 +1,13 @@
 export interface Completion {
   /** The line, extended by the longest common prefix of the matches. */
   readonly line: string;
-  /** The matching words if there are several. */
+  /** The matching words to choose from. Empty if there is only one match. */
   readonly choices: readonly string[];
 }
 
 export interface Vocabulary {
   readonly commands: readonly string[];
-  /** Words that can follow a command. */
+  /** For each command, the words that can follow it. */
   readonly after: Readonly<Record<string, readonly string[]>>;
   readonly options: Readonly<Record<string, readonly string[]>>;
 }

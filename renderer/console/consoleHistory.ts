@@ -13,7 +13,7 @@ export function editLine(line: ConsoleLine, text: string): ConsoleLine {
   return { ...line, text, draft: line.past === null ? text : line.draft };
 }
 
-/** Moves to an earlier or later command. After the last one comes the unfinished new command. */
+/** Recalls the previous or next command in the history. Moving past the newest one restores the draft. */
 export function recallLine(line: ConsoleLine, history: readonly string[], direction: 'back' | 'on'): ConsoleLine {
   const index = line.past ?? history.length;
   const next = direction === 'back' ? index - 1 : index + 1;

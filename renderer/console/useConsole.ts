@@ -16,7 +16,7 @@ export interface ConsoleEntry {
 
 export type ConsoleLog = ReturnType<typeof useConsole>;
 
-/** Holds the console's commands and their output. They are kept while other screens are open, and several may run at once. */
+/** Holds the console's commands and their output. The entries survive a change of screen. Several commands may run at once. */
 export function useConsole(visible: boolean) {
   const isVisible = useRef(visible);
   useEffect(() => {
@@ -36,7 +36,7 @@ export function useConsole(visible: boolean) {
     try {
       const { text, ok, requestId } = await call('console', line);
       setOutput(text, ok);
-      // If another screen is open, the outcome appears under Messages instead.
+      // Mark the outcome as seen only if the console is visible. Otherwise it is shown in the Messages dialog.
       if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
     } catch (error) {
       setOutput(toDisplayError(error).format(), false);

@@ -16,7 +16,7 @@ import { usesDecimalComma } from '../ui/format';
 import { CATEGORIES_MAX, type CategoryForm, type EventForm, newFormLike, type TIMES, toEventAction, toEventForm } from './eventForm';
 
 interface EventDialogProps {
-  /** Null for a new event. The caller keeps it up to date. */
+  /** The latest state of the event being edited, or null when creating a new event. */
   readonly event: EventState | null;
   readonly view: KioskView;
   /** Called when the manager asks to cancel the event. */
@@ -27,14 +27,14 @@ interface EventDialogProps {
 /** Edits an event. All changes are saved as one log entry. */
 export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
-  /** The edited fields. The others keep showing the latest values from the log. */
+  /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() =>
     event === null ? newFormLike(toEventForm(sortByDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
   );
   const savedForm = toEventForm(event, view.site, usesDecimalComma());
   const form = { ...savedForm, ...edits };
   const prices = JSON.stringify(savedForm.categories);
-  /** The saved prices at the time when the manager began to edit them. */
+  /** The saved prices as they were when the manager began editing them. Used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(prices);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {
@@ -61,7 +61,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
       return setError(inputError(() => messages.events.inputErrors[mistake]));
     }
     if (result.action === null) return onClose();
-    // The prices are saved as one list, which would undo what another manager has changed meanwhile.
+    // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
     if ('categories' in result.action && prices !== basePrices) {
       setEdits(({ categories: _, ...others }) => others);
       return setError(inputError(() => messages.events.pricesChanged));

@@ -16,7 +16,7 @@ export interface EventForm {
   readonly capacity: string;
   /** Whether ticket holders may leave and re-enter. */
   readonly reentry: boolean;
-  /** Tickets in each kiosk's reserve; empty for none. */
+  /** How many tickets each kiosk keeps in reserve to sell while offline. Empty means none. */
   readonly keep: string;
   readonly categories: readonly CategoryForm[];
 }
@@ -24,10 +24,10 @@ export const TIMES = ['starts', 'ends', 'salesEnd'] as const;
 export interface CategoryForm {
   /** Null for a new category. */
   readonly id: string | null;
-  /** React key. It does not change while typing. */
+  /** The row's React key, which stays the same while the category is edited. */
   readonly key: number;
   readonly name: string;
-  /** As typed, for example 12.50 or 12,50. */
+  /** The price as typed, for example 12.50 or 12,50. */
   readonly price: string;
   /** Empty if the category has no quota. */
   readonly quota: string;
@@ -73,7 +73,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
   };
 }
 
-/** Returns a form for a new event that copies the capacity and prices of another, because they rarely change within a season. */
+/** Returns a form for a new event that copies the capacity and prices of another, because these rarely change within a season. */
 export function newFormLike(template: EventForm): EventForm {
   return {
     ...template,

@@ -6,7 +6,7 @@ import { isMember, replicationState } from './members';
 interface AgreementDotsProps {
   readonly kiosks: readonly KioskSummary[];
   readonly slot: Slot;
-  /** Kiosks that have already reported the entry. Their dots stay lit even if they go offline. */
+  /** The kiosks that are already known to have the log entry. Their dots stay lit even if they go offline. */
   readonly agreed?: readonly KioskId[];
 }
 

@@ -20,7 +20,7 @@ interface ApprovalDialogProps {
   readonly onEnd: (response: Response | null) => void;
 }
 
-/** Asks somebody with permission for a PIN, for this one request. It signs nobody in. */
+/** Asks somebody with the required permission to approve a single request with their PIN. This does not sign them in. */
 export function ApprovalDialog({ request, needs, texts = messages.approval, onEnd }: ApprovalDialogProps) {
   const approvers = useRoute('view').data!.session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
   const [selectedId, setSelectedId] = useState('');
@@ -28,7 +28,7 @@ export function ApprovalDialog({ request, needs, texts = messages.approval, onEn
   const [pin, setPin] = useState('');
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<DisplayError | null>(null);
-  /** The dialog was closed while the request was in flight. That can't stop the request, so its response still counts. */
+  /** True once the user has closed the dialog. Closing can't stop a request in flight, so its response is still passed to `onEnd`. */
   const wasClosed = useRef(false);
   const close = () => {
     wasClosed.current = true;

@@ -15,12 +15,12 @@ interface Outcome {
 
 let showToast: ((outcome: Outcome) => void) | null = null;
 
-/** Shows the outcome of an action until the next tap. `file` is a saved file, for which an Open button is added. */
+/** Shows the outcome of an action until the next tap. If the path of a saved `file` is given, the toast gets an Open button. */
 export function toast(content: string | DisplayError, file?: string): void {
   showToast?.({ content, file });
 }
 
-/** Renders the text of `toast`. It floats above the screen, so nothing moves, and taps pass through it. */
+/** Displays the message passed to `toast()`. It floats above the screen, so the layout does not shift, and taps pass through it. */
 export function Toast() {
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const popover = useRef<HTMLDivElement>(null);
@@ -50,7 +50,7 @@ export function Toast() {
   );
 }
 
-/** Opens a saved file in the desktop's program for it. A window that is locked to the counter has no such button. */
+/** A button that opens a saved file in its default application. It is hidden in kiosk mode (the `counter` window mode). */
 export function OpenButton({ file, onError }: { file: string; onError: (error: unknown) => void }) {
   if (windowMode() === 'counter') return null;
   return (

@@ -14,7 +14,7 @@ interface UnprintedRowProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** A sale whose tickets are not printed yet. Refunded tickets are left out. */
+/** A list row for a sale whose tickets have not been printed yet. Refunded tickets are left out. */
 export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowProps) {
   const sale = useRoute('openSaleDetails').data?.find((other) => other.sale === id);
   if (sale === undefined) return null;

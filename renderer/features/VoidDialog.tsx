@@ -18,7 +18,7 @@ import { useAction } from './useAction';
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
 
 interface VoidDialogProps {
-  /** The sale to refund. The caller keeps it up to date. */
+  /** The latest state of the sale to refund. It may change while the dialog is open. */
   readonly sale: SaleView;
   readonly view: KioskView;
   /** The initial value of the reason field. */
@@ -119,7 +119,7 @@ interface RefundableTicket {
   readonly number: number;
   readonly price: number;
   readonly used: boolean;
-  /** For example "2 · Child". */
+  /** The ticket's label, for example "2 · Child". */
   readonly text: string;
 }
 

@@ -28,7 +28,7 @@ const ACTIONS: readonly LoggedAction[] = [
   { op: 'shift', action: { kind: 'close', shift: 7008, counted: 0 } },
   { op: 'hold', action: { kind: 'make', event: 'e7003', n: 7008, for: 'Smith', until: '2026-12-18T09:30:00Z' } },
 ];
-/** Has the fields of every command. Each value contains a unique number, so that it can be found in the text. */
+/** A fixture with the fields of every kind of command. Each value contains a unique number, so that it can be found in the text. */
 const FULL_COMMAND = {
   ...COMMON_FIELDS,
   n: 7001,
@@ -54,7 +54,7 @@ const FULL_RESULT = {
   heldBack: [],
 };
 
-/** The numbers in a text, in ascending order: the languages may order them differently. */
+/** Returns the numbers in a text. They are sorted, because each language may mention them in a different order. */
 function extractNumbers(text: string): readonly string[] {
   return (text.match(/\d+/g) ?? []).sort();
 }

@@ -30,7 +30,7 @@ interface CommandText<O extends Op> {
 
 const doneText = () => messages.commands.done;
 
-/** A new command needs an entry here, and its phrases in `log.ts` of each language in shared/i18n. */
+/** The descriptions of all commands. A new command needs an entry here, and its phrases in each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
     request: ({ items }, { events }) => messages.commands.buy(orderText(items, events)),
@@ -104,12 +104,12 @@ export function eventName(id: string, { events }: SiteTerms): string {
   return findName(events, id);
 }
 
-/** For example "tickets 4-5". */
+/** Formats ticket numbers, for example "tickets 4-5". */
 function numbersText(tickets: readonly number[]): string {
   return messages.commands.numbers(ticketRanges(tickets), tickets.length);
 }
 
-/** For example "Match 11-20, Final 1-5". */
+/** Formats a reserve's ticket numbers by event, for example "Match 11-20, Final 1-5". */
 function reserveText(items: readonly Numbers[], terms: SiteTerms): string {
   return items.map(({ event, tickets }) => `${eventName(event, terms)} ${ticketRanges(tickets)}`).join(', ');
 }

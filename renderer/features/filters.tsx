@@ -26,7 +26,7 @@ export interface Period {
   readonly date: string;
 }
 
-/** Returns a period of this kind. For `day`, the date is today at first. */
+/** Returns a period of this kind. For `day`, the date defaults to today. */
 export function createPeriod(span: PeriodKind, now: number, timeZone: string): Period {
   return { span, date: span === 'day' ? toDateInput(now, timeZone) : '' };
 }

@@ -1,7 +1,7 @@
 import type { KioskSummary } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 
-/** Whether the newest configuration lists this kiosk. */
+/** Whether the kiosk is a member of the cluster according to the latest configuration. */
 export function isMember({ standing }: KioskSummary): boolean {
   return standing === 'member' || standing === 'joining' || standing === 'lost';
 }

@@ -1,6 +1,6 @@
 import type { Note } from '../../shared/domain/reserves';
 
-/** A lower number is more important. */
+/** The display priority of each kind of note. A lower number is more important. */
 const PRIORITY: Readonly<Record<Note['kind'], number>> = {
   sold_twice: 0,
   admitted_twice: 0,

@@ -5,7 +5,9 @@ import { siteTime } from '../api/clock';
 
 type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
 
-/** Whether this kiosk is cut off and sells from its reserve. Every kiosk starts without links, so its first second does not count. */
+/**
+ * Whether this kiosk is cut off and sells from its reserve. A kiosk that is still starting has no links yet, but does not count as offline.
+ */
 export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolean {
   return reserve?.alone === true && connection !== 'starting';
 }
@@ -28,7 +30,7 @@ export function localTicketsLeft(view: View): number {
   return localEvents(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
 }
 
-/** Whether a kiosk may be selling from its reserve, as seen from this one. */
+/** Whether the given kiosk might be offline and selling from its reserve, as far as this kiosk can tell. */
 export function mightBeOffline(view: KioskView, kiosk: number): boolean {
   if (kiosk === view.kiosk.id) return isOffline(view);
   const hasOpenReserve = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');

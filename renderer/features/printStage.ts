@@ -1,6 +1,6 @@
 import { isInProgress, needsClerk, type PrintJobView, type PrintReason } from '../../shared/api/printing';
 
-/** The stage `look` means that the printer does not report results, so the clerk has to check the pages. */
+/** The stage of a print request. `look` means that the printer does not report results, so the clerk has to check the pages. */
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 
 /**
@@ -15,7 +15,7 @@ export function printStage(jobs: readonly PrintJobView[], jobCount: number): Pri
   return blockedJobs.length > 0 ? 'look' : 'printed';
 }
 
-/** The reasons for which it is unknown whether a job that reached the printer came out. */
+/** The reasons that leave a job's outcome uncertain: it reached the printer, but may or may not have been printed. */
 const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told'];
 
 /** Whether a job may have been printed, which only the clerk can confirm. */

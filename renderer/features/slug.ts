@@ -2,7 +2,7 @@ import { NAME_ID } from '../../shared/constants';
 
 const SLUG_LENGTH_MAX = 40;
 
-/** Makes an id from a name: "Änne Müller" is `anne-muller`. Adds a number if the id is taken. */
+/** Makes an id from a name: "Änne Müller" becomes `anne-muller`. Adds a number if the id is taken. */
 export function makeSlug(name: string, takenIds: readonly string[], fallback: string): string {
   const slug = name
     .normalize('NFKD')

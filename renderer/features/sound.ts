@@ -22,7 +22,7 @@ export function play(sound: keyof typeof NOTES): void {
     note.start(startTime);
     note.stop(startTime + 2 * NOTE_SECONDS);
     activeNotes += 1;
-    // Suspend the context when it is idle, because even silence keeps two processes busy.
+    // Suspend the audio context after the last note, because a running context uses CPU in two processes even when it is silent.
     note.onended = () => {
       activeNotes -= 1;
       if (activeNotes === 0) void audio?.suspend();

@@ -11,7 +11,7 @@ import { useEffect } from '../ui/effects';
 import { type DisplayError, refusalError } from '../ui/errors';
 import { ApprovalDialog } from './ApprovalDialog';
 
-/** A request for which a component is waiting, in order to show its outcome. */
+/** Records that a component is waiting for a request and will show its outcome. */
 interface Watch {
   readonly id: string;
   /** The id of the hook that is waiting, or null once the outcome has been shown. */
@@ -46,13 +46,13 @@ function useDelayedActions(): readonly ActionView[] {
   return useRoute('actions').data?.actions ?? [];
 }
 
-/** The delayed actions that no screen waits for: their dialog was closed, the page was reloaded, or the kiosk restarted. */
+/** Returns the delayed actions that no screen is waiting for, because their dialog was closed, the page reloaded or the kiosk restarted. */
 export function useUnwatchedActions(): readonly ActionView[] {
   const currentWatches = useSyncExternalStore(subscribe, () => watches);
   return useDelayedActions().filter(({ command }) => !currentWatches.some(({ id }) => id === command.requestId));
 }
 
-/** Tells the main process that the clerk has seen an outcome. If the screen is locked by now, it is shown again after the PIN. */
+/** Tells the main process that the clerk has seen an outcome. If the screen has locked meanwhile, it reappears after unlocking. */
 export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
   await whenSeen;
@@ -78,25 +78,25 @@ export function newRequestId(): string {
 export interface Action {
   /**
    * Sends a change, with a manager's PIN if it needs one. Resolves with the final response, which the caller must show. Resolves with
-   * null if there is nothing to show: it was a double tap, nobody approved it, or it was detached.
+   * null if there is nothing to show: the call was a double tap, nobody approved the request, or the request was detached.
    */
   run(request: ChangingRequest): Promise<Response | null>;
-  /** Stops waiting for delayed requests. They go on, and their outcomes appear under Messages. Unmounting does the same. */
+  /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
-  /** The request in flight, once it takes longer than usual. */
+  /** The request in flight if it is taking longer than usual, and otherwise null. */
   readonly delayed: ActionView | null;
   readonly error: DisplayError | null;
   setError(error: DisplayError | null): void;
   /** The dialog that asks for a PIN or shows "Checking". Render it outside any form. */
   readonly dialog: ReactNode;
-  /** Only the dialog for the PIN, for a screen that shows `delayed` itself. */
+  /** The PIN dialog alone. A screen that displays `delayed` in its own way renders this instead of `dialog`. */
   readonly approval: ReactNode;
 }
 
 /**
- * The one way in which the page changes the log. The main process (main/requests/actions.ts) keeps each request until its outcome is final.
- * @param onDetach called if the clerk does not want to wait, for example to close the form
+ * Sends requests that change the log. The main process (main/requests/actions.ts) tracks each request until its outcome is final.
+ * @param onDetach called when the clerk stops waiting for a delayed request; typically closes the caller's form
  */
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
@@ -112,7 +112,8 @@ export function useAction(onDetach?: () => void): Action {
   const ownWatches = useSyncExternalStore(subscribe, () => watches).filter((watch) => watch.owner === owner);
   const delayedActions = useDelayedActions().filter(({ command }) => ownWatches.some(({ id }) => id === command.requestId));
   useEffect(() => () => updateWatches((watch) => watch.owner === owner), [owner]);
-  // A late outcome would be mistaken for that of the next request, such as the next guest's scan. So it goes to Messages.
+  // Once a newer request is sent, such as the next guest's scan, hand a delayed one over to the Messages dialog. Otherwise its outcome
+  // would be mistaken for that of the newer request.
   const supersededId = delayedActions.find(({ command }) => command.requestId !== latestRequestId.current)?.command.requestId;
   useEffect(() => {
     if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
@@ -121,7 +122,7 @@ export function useAction(onDetach?: () => void): Action {
   const run = async (input: ChangingRequest) => {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
-    // A repeat of a detached request, such as a guest's second scan, keeps its id and so waits for the same outcome.
+    // A repeat of a detached request, such as a ticket scanned again, reuses the original id and so waits for the same outcome.
     const request = { ...input, id: input.id ?? inFlight.get(fingerprint) ?? newRequestId() };
     const watch = { id: request.id, owner, fingerprint };
     latestRequestId.current = watch.id;
@@ -139,7 +140,7 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
     const wasDelayed = performance.now() - startedAt > DELAYED_MS && isListed(watch.id);
-    // A stray touch must not remove the amount to give back, so a delayed refund also stays under Messages.
+    // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
     else void acknowledge(watch.id, wasDelayed ? nextInput() : undefined);
     return response;

@@ -38,7 +38,7 @@ import { Rail } from './Rail';
 import { type Screen, screensFor } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
-/** All screens except Sell. They are loaded later, so that the window opens faster. */
+/** All screens except Sell. They are loaded lazily, so that the window opens faster. */
 const OtherScreen = lazy(async () => ({ default: (await loadOtherScreens()).OtherScreen }));
 
 /** While the kiosk can't start, the page requests the view again at this interval. */
@@ -66,7 +66,7 @@ export function App() {
   return <Notice kind="loading" title={messages.state.loading} />;
 }
 
-/** The whole window. The state here outlives a session. The state of `Counter` is dropped at each lock or change of clerk. */
+/** The whole window. Its state outlives a session, whereas the state of `Counter` is dropped when the screen locks or the clerk changes. */
 function Kiosk({ view }: { view: KioskView }) {
   const [screen, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
   const [settingUp, setSettingUp] = useState(false);
@@ -132,7 +132,7 @@ interface CounterProps {
 }
 
 /**
- * The window for a signed-in clerk. It holds the state of the current sale and of membership changes, so that it survives a change of
+ * The window for a signed-in clerk. The current sale and any membership change are held here, so that they survive a change of
  * screen.
  */
 function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: CounterProps) {
@@ -146,7 +146,7 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);
   const isRefused = sale.state.kind === 'refused';
-  // The clerk may have left Sell while the sale was being checked.
+  // Return to the Sell screen to show a refusal, because the clerk may have switched screens while the sale was pending.
   useEffect(() => {
     if (isRefused) setScreen('sell');
   }, [isRefused, setScreen]);
@@ -155,7 +155,7 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
   const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
   const isPrinting = (printsAtOnce && newSaleId !== null && newSaleId !== autoPrintedSale) || jobs.some(isInProgress);
   const openSales = useOpenSales(mayPrint, saleToPrint ?? (isPrinting ? newSaleId : null));
-  // The gate lists its delayed scans itself, because a dialog would stop the scanner.
+  // On the Gate screen, delayed scans don't open the Messages dialog, because a dialog blocks scanning. That screen lists them itself.
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
     openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );
@@ -164,14 +164,14 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
   printer.current = printsAtOnce ? queue?.choice : undefined;
-  // Wait for the next frame, so that the result is shown before the tickets are drawn.
+  // Print a new sale's tickets, but only after the next frame, so that the result appears before the tickets are rendered.
   useEffect(() => {
     if (newSaleId === null) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const print = () => {
       const { current } = printer;
       const printRequest = current === undefined ? Promise.reject() : call('print', { sale: newSaleId, ...current });
-      // Without a printer, or if that fails, the dialog shows the tickets.
+      // If automatic printing is off or fails, open the print dialog instead.
       printRequest.catch(() => setSaleToPrint(newSaleId)).finally(() => setAutoPrintedSale(newSaleId));
     };
     const frame = requestAnimationFrame(() => {

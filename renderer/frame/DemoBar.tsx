@@ -17,7 +17,7 @@ const STEPS = [
   { screen: 'kiosks', icon: CirclePlus },
 ] as const;
 
-/** Returns the initial screen. The demo's windows open on different ones, so that a sale in one is seen in the log of another. */
+/** Returns the initial screen. Each demo window opens on a different screen, so that a sale in one shows up in another's log. */
 export function firstScreen(kiosk: number): Screen {
   return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
 }
@@ -69,7 +69,7 @@ interface StepProps {
   readonly name: string;
   readonly hint: string;
   readonly current?: boolean;
-  /** Without it, the step is disabled. */
+  /** If undefined, the step's button is disabled. */
   readonly onClick: MouseEventHandler | undefined;
 }
 

@@ -23,7 +23,7 @@ const CLOCK_INTERVAL_MS = 5_000;
 
 interface HeaderProps {
   readonly view: KioskView;
-  /** Tickets left of the event that is selected on Sell. */
+  /** The number of tickets remaining for the event selected on the Sell screen. */
   readonly ticketsLeft: number;
   readonly notices: readonly NoticeItem[];
   readonly onOpenMessages: () => void;
@@ -110,7 +110,10 @@ const ICONS = {
   faulty: OctagonAlert,
 } as const;
 
-/** Whether this kiosk can sell, who leads, and how many kiosks it reaches. With each sale, a dot per kiosk lights up as it agrees. */
+/**
+ * Shows whether this kiosk can sell, how many kiosks it can reach, and the leader. Each kiosk's dot lights up once that kiosk has the
+ * latest log entry.
+ */
 function MajorityBar({ view, ticketsLeft }: { view: KioskView; ticketsLeft: number }) {
   const status = sellingStatus(view);
   const Icon = ICONS[status];
@@ -141,7 +144,7 @@ function detailText(view: KioskView): string {
 const LOCK_MINUTES = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
-/** Anyone may set the language and theme. Sounds need a signed-in clerk, and the automatic lock needs a manager. */
+/** The settings dialog. Anyone may change the language and theme, a signed-in clerk the sounds, and only a manager the automatic lock. */
 function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, change] = useSettings();
   const language = useLanguage();

@@ -15,7 +15,7 @@ interface NoticeProps {
   readonly children?: ReactNode;
 }
 
-/** Fills the page if there is nothing else to show. */
+/** A full-page message, shown while the kiosk is loading or when the normal screens can't be shown. */
 export function Notice({ kind, title, text = null, children }: NoticeProps) {
   const Icon = ICONS[kind];
   return (
@@ -30,7 +30,7 @@ export function Notice({ kind, title, text = null, children }: NoticeProps) {
   );
 }
 
-/** Shown after an error in the page. After a reload, a sale in progress is found again. */
+/** An error boundary that offers to reload the page. Reloading is safe, because a sale in progress is resumed afterwards. */
 export class CrashScreen extends Component<{ readonly children: ReactNode }, { readonly crashed: boolean }> {
   override state = { crashed: false };
 

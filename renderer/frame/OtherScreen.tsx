@@ -18,7 +18,7 @@ import { SalesScreen } from '../sales/SalesScreen';
 import { ShiftScreen } from '../shift/ShiftScreen';
 import type { Screen } from './screens';
 
-/** Loaded separately because it needs the schemas of all commands. */
+/** The console is loaded lazily, because it pulls in the schemas of all commands. */
 const ConsoleScreen = lazy(async () => ({ default: (await import('../console/ConsoleScreen')).ConsoleScreen }));
 
 interface OtherScreenProps {

@@ -13,7 +13,7 @@ import { capitalize, formatDate } from '../ui/format';
 /** A notice for the header of the window. */
 export interface NoticeItem {
   readonly id: string;
-  /** Tells messages with the same id apart. */
+  /** A React key that distinguishes notices with the same id. */
   readonly key?: string;
   readonly kind: 'problem' | 'waiting' | 'note';
   readonly title: string;
@@ -27,7 +27,7 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
   return session.state === 'set_up' && applied > 0;
 }
 
-/** Returns notices on why this kiosk does not sell or vote, most important first. A null `onReadmit` disables readmitting. */
+/** Returns notices about the kiosk's state, such as why it can't sell, most important first. A null `onReadmit` disables readmitting. */
 export function stateNotices(
   view: KioskView,
   freshness: Freshness | null,
@@ -80,7 +80,7 @@ export function stateNotices(
 function offlineNotice(view: KioskView): NoticeItem {
   const { selling, sellingText, usedUp, usedUpText } = messages.reserve;
   const [title, text] = localTicketsLeft(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
-  // The cause may be something that the operator can correct.
+  // If there is a specific message about why the kiosk is offline, show that, because the operator may be able to fix the cause.
   return {
     id: 'offline',
     kind: 'waiting',
@@ -89,7 +89,7 @@ function offlineNotice(view: KioskView): NoticeItem {
   };
 }
 
-/** An offline kiosk keeps printing, but skips sales from before the outage. This notice makes sure that the clerk notices them. */
+/** Returns a notice about sales that can't be printed now: an offline kiosk keeps printing, but skips sales from before the outage. */
 export function unprintableNotices(view: KioskView, sales: number): readonly NoticeItem[] {
   if (sales === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(sales), text: messages.reserve.unprintableText }];
@@ -126,7 +126,7 @@ export function noticeText({ title, text }: NoticeItem): string {
   return text == null ? title : `${title}. ${capitalize(text)}`;
 }
 
-/** A report without notes disappears after this time. */
+/** How long the notice about reported offline sales is shown if the report has no notes. */
 const REPORT_NOTICE_MS = 30_000;
 
 type Report = NonNullable<OwnReserve['reported']>;

@@ -24,7 +24,7 @@ interface GateEventsProps {
   readonly onGate: (gate: string | null) => void;
 }
 
-/** Selects whether the gate admits to one event or to all of today's, and lists those events. */
+/** Lets the clerk choose whether the gate accepts tickets for one event or for all of today's events, and lists those events. */
 export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
   return (
     <div className="gate-events">

@@ -30,7 +30,7 @@ interface Scan {
   readonly response: Response;
 }
 
-/** The gate: admits one person per ticket and shows the result in large type. For a used ticket it shows when and where. */
+/** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
 export function GateScreen({ view }: { view: KioskView }) {
   const [mode, setMode] = useState<Mode>('in');
   const [code, setCode] = useState('');
@@ -52,7 +52,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     field.current?.focus();
     if (code.trim() !== '') void scan(code.trim());
   };
-  /** Scans are shown in the order in which they were made. A slow "Checked in" must not cover the next guest's refusal. */
+  /** Shows a scan's outcome. Outcomes are kept in scan order, so that a slow "Checked in" can't hide the next guest's refusal. */
   const showOutcome = async (ticketCode: string, outcome: Promise<Response | null>) => {
     const sequence = scanSequence.current;
     sequence.begun += 1;

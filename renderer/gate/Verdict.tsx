@@ -69,7 +69,7 @@ export function verdictTitle(response: Response): string {
   }
 }
 
-/** Whether this scan, or the one that used the ticket before, can be undone. */
+/** Whether there is something to undo: either this scan or, if the ticket was already used, the earlier scan that used it. */
 export function isUndoable(response: Response): boolean {
   return response.ok ? response.op === 'admit' && response.action !== 'undo' : response.reason === 'already_used';
 }

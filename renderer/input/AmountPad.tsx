@@ -8,7 +8,7 @@ import { Keypad } from './Keypad';
 const DIGITS_MAX = 9;
 const BASE = 10;
 
-/** Adds a digit as on a till: 1, 2, 5, 0 is 12.50. Extra digits are ignored. */
+/** Appends a digit as a cash register does: typing 1, 2, 5, 0 gives 12.50. Digits beyond `DIGITS_MAX` are ignored. */
 export function typeCents(cents: number, digit: number): number {
   const next = cents * BASE + digit;
   return String(next).length > DIGITS_MAX ? cents : next;
@@ -63,7 +63,7 @@ interface AmountPadProps {
   readonly onCents: (cents: number) => void;
 }
 
-/** An amount of money, typed as on a till, without a decimal point. */
+/** A field and keypad for an amount of money, which is typed without a decimal point, as on a cash register. */
 export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {

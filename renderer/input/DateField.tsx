@@ -10,7 +10,7 @@ interface DateFieldProps {
   readonly onValue: (value: string) => void;
 }
 
-/** A field for a day, by default with a time. It tells the on-screen keyboard which day it is at the site. */
+/** A field for a date and, by default, a time. Its `data-today` attribute gives the on-screen keyboard today's date at the site. */
 export function DateField({ label, type = 'datetime-local', timeZone, value, onValue }: DateFieldProps) {
   return (
     <label className="field day-field">

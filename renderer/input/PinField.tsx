@@ -10,7 +10,7 @@ interface PinFieldProps {
   readonly pin: string;
   readonly onPin: (pin: string) => void;
   readonly disabled?: boolean;
-  /** Shows a keypad. In a form with several PINs, only the active one has it. */
+  /** Whether to show a keypad. In a form with several PIN fields, only the active field shows one. */
   readonly keypad?: boolean;
   readonly onFocus?: () => void;
   readonly focused?: boolean;
@@ -18,7 +18,7 @@ interface PinFieldProps {
 
 export function PinField({ label, pin, onPin, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
-  // A dialog focuses the element that has this attribute, or else its first field.
+  // Set the native `autofocus` attribute, because a dialog that opens would otherwise focus its first field.
   useLayoutEffect(() => {
     input.current?.toggleAttribute('autofocus', focused);
   }, [focused]);

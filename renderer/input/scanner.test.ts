@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isTicket, NO_SCAN, NO_TYPING, type Scan, type Typing, trackScan, trackTyping } from './scanner';
 
-/** What the keys of a US keyboard type under other layouts, in the order of `US`. Letters come with Shift. */
+/** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
 const US = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
 const LAYOUTS = {
   US,
@@ -91,7 +91,7 @@ describe('the code of a ticket', () => {
   });
 
   it('is also recognised if the scanner is set to the layout', () => {
-    // On a French keyboard, Q is on the key of A.
+    // A French keyboard has Q where a US keyboard has A.
     const typedFrench = trackScan(scan('A', 5, LAYOUTS.French), press('K', 5));
     const shifted = trackScan(typedFrench, { key: '2', code: 'Digit2', timeStamp: 10 });
     expect(shifted).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });

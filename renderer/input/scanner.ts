@@ -1,7 +1,7 @@
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { CODE_PREFIX } from '../../shared/domain/codes';
 
-/** A scanner types a key every few milliseconds. A person is slower. */
+/** A pause this long ends a burst of key presses. It suggests a person, because a scanner types a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
 /** A quantity never has more digits than this, so a longer number must come from a scanner. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
@@ -20,10 +20,10 @@ function usKeyLabel({ key, code }: Key): string {
   return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
 }
 
-/** Tells a scanner from a person. Both type like a keyboard, and a scanner ends with Enter. */
+/** The state used to tell a scanner from a person. Both produce ordinary key events, and a scanner ends each code with Enter. */
 export interface Typing {
   readonly at: number;
-  /** The digits typed so far without a pause. */
+  /** The number of digits typed so far without a pause. */
   readonly digits: number;
   readonly scanner: boolean;
 }
@@ -41,7 +41,7 @@ export function trackTyping(state: Typing, key: Key): Typing {
 }
 
 /**
- * A burst of key presses, decoded in two ways. Most scanners emulate a US keyboard, so that a German layout swaps Y and Z, but some are set
+ * A burst of key presses, decoded in two ways. Most scanners emulate a US keyboard (a German layout then swaps Y and Z), but some are set
  * to the machine's layout.
  */
 export interface Scan {

@@ -4,7 +4,9 @@ export function isRepeatedTap({ detail }: { readonly detail: number }): boolean 
   return detail > 1;
 }
 
-/** Returns a click handler that ignores the second tap of a double tap. Use it for a button that the first tap may move under the finger. */
+/**
+ * Returns a click handler that ignores the second tap of a double tap. Use it where the first tap may move another button under the finger.
+ */
 export function singleTap(onTap: () => void): (click: { readonly detail: number }) => void {
   return (click) => {
     if (!isRepeatedTap(click)) onTap();

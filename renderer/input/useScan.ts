@@ -6,7 +6,7 @@ import { writeField } from './writeField';
 
 let handler: ((code: string) => void) | null = null;
 
-/** Calls this function with the code of each scanned ticket, wherever the focus is. Dialogs and other screens ignore scans. */
+/** Calls `onCode` with the code of each scanned ticket, wherever the focus is. Scans are ignored while a dialog is open. */
 export function useScan(onCode: (code: string) => void): void {
   useEffect(() => {
     handler = onCode;
@@ -33,7 +33,7 @@ export function interceptScans(): void {
       const isScan = () => isTicket(scan) || (scan.fast && element?.hasAttribute(SCAN_TARGET_ATTRIBUTE) !== true);
       const wasScan = isScan();
       scan = trackScan(scan, event);
-      // Only keys on a button are tracked: a person who types into a field may press a button right afterwards.
+      // Track typing only while a button has the focus. Otherwise, typing in a field and then pressing a button would look like a scan.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
       if (scan.text.length === 1 && event.key.length === 1) field = element === null ? null : { element, value: readField(element) };
       if (!isScan()) {
@@ -54,7 +54,7 @@ export function interceptScans(): void {
 
 async function deliver({ keys, text }: Scan): Promise<void> {
   if (handler === null || document.querySelector('dialog[open]') !== null) return;
-  // The keyboard layout is unknown, so the code's signature decides which of the two readings is right.
+  // The scanner's keyboard layout is unknown, so if the two readings differ, check the code's signature to find the right one.
   const verification = keys === text ? null : await send({ op: 'verify', code: text });
   handler?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? keys : text);
 }

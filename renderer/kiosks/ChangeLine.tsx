@@ -52,7 +52,7 @@ export function ChangeLine({ change }: { change: ChangeController }) {
   }
 }
 
-/** Pending changes that were requested on the console or before a reload. */
+/** Lists the pending membership changes that this screen is not tracking, such as those requested on the console or before a reload. */
 export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeController }) {
   const { state } = change;
   const ownRequestId = state.kind === 'working' ? state.id : undefined;

@@ -133,7 +133,7 @@ function PrinterFact({ kiosk: { printer, linked } }: { kiosk: KioskSummary }) {
   );
 }
 
-/** A printer without a label is the PDF folder, which has no state. */
+/** Returns a printer's label and state. A printer without a label stands for the PDF folder, which has no state. */
 function printerText({ label, state }: ChosenPrinter): string {
   return label === null ? messages.print.folder : `${label}: ${messages.print.printerStates[state]}`;
 }

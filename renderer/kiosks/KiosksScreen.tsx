@@ -107,7 +107,7 @@ function AddForm({ blocked, change }: { blocked: boolean; change: ChangeControll
   const [address, setAddress] = useState('');
   const submit = async (event: FormEvent) => {
     event.preventDefault();
-    // The console's parser checks the input. It is large, so it is loaded when needed.
+    // Validate the input with the console's parser, which is imported on demand because it is large.
     const { parseLine } = await import('../../shared/api/commandLine');
     const parsed = parseLine(`add_kiosk ${id} ${address}`, NO_CURRENCY);
     if (parsed?.ok === true && parsed.request.op === 'add_kiosk') change.run(parsed.request);
@@ -194,7 +194,10 @@ function ReserveList({ view }: { view: KioskView }) {
   );
 }
 
-/** Removes this kiosk's unreported sales from its reserve. The log does not have them yet, but they always take the lowest numbers. */
+/**
+ * Returns the reserve without the tickets that this kiosk has sold offline but not yet reported to the log. Offline sales always take the
+ * lowest numbers, so the highest ones remain.
+ */
 function withoutUnreportedSales(reserve: ReserveView, { kiosk, reserve: ownReserve }: KioskView): ReserveView {
   if (reserve.kiosk !== kiosk.id || reserve.state !== 'open' || !ownReserve?.unreported.length) return reserve;
   const items = reserve.items.flatMap(({ event, tickets }) => {

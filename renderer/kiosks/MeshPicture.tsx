@@ -8,7 +8,7 @@ const HEIGHT = 220;
 const MARGIN = 38;
 const NODE_RADIUS = 26;
 
-/** A picture of the connections between kiosks, with a text for screen readers. */
+/** A diagram of the connections between kiosks, with a text alternative for screen readers. */
 export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   const nodes = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
   const positions = layOutKiosks(nodes.length, WIDTH, HEIGHT, MARGIN);

@@ -31,7 +31,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** Places the kiosks on an ellipse, the first at the top. Two are side by side. */
+/** Places the kiosks on an ellipse, starting at the top. If there are only two, they are placed side by side. */
 export function layOutKiosks(count: number, width: number, height: number, margin: number): readonly Point[] {
   const center = { x: width / 2, y: height / 2 };
   if (count === 1) return [center];

@@ -5,14 +5,14 @@ import { siteTime } from '../api/clock';
 import { isMember, isOnline } from '../features/members';
 import { useEffect } from '../ui/effects';
 
-/** The number of items that fit beside the diagram of the links. */
+/** How many news items are kept, which is as many as fit beside the connection diagram. */
 const NEWS_MAX = 5;
 
 /** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
 export interface News {
   readonly kind: 'online' | 'offline' | 'joined' | 'removed' | 'leader';
   readonly kiosk: KioskId;
-  /** ms since 1970. */
+  /** When the change was noticed, in ms since 1970. */
   readonly at: number;
 }
 
@@ -23,7 +23,7 @@ export function diffKiosks(before: readonly KioskSummary[], after: readonly Kios
   return [
     ...transitions('offline', isOnline, after, before),
     ...transitions('online', isOnline, before, after),
-    // When a new kiosk first learns the members, do not report that they have joined.
+    // When a new kiosk first learns who the members are, do not report them all as having just joined.
     ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.self || kiosk.leader)) ? transitions('joined', isMember, before, after) : []),
     ...transitions('removed', isMember, after, before),
     ...transitions('leader', ({ leader }) => leader, before, after),

@@ -19,7 +19,7 @@ type ChangeState =
       readonly request: ChangeRequest;
       readonly id: string;
       readonly progress: ProgressResponse | null;
-      /** The clerk has withdrawn it, but the log has not answered yet. */
+      /** True if the clerk has asked to withdraw the change, and the outcome is not known yet. */
       readonly withdrawing: boolean;
     }
   | { readonly kind: 'done'; readonly request: ChangeRequest; readonly members: readonly KioskId[] }
@@ -56,14 +56,14 @@ export function listSteps(progress: ProgressResponse | null): readonly ChangeSte
 export type ChangeController = ReturnType<typeof useChange>;
 
 /**
- * Membership changes, one at a time. Their progress is kept while other screens are open.
- * @param visible the Kiosks screen is open; otherwise the outcome is shown as a toast
+ * Runs membership changes, one at a time. Their progress is kept while other screens are open.
+ * @param visible whether the Kiosks screen is open; if it is not, the outcome is shown as a toast
  */
 export function useChange(visible: boolean) {
   const [state, setState] = useState<ChangeState>({ kind: 'none' });
   const change = useAction();
   const withdrawal = useAction();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only the screen at the time of the outcome counts
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a later change of `visible` must not show the toast again
   useEffect(() => {
     if (visible) return;
     if (state.kind === 'done') toast(messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' ')));

@@ -20,7 +20,7 @@ interface LogRowProps {
   readonly onDetails: (entry: LogEntryView) => void;
 }
 
-/** One slot. A batch shows its first command and a button for the others. */
+/** The row for one log slot. For a batch, it shows the first command and a button that lists all of them. */
 export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) {
   const [first, ...rest] = entry?.commands ?? [];
   return (
@@ -110,7 +110,7 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
   );
 }
 
-/** The command and its result, as in `show`. */
+/** Displays a logged command and its result, as the console's `show` command does. */
 export function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteTerms }) {
   const { op, result } = command;
   return (

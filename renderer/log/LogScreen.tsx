@@ -35,7 +35,7 @@ interface LogScreenProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** The state of the site, then the committed log, newest first. Only visible rows are in the page. */
+/** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
 export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
   const [event, setEvent] = useState<string | null>(null);
@@ -79,7 +79,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     if (matches !== null && lastRow + PREFETCH_MATCHES > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCHES);
   }, [matches, lastRow, matchLimit]);
 
-  // New entries and new folds must not move what the clerk is reading. The offset is read before a shorter list can change it.
+  // Keep the rows that the clerk is reading in place when entries are added or no-ops are collapsed. The scroll offset is read during
+  // rendering, before the browser can clamp it to a shorter list.
   const offset = list.current?.scrollTop ?? 0;
   const lastRender = useRef({ event, listed: layout });
   useLayoutEffect(() => {
@@ -91,7 +92,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * ROW_PX;
   });
 
-  // Jump once the row exists: the list may have to move, or the filter to load more.
+  // Scroll to the target slot once its row exists. The list may first have to switch sections, or the filter may have to load more.
   useEffect(() => {
     if (target === null || filter.searching) return;
     virtualizer.scrollToIndex(layout.rowAt(target), { align: 'start' });
@@ -209,7 +210,7 @@ interface LogToolsProps {
   readonly events: readonly EventState[];
   readonly event: string | null;
   readonly onEvent: (event: string | null) => void;
-  /** Null if the newest entry is already visible. */
+  /** Jumps to the newest entry. Null if that entry is already visible. */
   readonly onNewest: (() => void) | null;
   readonly onOldest: (() => void) | null;
   readonly onJump: (slot: number) => void;

@@ -3,10 +3,13 @@ import type { Slot } from '../../shared/ballot';
 import type { LogWindow } from './logWindow';
 import type { Range } from './useLogFilter';
 
-/** Runs of consecutive no-ops, newest first. Each is collapsed into one row, because ALPHA no-ops follow every membership change. */
+/**
+ * Runs of consecutive no-ops, newest first. Each is collapsed into one row, because every membership change is followed by many no-ops
+ * (`ALPHA` of them).
+ */
 export type Folds = readonly Range[];
 
-/** Adds the no-ops among these entries, and merges adjacent runs. */
+/** Returns `folds` extended by the no-ops in `entries`, with adjacent runs merged. */
 export function addNoOps(folds: Folds, entries: readonly Pick<LogEntryView, 'slot' | 'kind'>[]): Folds {
   const newRanges = entries.filter(({ kind }) => kind === 'no-op').map(({ slot }) => ({ from: slot, to: slot }));
   const merged: { from: Slot; to: Slot }[] = [];
@@ -22,7 +25,7 @@ export function addNoOps(folds: Folds, entries: readonly Pick<LogEntryView, 'slo
 export interface Rows {
   readonly count: number;
   slotsAt(row: number): Range;
-  /** The row of this slot, or of the next older one in the list. */
+  /** Returns the row of this slot or, if the slot is not listed, the row of the next older one. */
   rowAt(slot: Slot): number;
 }
 

@@ -4,7 +4,7 @@ import { routeQuery } from '../api/queries';
 
 const POLL_INTERVAL_MS = 1_000;
 
-/** Whether a majority has confirmed the data of this kiosk; if not, their age in seconds. */
+/** Whether a majority has confirmed that this kiosk's data is current and, if not, how old the data is in seconds. */
 export type Freshness = NonNullable<Result<'freshness'>>;
 
 /** Polls the freshness while `enabled` is true. Returns null before the first response. */

@@ -4,7 +4,7 @@ import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
 import { addNoOps, type Folds } from './folds';
 
-/** About two screenfuls. Pages are small because, on a busy site, every update loads a new one. */
+/** Log entries per page, about two screenfuls. Pages are small because a busy site fetches the newest page on every update. */
 const PAGE_SIZE = 25;
 const PAGE_CACHE_MS = 10_000;
 
@@ -14,7 +14,7 @@ export interface LogShape {
   readonly folds: Folds;
 }
 
-/** Loads the pages of the committed log that hold these slots, and adds what they reveal to the shape of the list. */
+/** Loads the pages of the committed log that hold these slots, and updates `shape` with the first slot and the no-ops they contain. */
 export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape: LogShape) => void) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));
   const results = useQueries({

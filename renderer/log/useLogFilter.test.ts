@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { afterRange, mentionsEvent, nextRange, type Range, type Scan, startScan } from './useLogFilter';
 
-/** Odd slots sell match, even ones final. Slot 1 founds the site with both. */
+/** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
 function entry(slot: number): LogEntryView {
   const base = { slot, ballot: '1.0.1' };
   if (slot === 1)

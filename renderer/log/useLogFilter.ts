@@ -35,7 +35,7 @@ export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, pageSize: 
   return { from: Math.max(firstSlot, scan.low - pageSize), to: scan.low - 1 };
 }
 
-/** Adds the entries of `range`, oldest first. */
+/** Returns the scan updated with the matches in `range`. `entries` are that range's log entries, oldest first. */
 export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryView[]): Scan {
   const newMatches = entries
     .filter((entry) => mentionsEvent(entry, scan.event))
@@ -71,7 +71,7 @@ export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slo
   const [scan, setScan] = useState<Scan | null>(null);
   const current = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
   const next = current && nextRange(current, applied, firstSlot, PAGE_SIZE, minMatches, until);
-  // The range in flight stays the same while the log grows.
+  // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
   const { data, error, refetch } = useQuery({
     queryKey: ['log', event, current?.low, current?.high],
     queryFn:

@@ -30,7 +30,7 @@ interface OpenSalesDialogProps {
   readonly children: ReactNode;
 }
 
-/** All messages, and the delayed actions and unprinted sales of this kiosk, with buttons to finish them. */
+/** The Messages dialog. It lists all notices, delayed actions and unprinted sales, with buttons to resolve them. */
 export function OpenSalesDialog({ open, view, onPrint, onClose, children }: OpenSalesDialogProps) {
   const { actions, unprinted, elsewhere } = open ?? NO_OPEN_SALES;
   const unreachableSales = elsewhere.filter((other) => other.away);

@@ -24,7 +24,7 @@ import { SelectField, toOptions } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { findJobError, findPrinterName, printerName } from './PrintJobRow';
 
-/** Stands for "PDF to a folder" in the list. No printer has an empty name. */
+/** The value of the "PDF to a folder" option in the printer list. It can't clash with a printer, whose name is never empty. */
 const PDF_FOLDER_OPTION = '';
 
 interface PrintDialogProps {
@@ -41,7 +41,7 @@ function ticketKey({ event, number }: { readonly event: string; readonly number:
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** Tickets that the clerk has selected or deselected. By default those not printed yet are selected. */
   const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
-  /** The kiosk's own printer is used until the clerk selects one, and if that one is removed. */
+  /** The printer and paper selected in this dialog. If there is no selection, or its printer is gone, the kiosk's default is used. */
   const [choice, setChoice] = useState<PrintChoice | null>(null);
   const { printer, paper } = choice !== null && queue.printers.some(({ name }) => name === choice.printer) ? choice : queue.choice;
   const [jobIds, setJobIds] = useState<readonly string[]>([]);
@@ -201,7 +201,7 @@ interface PreviewsProps {
 }
 
 function Previews({ tickets, frozenSvgs, selection, failed, onToggle }: PreviewsProps) {
-  // There can be a hundred previews, so they are drawn only once.
+  // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
       tickets?.map((ticket) => ({

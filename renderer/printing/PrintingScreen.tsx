@@ -22,7 +22,7 @@ interface PrintingScreenProps {
 /** Shows the jobs that need attention, the printers, the jobs in progress, and the unprinted tickets of this kiosk and of others. */
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(needsClerk);
-  /** A sale whose job needs a clerk is already listed with that job. */
+  /** The unprinted sales, except those that are already listed with a print job that needs attention. */
   const otherUnprinted = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
   const activeJobs = queue.jobs.filter(isInProgress);
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();

@@ -16,9 +16,9 @@ const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;
 /** The allowed distances between axis labels, so that they fall on whole hours or days. */
 const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 720] } as const;
-/** Space for two lines: hour and date. */
+/** The height of the time axis, with room for two lines: the hour and the date. */
 const AXIS_PX = 42;
-/** Space before the first bar and after the last one, as a share of a bar. */
+/** Space before the first bar and after the last one, as a fraction of the hour or day that one bar covers. */
 const MARGIN = 0.67;
 
 interface HoursChartProps {
@@ -27,7 +27,7 @@ interface HoursChartProps {
   readonly currency: string;
 }
 
-/** Tickets and revenue by hour. The table next to it has the same figures. */
+/** A chart of tickets and revenue by hour or day. It is hidden from screen readers, because a table shows the same figures. */
 export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const [{ theme }] = useSettings();
@@ -43,9 +43,9 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     plot.current = chart;
     const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
     observer.observe(element);
-    // The system can switch between light and dark.
+    // Redraw the chart when the system switches between light and dark mode.
     const darkScheme = matchMedia('(prefers-color-scheme: dark)');
-    // Bars keep their first colour unless their paths are drawn again too.
+    // Rebuild the paths too, or the bars would keep their original colour.
     const redraw = () => chart.redraw(true, true);
     darkScheme.addEventListener('change', redraw);
     // Always print with the light colours: those for the dark theme would be white on white.
@@ -72,7 +72,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
       chart.destroy();
     };
   }, [bars.unit, timeZone, currency, theme, language]);
-  // New sales change only the data, which is much cheaper than a new chart.
+  // When sales come in, update only the data, which is much cheaper than recreating the chart.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new chart needs the data too
   useEffect(() => {
     plot.current?.setData([bars.from, bars.tickets, bars.cents.map((value) => value / centsPerUnit(currency))]);
@@ -105,7 +105,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         label: messages.reports.tickets,
         scale: 'tickets',
         fill: colour('--accent'),
-        // No outline: it would be a line where nothing was sold.
+        // Draw no outline, because it would show up as a line for bars of zero height.
         width: 0,
         paths: bars,
         points: { show: false },
@@ -138,7 +138,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
   };
 }
 
-/** Resolves a custom property on an element: a canvas does not understand light-dark(). */
+/** Resolves a CSS colour value by applying it to a temporary element, because a canvas does not understand light-dark(). */
 function resolveColor(value: string): string {
   const probe = document.createElement('span');
   probe.style.color = value;

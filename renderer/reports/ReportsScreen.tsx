@@ -141,7 +141,7 @@ interface ShareTableProps {
   readonly title: string;
   readonly currency: string;
   readonly rows: readonly Row[];
-  /** Title of the column for tickets left, if there is one. */
+  /** The heading of the column for remaining tickets. If omitted, the table has no such column. */
   readonly left?: string;
 }
 

@@ -4,7 +4,7 @@ import { dayRange } from '../../shared/domain/day';
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;
 const BARS_MIN = 6;
-/** With more hours than this, each bar is a day. */
+/** If the sales span more hours than this, the chart shows one bar per day instead of one per hour. */
 const HOURLY_BARS_MAX = 96;
 
 export interface Bars {
@@ -27,7 +27,7 @@ type Hour = Figures & { readonly from: number };
 export function toBars(hours: readonly Hour[], timeZone: string): Bars {
   const span = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
   const unit = span > HOURLY_BARS_MAX ? 'day' : 'hour';
-  // A day may have 23 or 25 hours.
+  // Use `dayRange` for days, because a day has 23 or 25 hours when the clocks change.
   const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
   const previousStart = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayRange(at, timeZone, 1).from);
   const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);

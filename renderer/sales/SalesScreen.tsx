@@ -57,7 +57,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
   const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
-  /** The extra filters stay expanded while any of them is set. */
+  /** True if any of the extra filters is set, in which case they stay expanded. */
   const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
   const results = search.settled ? search.sales : null;
@@ -98,7 +98,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
                 value={filters.text}
                 onFocus={(focus) => focus.target.select()}
                 onChange={(change) => update({ text: change.target.value })}
-                // A scanner ends with Enter. The next scan replaces the text.
+                // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
                 onKeyDown={(key) => key.key === 'Enter' && key.currentTarget.select()}
               />
             </span>

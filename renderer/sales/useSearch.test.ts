@@ -8,7 +8,7 @@ describe('the selected sale', () => {
   it('is that of the last scan, or none if the ticket is unknown', () => {
     const selection = { sale: A, text: 'ticket of A' };
     expect(shownSale(selection, [A], 'ticket of A')).toBe(A);
-    // The next ticket: still looked for, then not found.
+    // Another ticket is scanned. At first the search is still running (null), and then it finds nothing.
     expect(shownSale(selection, null, 'ticket of B')).toBeNull();
     expect(shownSale(selection, [], 'ticket of B')).toBeNull();
     expect(singleMatch(null, 'ticket of B')).toBeNull();

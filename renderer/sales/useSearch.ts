@@ -13,14 +13,17 @@ const EXTRA_ROWS_MAX = 300;
 
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
-/** The pinned end of a list, and its number of rows when it was pinned. `of` is the key of the query that it belongs to. */
+/**
+ * Pins the oldest end of a result list, so that new sales don't push rows out. `until` is the page cursor at which the list ends, `rows` is
+ * its expected length when it was pinned, and `of` is the key of its query.
+ */
 interface ListEnd {
   readonly of: string;
   readonly until: number;
   readonly rows: number;
 }
 
-/** Matching sales, newest first. After `loadMore` or `keepRows`, new sales are added at the top and push no rows out. */
+/** Searches for sales, newest first. After `loadMore` or `keepRows`, new sales are added at the top without pushing older rows out. */
 export function useSearch(filter: SearchFilter) {
   const [text, setText] = useState(filter.text);
   useEffect(() => {
@@ -40,7 +43,7 @@ export function useSearch(filter: SearchFilter) {
   const current = data?.of === key && text === filter.text ? data : null;
   const pinEnd = (next: number | null) => setSavedEnd({ of: key, until: next ?? 0, rows: (current?.sales.length ?? 0) + PAGE_SIZE });
   return {
-    /** Null before the first response. While the filter changes, these are the sales of the last one. */
+    /** The matching sales, or null before the first response. While a new search is loading, these are the previous results. */
     sales: data?.sales ?? null,
     settled: current !== null,
     more: data?.next != null,
@@ -75,7 +78,7 @@ export function singleMatch(results: readonly SaleView[] | null, text: string): 
 }
 
 /**
- * The sale whose details are shown. After a new scan it is never the one of an earlier ticket. A sale that no longer matches the filters,
+ * Returns the sale whose details are shown. A new scan never shows the previous ticket's sale. A sale that no longer matches the filters,
  * for example because it was just voided, stays until the search text changes.
  */
 export function shownSale(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {

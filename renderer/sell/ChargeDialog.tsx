@@ -13,7 +13,7 @@ interface ChargeDialogProps {
   readonly onClose: () => void;
 }
 
-/** The terminal is not connected to the kiosk, so the clerk says whether it has approved the payment. */
+/** Asks the clerk whether the card terminal approved the payment, because the terminal is not connected to the kiosk. */
 export function ChargeDialog({ amount, currency, warning, onApproved, onClose }: ChargeDialogProps) {
   const text = useRef<HTMLParagraphElement>(null);
   // Focus the text rather than a button, so that an extra press of Enter neither approves nor declines the payment.

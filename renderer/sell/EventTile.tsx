@@ -18,7 +18,7 @@ interface EventTileProps {
   readonly onSelect: () => void;
 }
 
-/** An event in the form of a ticket: the date on the stub, the name and the number of tickets left on the main part. */
+/** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
 export function EventTile({ event, timeZone, offline, reserveWarning, selected, onSelect }: EventTileProps) {
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());

@@ -23,10 +23,10 @@ interface PaymentPanelProps {
   readonly onTender: (tender: Tender) => void;
 }
 
-/** How the customer pays, and the cash given. The card terminal is not connected to the kiosk. */
+/** Lets the clerk enter the payment method and the cash given. Card payments are only recorded, as the terminal is not connected. */
 export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
   const [keypadOpen, setKeypadOpen] = useState(false);
-  // An empty cart shows the smallest notes, so that the row has no gaps.
+  // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
   const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].notes);
   const labelLength = Math.max(...suggestions.map((note) => formatMoney(note, currency, true).length));
   const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.letters)?.notes ?? 1;

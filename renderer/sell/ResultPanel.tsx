@@ -17,7 +17,7 @@ import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { reducedOffer, type SaleState } from './useSale';
 
-/** Longer amounts get a smaller font. */
+/** Amounts with more characters than this are shown in a smaller font. */
 const LONG_AMOUNT_LENGTH = 7;
 
 interface ResultPanelProps {
@@ -38,7 +38,7 @@ interface ResultPanelProps {
   readonly onDismiss: () => void;
 }
 
-/** The last sale. It stays visible until the next one begins. */
+/** Shows the progress or outcome of the latest sale, which stays visible until the next sale begins. */
 export function ResultPanel(props: ResultPanelProps) {
   return (
     <section
@@ -220,7 +220,7 @@ function Cash({ label, amount }: { label: string; amount: string }) {
   );
 }
 
-/** The centre circle of a pitch, shown before the first sale. */
+/** A decorative drawing of a football pitch, shown while there is no sale to display. */
 function PitchMark() {
   return (
     <svg className="pitch-mark" viewBox="0 0 240 120" aria-hidden="true">

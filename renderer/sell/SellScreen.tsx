@@ -26,7 +26,7 @@ import type { OrderEditor } from './useOrder';
 import type { Sale } from './useSale';
 import { canBegin } from './useSale';
 
-/** The longest word and price that fit in a narrow button. */
+/** The longest word and the longest price, in characters, that fit in a narrow category button. */
 const WORD_LENGTH_MAX = 8;
 const PRICE_LENGTH_MAX = 7;
 
@@ -44,7 +44,7 @@ interface OrderDraft {
   readonly hold: string | undefined;
 }
 
-/** The Sell screen. It reports a sale as sold only once the log or the ledger has recorded it. */
+/** The Sell screen. It reports a sale as sold only once it is recorded in the log or, while offline, in the kiosk's own ledger. */
 export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
   const events = includeHeld(localEvents(view), hold?.id);
@@ -67,7 +67,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
     const expects = totalPrice(lines);
     setCardOrder(null);
     sale.begin({ items: [...lines], payment: toPayment(tender, expects), expects, ...(holdId === undefined ? {} : { hold: holdId }) });
-    // Reset the quantity, so that a second Enter does not sell again.
+    // Empty the cart, so that a second Enter does not sell again.
     order.setCart([]);
   };
   const sell = () => {
@@ -83,7 +83,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const showsCart = cart.length > 0 && canBegin(sale.state) && !sale.unseen;
 
   const screen = useRef<HTMLDivElement>(null);
-  // The arrow keys can select an event that is not visible.
+  // Scroll the selection into view, because the arrow keys can select an event or category that is off screen.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the selection changes
   useEffect(() => {
     for (const element of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])
@@ -91,18 +91,18 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   }, [event?.id, category?.id]);
 
   const typing = useRef(NO_TYPING);
-  /** The quantity before the digits that are being typed. */
+  /** The quantity before the current burst of digits. It is restored if the digits turn out to come from a scanner. */
   const previousQuantity = useRef(quantity);
 
-  // A layout effect, so that the keys work from the first frame.
+  // Install the keyboard shortcuts in a layout effect, so that they work from the first frame.
   useLayoutEffect(() => {
     const onKey = (keyEvent: KeyboardEvent) => {
-      // An open dialog gets the keys.
+      // While a dialog is open, leave key presses to it.
       if (document.querySelector('dialog[open]') !== null) return;
       if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isTyping(keyEvent.target)) return;
       const before = typing.current;
       typing.current = trackTyping(before, keyEvent);
-      // Ignore a scanner: its digits and Enter would sell.
+      // Ignore a scanner's input, because its digits would set a quantity and its final Enter would make a sale.
       if (typing.current.scanner) {
         if (!before.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
         keyEvent.preventDefault();
@@ -177,7 +177,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             selection={{ event: event?.id, category: category?.id }}
             onChoose={order.chooseLine}
             onCart={(next) => {
-              // Do not show the previous sale again, or it would look as if this cart had been sold.
+              // When the cart is emptied, dismiss the previous result. If it reappeared, it would look as if this cart had been sold.
               if (next.length === 0) sale.dismiss();
               order.setCart(next);
             }}

@@ -10,7 +10,7 @@ import type { DisabledReason } from './sellCheck';
 import { changeDue } from './tender';
 import type { OrderEditor } from './useOrder';
 
-/** Longer amounts get a smaller font. */
+/** Amounts with more characters than this are shown in a smaller font. */
 const LONG_AMOUNT_LENGTH = 10;
 
 interface TillProps {
@@ -25,7 +25,7 @@ interface TillProps {
   readonly onShift: () => void;
 }
 
-/** The total, the payment, and the button that sells. All of them keep their places, whatever is in the cart. */
+/** Shows the total, the payment options and the Sell button. They stay in the same position whatever is in the cart. */
 export function Till({
   order: { cart, event, category, tender, setTender, setCart },
   events,

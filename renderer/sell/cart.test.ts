@@ -65,7 +65,7 @@ describe('a cart', () => {
     expect([totalPrice(largerCart), hasNewPrice(largerCart, events)]).toEqual([3000, true]);
     const repricedCart = withCurrentPrices(quotedCart, events);
     expect([totalPrice(repricedCart), hasNewPrice(repricedCart, events)]).toEqual([2400, false]);
-    // No longer on sale: the log refuses it.
+    // A line that is no longer on sale does not count as a price change. Selling it is refused anyway.
     expect(hasNewPrice([cart[1]!], events)).toBe(false);
   });
 

@@ -21,7 +21,7 @@ export function countTickets(cart: Cart): number {
   return cart.reduce((sum, { n }) => sum + n, 0);
 }
 
-/** Returns the number of tickets per event, because an event's categories share one pool. */
+/** Returns the number of tickets per event. Stock is checked per event, because all its categories share one pool of tickets. */
 export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { event, n } of cart) counts.set(event, (counts.get(event) ?? 0) + n);

@@ -2,13 +2,13 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 
 export const QUICK_QUANTITIES = [1, 2, 3, 4, 5, 6, 8, 10] as const;
 
-/** The most digits that can be typed. Numbers above the maximum fit too, so that the screen can explain the limit. */
+/** The most digits that can be typed. This allows some numbers above the ticket limit, so that the screen can explain the limit. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 
-/** The number of tickets while it is entered; 0 means none yet. */
+/** The number of tickets that the clerk is entering. A value of 0 means that nothing has been entered yet. */
 export interface Quantity {
   readonly value: number;
-  /** Whether the next digit is appended. After a quick button it starts a new number, so 4 and then 2 is never 42. */
+  /** Whether the next digit is appended. False after a quick-quantity button, so that tapping 4 and then typing 2 gives 2, not 42. */
   readonly typing: boolean;
 }
 
@@ -25,7 +25,7 @@ export function typeDigit({ value, typing }: Quantity, digit: number): Quantity 
   return String(next).length > DIGITS_MAX ? { value, typing } : { value: next, typing };
 }
 
-/** Removes the last digit, or the whole number of a quick button. */
+/** Removes the last typed digit, or clears the whole quantity if it was set with a quick-quantity button. */
 export function eraseDigit({ value, typing }: Quantity): Quantity {
   return typing ? { value: Math.floor(value / 10), typing } : NO_QUANTITY;
 }

@@ -88,11 +88,11 @@ describe('Sell', () => {
     expect(check({ view: { ...SELLING, role: 'removed', connection: 'waiting' } })).toBe('removed');
     expect(check({ view: { ...SELLING, role: 'faulty', connection: 'cut_off' } })).toBe('faulty');
     expect(check({ view: { ...SELLING, role: 'learner' } })).toBeNull();
-    // A sale waits for the next leader.
+    // Selling stays enabled during a leader election, because the sale just waits for the new leader.
     expect(check({ view: { ...SELLING, connection: 'waiting', why: { kind: 'electing', reached: 2, members: 3 } } })).toBeNull();
     const soldOut = { ...cup, remaining: 0 };
     expect(check({ event: soldOut, cart: [] })).toBe('sold_out');
-    // The selected event is another one, but the cart has one that is sold out.
+    // The selected event is available, but the cart also contains an event that is sold out.
     expect(check({ events: [demo, soldOut], cart: [line(1), line(1, 'cup')] })).toBe('sold_out');
     expect(check({ events: [{ ...demo, open: false }] })).toBe('closed');
     expect(check({ sale: { kind: 'selling', pending } })).toBe('selling');

@@ -20,7 +20,7 @@ export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'res
 export type DisabledReason =
   | 'selling'
   | 'checking'
-  /** The clerk has not seen yet that the last sale was refused. */
+  /** The clerk has not yet seen that the last sale was refused. */
   | 'unseen'
   | Exclude<SellingStatus, 'selling' | 'offline'>
   /** The kiosk is offline, and its reserve can't serve this cart. */
@@ -75,9 +75,9 @@ export function findDisabledReason({
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);
-  // A sale waits for the next leader.
+  // Selling stays enabled during a leader election, because the sale just waits for the new leader.
   if (status !== 'selling' && status !== 'offline' && view.why?.kind !== 'electing') return status;
-  // Before there are clerks, anybody may sell and needs no shift.
+  // Until the first clerk is set up, anybody may sell, and no shift is needed.
   if (session.state !== 'set_up') {
     if (session.clerk?.permissions.includes('sell') !== true) return 'not_permitted';
     if (session.shift === null) return 'no_shift';

@@ -23,7 +23,7 @@ describe('the cash given', () => {
     expect(toPayment({ kind: 'card', cash: 0 }, 2400)).toEqual({ kind: 'card' });
     expect(toPayment({ kind: 'card', cash: 0 }, 0)).toEqual({ kind: 'free' });
     expect(toPayment({ kind: 'card', cash: 1000 }, 2400)).toEqual({ kind: 'split', cash: 1000 });
-    // The cart has become cheaper.
+    // If the total has dropped below the cash part, the whole amount is paid by card.
     expect(toPayment({ kind: 'card', cash: 1000 }, 900)).toEqual({ kind: 'card' });
   });
 });

@@ -2,7 +2,7 @@ import type { Till } from '../../shared/api/till';
 import { centsPerUnit } from '../../shared/domain/money';
 import type { Payment } from '../../shared/domain/payment';
 
-/** The selected payment. For cash, null means the exact amount. By card, `cash` is the part that is paid in cash. */
+/** The selected payment. For cash, `given: null` means the exact amount. For a card, `cash` is the part that is paid in cash. */
 export type Tender = Till['tender'];
 
 export const EXACT_CASH: Tender = { kind: 'cash', given: null };
@@ -13,7 +13,7 @@ export function changeDue(tender: Tender, due: number): number | null {
   return tender.given - due;
 }
 
-/** Whether the cash given is less than the total. The cart may have grown since. */
+/** Whether the cash given is less than the amount due, which can happen if tickets were added after the cash was entered. */
 export function isShort(tender: Tender, due: number): boolean {
   return tender.kind === 'cash' && tender.given !== null && tender.given < due;
 }

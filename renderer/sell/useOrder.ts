@@ -12,7 +12,7 @@ import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
 const MS_PER_MINUTE = 60_000;
-/** Each sale defaults to the next event if it starts within this time. */
+/** After each sale, the next upcoming event is selected again if it starts within this time. */
 const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
@@ -23,7 +23,7 @@ interface LineSelection {
   readonly category: string | null;
 }
 
-/** Holds the cart. It survives a change of screen and, because the main process keeps a copy, a reload. */
+/** Holds the cart. It survives a change of screen, and also a reload, because the main process keeps a copy. */
 export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
   const events = eventsOnSale(allEvents, now);
@@ -88,7 +88,7 @@ export function useOrder(allEvents: readonly EventState[]) {
       setHoldId(hold.id);
       setTender(EXACT_CASH);
     },
-    /** Replaces the cart, for example by a refused one. An empty one starts the next sale. */
+    /** Replaces the cart, for example with the items of a refused order. Setting an empty cart prepares for the next sale. */
     setCart: (next: Cart, hold?: string) => {
       setTyping(false);
       updateCart(next, hold ?? activeHold?.hold.id);
@@ -107,7 +107,7 @@ export function savedTill(): Till {
   return cached('till') ?? EMPTY_TILL;
 }
 
-/** Saves part of the till. The main process handles calls in order, so a sale that is saved before it is sent also arrives first. */
+/** Saves changes to the till in the main process. Calls are handled in order, so a pending sale is stored before its buy request runs. */
 export function keepTill(patch: Partial<Till>): void {
   const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...patch });
   if (till !== undefined) notify('keepTill', till);

@@ -60,7 +60,7 @@ describe('a sale', () => {
       { id: 'final', remaining: 9 },
     ];
     expect(reducedOffer(refused, stock(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
-    // Another kiosk gave some back meanwhile: the same order may be tried again as it is.
+    // Another kiosk has refunded tickets meanwhile, so the original order fits again and there is no smaller one to offer.
     expect(reducedOffer(refused, stock(7))).toBeNull();
   });
 });

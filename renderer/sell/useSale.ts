@@ -19,7 +19,7 @@ import { refusalError } from '../ui/errors';
 import { type Cart, countsByEvent, limitCart } from './cart';
 import { keepTill, savedTill } from './useOrder';
 
-/** A sale in the log or the ledger, as the screen shows it. */
+/** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
 type Sold = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
 
 export type SaleState =
@@ -27,9 +27,9 @@ export type SaleState =
   | { readonly kind: 'selling'; readonly pending: PendingSale }
   /** The outcome is unknown. The kiosk retries until the log responds. */
   | { readonly kind: 'checking'; readonly pending: PendingSale }
-  /** The clerk has cancelled it. It may still be sold until the log has answered. */
+  /** The clerk has asked to cancel the sale. It may still go through until the cancellation is in the log. */
   | { readonly kind: 'cancelling'; readonly pending: PendingSale }
-  /** The log says that it was not and never will be sold. */
+  /** The log confirms that the sale did not go through and never will. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
   /** `fresh` means that the sale has just been made, so its tickets should be printed. It is false after a reload. */
   | { readonly kind: 'sold'; readonly sold: Sold; readonly fresh: boolean; readonly printed: boolean }
@@ -75,7 +75,7 @@ export function toSold({ sale, slot, items, payment, unreported }: SaleView): So
     slot,
     ...(unreported ? { unreported } : {}),
     total: validItems.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
-    // The change applied to the whole sale, so hide it after a partial refund.
+    // The change due was calculated for the whole sale, so hide it after a partial refund.
     payment:
       validItems.length === items.length && validItems.every(({ tickets }, index) => tickets.length === items[index]!.tickets.length)
         ? payment
@@ -109,7 +109,7 @@ export type Sale = ReturnType<typeof useSale>;
 export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
-  /** Null at first, unless a sale is resumed. While it is null, the last sale from before the reload or lock is looked up. */
+  /** The sale's state. It starts as null unless a sale is resumed. While it is null, the last sale before the reload or lock is loaded. */
   const [stored, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 
   const loggedSale = useSaleView(stored === null ? lastSaleId : stored.kind === 'sold' ? stored.sold.sale : null);
@@ -130,12 +130,12 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items });
     if (response !== null) transition(afterResponse(pending, response));
   };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once, with the same request id
+  // biome-ignore lint/correctness/useExhaustiveDependencies: resume the sale only once, on mount, with its original request id
   useEffect(() => {
     if (resumedSale !== null) void sell(resumedSale);
   }, []);
 
-  // Offline, a cancellation gets no response. Once it is saved, the sale moves to Messages, and the next one can begin.
+  // A cancellation gets no response while offline. So once it is saved, move the sale to the Messages dialog and let the next one begin.
   const abandonedSale = isOffline(view) && state.kind === 'cancelling' ? state.pending : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each sale
   useEffect(() => {
@@ -162,11 +162,11 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   visibleSaleId.current = 'sold' in state && !isOrdering ? state.sold.sale : undefined;
   return {
     state,
-    /** The kiosks that have reported the last sale, even if they are offline now. */
+    /** The kiosks that are known to have the last sale in their log, even if they are offline now. */
     agreed: useAgreedKiosks(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
-    /** True if a refusal came while the next order was being typed. It stays until the clerk has seen it. */
+    /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
     unseen: unseenRefusal === state,
-    /** True if the last sale was undone here, so that this clerk gives the money back. */
+    /** True if the last sale was undone at this kiosk, which means that this clerk must give the money back. */
     undoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
     /** The dialog that shows "Checking" while an undo is delayed. */
     dialog: refund.dialog,
@@ -183,7 +183,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     dismiss: () => canBegin(state) && transition({ kind: 'idle' }),
     /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
     async undo(sale: string) {
-      // Offline, the refund dialog explains that this has to wait.
+      // While offline, open the refund dialog, which explains that refunds have to wait.
       if (isOffline(view)) return true;
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';

@@ -14,7 +14,7 @@ interface ShiftReportProps {
   readonly view: KioskView;
 }
 
-/** The cash and sales of a shift: an X report while it is open, a Z report once it is closed. */
+/** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. */
 export function ShiftReport({ shift, view }: ShiftReportProps) {
   const { currency, timeZone } = view.site;
   const cash = (cents: number) => formatMoney(cents, currency);
@@ -78,7 +78,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
   );
 }
 
-/** An X report comes from the log, which lacks the sales of a kiosk that is cut off. */
+/** Warns that an open shift's report may be incomplete: it is built from the log, which lacks unreported offline sales. */
 function UnreportedWarning({ shift: { kiosk, shift }, view }: ShiftReportProps) {
   const cash = useUnreportedCash(view, shift);
   if (kiosk !== view.kiosk.id) return mightBeOffline(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;

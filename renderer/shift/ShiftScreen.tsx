@@ -20,9 +20,9 @@ const SHIFTS_MAX = 50;
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session, site } = view;
   const [step, setStep] = useState<Step | null>(null);
-  /** The shift whose drawer is being counted: the clerk's own, or one that another has left open. */
+  /** The shift whose drawer is being counted: the clerk's own, or one that another clerk has left open. */
   const [shiftToCount, setShiftToCount] = useState<ShiftView | null>(null);
-  /** The shift that was just closed here, for its Z report. */
+  /** The number of the shift that was just closed on this screen, so that its closing (Z) report can be shown. */
   const [closedNumber, setClosedNumber] = useState<number | null>(null);
   // When the clerk's next shift is opened, here or elsewhere, the screen shows that one.
   const [latestNumber, setLatestNumber] = useState(session.shift?.shift);
@@ -130,7 +130,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       )}
       {shiftToCount !== null && (
         <CountDialog
-          // Sales may go on while the drawer is counted.
+          // Pass the latest state of the shift, because sales may continue while the drawer is being counted.
           shift={shiftToCount.shift === session.shift?.shift ? session.shift : (liveShift ?? shiftToCount)}
           isOtherClerk={shiftToCount.shift !== session.shift?.shift}
           view={view}
@@ -146,7 +146,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   );
 }
 
-/** Reads a shift, and keeps it up to date. Returns null for no number, and while loading. */
+/** Reads a shift, and keeps it up to date. Returns null if `number` is null, and while loading. */
 function useShift(number: number | null): ShiftView | null {
   return useQuery({ ...routeQuery('shifts', { before: (number ?? 0) + 1, limit: 1 }), enabled: number !== null }).data?.[0] ?? null;
 }

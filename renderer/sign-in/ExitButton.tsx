@@ -20,8 +20,8 @@ interface ExitButtonProps {
 }
 
 /**
- * Closes a kiosk in kiosk mode, also from a locked screen. It needs the PIN of somebody who may manage kiosks. In a normal window it is
- * not shown.
+ * A button that quits the app in kiosk mode, even from a locked screen. It asks for the PIN of somebody who may manage kiosks.
+ * The button is hidden in a normal window.
  */
 export function ExitButton({ view: { session }, className }: ExitButtonProps) {
   const [step, setStep] = useState<Step | null>(null);

@@ -2,7 +2,7 @@ import { notify } from '../api/call';
 import { useEffect } from '../ui/effects';
 
 const MS_PER_MINUTE = 60_000;
-/** Timers stop while the machine sleeps, so the time is checked regularly. */
+/** How often the idle time is checked. A single long timeout would not work, because timers stop while the machine sleeps. */
 const POLL_MS = 1_000;
 const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
 
@@ -11,13 +11,13 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
   useEffect(() => {
     if (!signedIn || minutes === 0) return undefined;
     let lastInput = now();
-    /** Locks the screen if the idle time is up, and returns whether it was. */
+    /** Locks the screen if the idle time is up, and returns true in that case. */
     const lockIfIdle = () => {
       const isIdle = idleMs(lastInput, now()) >= minutes * MS_PER_MINUTE;
       if (isIdle) notify('lock');
       return isIdle;
     };
-    // If the lock is due, the touch only locks the screen.
+    // Input resets the idle time, unless the time is already up (for example after sleep), in which case the screen locks.
     const onInput = () => {
       if (!lockIfIdle()) lastInput = now();
     };

@@ -20,7 +20,7 @@ export function Dialog({ title, className = '', finished = false, onClose, child
   const ref = useRef<HTMLDialogElement>(null);
   const headingId = useId();
   const formId = useId();
-  // Close it before it is removed from the page; otherwise the focus does not return.
+  // Use a layout effect, so that the dialog is closed before it is removed from the page. Otherwise the focus is not restored.
   useLayoutEffect(() => {
     const dialog = ref.current;
     dialog?.showModal();
@@ -40,7 +40,7 @@ export function Dialog({ title, className = '', finished = false, onClose, child
     document.elementFromPoint(x, y)?.closest('button')?.click();
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does the same
+    // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users close the dialog with Escape
     <dialog
       data-finished={finished}
       onClick={handleClick}

@@ -1,8 +1,8 @@
-// biome-ignore lint/style/noRestrictedImports: this file wraps them in a stricter type
+// biome-ignore lint/style/noRestrictedImports: this file re-exports React's effect hooks with a stricter type
 import { type DependencyList, useEffect as reactEffect, useLayoutEffect as reactLayoutEffect } from 'react';
 
 /**
- * An effect that only returns its clean-up function. React's own type allows any value, but React calls it as the clean-up and crashes.
+ * An effect hook whose callback may return only a clean-up function or nothing. React would call any other value as a clean-up and crash.
  * For example, `() => element.scrollIntoView()` returns a Promise since Chromium 150.
  */
 type UseEffect = (effect: () => undefined | (() => void), dependencies?: DependencyList) => void;

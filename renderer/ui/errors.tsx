@@ -20,7 +20,7 @@ export function toDisplayError(error: unknown): DisplayError {
   return messageError(describeError(error));
 }
 
-/** Converts a refusal. One without a message code is shown in English. */
+/** Converts a refusal to a `DisplayError`. A refusal without a message code can't be translated, so it is shown in English. */
 export function refusalError({ said, message }: Pick<Refusal, 'message' | 'said'>): DisplayError {
   return said === undefined ? { code: null, format: () => message } : messageError(said);
 }
@@ -49,7 +49,7 @@ export function ErrorCode({ code }: { code: string }) {
   );
 }
 
-/** An error in its own line. If the same error happens again, it is shown and read out again. */
+/** Shows an error on a line of its own. If the same error recurs, the line is remounted, so that screen readers announce it again. */
 export function ErrorLine({ error, className = 'job job-bad' }: { error: DisplayError | Error | null; className?: string }) {
   const [occurrence, setOccurrence] = useState({ error, count: 0 });
   if (occurrence.error !== error) setOccurrence({ error, count: occurrence.count + 1 });

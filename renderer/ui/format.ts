@@ -57,7 +57,7 @@ export function formatDate(at: number, timeZone: string): string {
 
 /** The start of an event in the site's time zone, in the parts that its tile shows. */
 export interface EventDate {
-  /** "Today" on the day itself. */
+  /** The abbreviated month, or "Today" if the event is today. */
   readonly month: string;
   readonly day: string;
   /** Weekday and time, with the year if it is not the current one. */

@@ -21,7 +21,7 @@ export function EmptyState({ title, hint }: { title: string; hint: string }) {
 
 /** A section that scrolls. It can take the focus, so that it can be scrolled with the keyboard. */
 export function ScrollRegion(props: ComponentProps<'section'>) {
-  // biome-ignore lint/a11y/noNoninteractiveTabindex: see above
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
   return <section tabIndex={0} {...props} />;
 }
 
@@ -30,7 +30,7 @@ interface StatusLineProps extends ComponentProps<'div'> {
   readonly icon?: LucideIcon;
 }
 
-/** The progress or outcome of an action. Screen readers announce it, and interrupt for a bad one. */
+/** Shows the progress or outcome of an action. Screen readers announce it, and do so immediately if the tone is `bad`. */
 export function StatusLine({ tone, icon: Icon, children, ...props }: StatusLineProps) {
   return (
     <div className={tone ? `job job-${tone}` : 'job'} role={tone === 'bad' ? 'alert' : 'status'} {...props}>

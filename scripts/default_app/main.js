@@ -27,7 +27,7 @@ if (folder === undefined) {
   console.error('use: electron [-r module] <application folder> [arguments]');
   process.exit(1);
 }
-// Playwright loads its own module this way.
+// Preload the modules given with -r. Playwright uses that option to load its own module.
 if (preloaded.length > 0) loader._preloadModules(preloaded);
 
 Object.assign(process, { defaultApp: true });

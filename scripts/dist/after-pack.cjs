@@ -1,4 +1,4 @@
-// The builder copies the whole runtime folder. Remove what a normal package does not have.
+// electron-builder copies the whole runtime folder. This hook removes the files that don't belong in a packaged app.
 const fs = require('node:fs');
 const path = require('node:path');
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// A stand-in for fpm that electron-builder can call: it takes the same arguments, and builds the .deb with dpkg-deb. fpm is on
-// neither npm nor apt, which may be all that a build machine can reach.
+// A stand-in for fpm that electron-builder can call: it takes the same arguments, and builds the .deb with dpkg-deb. It is needed
+// because fpm is available from neither npm nor apt, which may be the only sources that a build machine can reach.
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -69,7 +69,7 @@ function formatControl({ options, depends, recommends }, root) {
   return `${fields.filter((field) => field !== null).join('\n')}\n`;
 }
 
-/** For `dpkg --verify`. @param {string} root */
+/** Returns the contents of the package's md5sums file, which `dpkg --verify` uses. @param {string} root */
 function checksums(root) {
   const list = execFileSync('find', ['.', '-path', './DEBIAN', '-prune', '-o', '-type', 'f', '-exec', 'md5sum', '{}', '+'], {
     cwd: root,
@@ -80,7 +80,7 @@ function checksums(root) {
 }
 
 /**
- * Runs the builder's script only for the actions that it was written for. dpkg also calls it for others.
+ * Writes electron-builder's script as a maintainer script that runs only for the actions in `reasons`. dpkg also calls it for others.
  * @param {string} target
  * @param {string | undefined} source
  * @param {readonly string[]} reasons
@@ -102,9 +102,10 @@ try {
   writeFileSync(path.join(debian, 'control'), text);
   writeFileSync(path.join(debian, 'md5sums'), checksums(root));
   writeMaintainerScript(path.join(debian, 'postinst'), parsed.options['after-install'], ['configure', 'abort-upgrade', 'abort-remove']);
-  // The builder's script enables the sandbox helper only if root has no user namespaces, but a system may deny them to other users alone.
+  // Always make the sandbox helper setuid. electron-builder's script does so only if root can't create user namespaces, but a system may
+  // allow them for root and deny them to other users.
   appendFileSync(path.join(debian, 'postinst'), `\nchmod 4755 /opt/${parsed.options.name}/chrome-sandbox\n`);
-  // Not after an upgrade: the postinst of the new version has already made the link.
+  // Don't run the removal script on an upgrade: it would delete the app's symbolic link, which the new version needs.
   writeMaintainerScript(path.join(debian, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
   const compression = COMPRESSIONS[parsed.options['deb-compression'] ?? 'xz'] ?? 'xz';
   execFileSync('dpkg-deb', ['--root-owner-group', `-Z${compression}`, '--build', root, String(parsed.options.package)], {

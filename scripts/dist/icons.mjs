@@ -39,7 +39,7 @@ export async function makeIcons(folder) {
   writeFileSync(path.join(folder, 'icon.icns'), encodeIcns(ICNS_TYPES.map(([type, size]) => ({ type, png: pngs.get(size) }))));
 }
 
-/** Windows' icon file: a directory with 16 bytes per image, then the images. @param {{ size: number, png: Buffer }[]} images */
+/** Encodes a Windows icon file: a directory with 16 bytes per image, then the images. @param {{ size: number, png: Buffer }[]} images */
 export function encodeIco(images) {
   const HEADER = 6;
   const ENTRY = 16;
@@ -49,7 +49,7 @@ export function encodeIco(images) {
   let offset = head.length;
   images.forEach(({ size, png }, index) => {
     const at = HEADER + ENTRY * index;
-    // One byte each; 0 means 256.
+    // The width and the height take one byte each, where 0 means 256.
     head.writeUInt8(size % 256, at);
     head.writeUInt8(size % 256, at + 1);
     head.writeUInt16LE(1, at + 4);
@@ -61,7 +61,7 @@ export function encodeIco(images) {
   return Buffer.concat([head, ...images.map(({ png }) => png)]);
 }
 
-/** Apple's icon file: each image after its type and length. @param {{ type: string, png: Buffer }[]} images */
+/** Encodes an Apple icon file, in which each image follows its type and length. @param {{ type: string, png: Buffer }[]} images */
 export function encodeIcns(images) {
   const HEADER = 8;
   /**

@@ -5,7 +5,7 @@ import { ROOT } from '../setup/paths.mjs';
 import { makeIcons } from './icons.mjs';
 
 /**
- * Makes the other files of a package: icons, man page, copyright, and the licences of the bundled libraries.
+ * Generates a package's supporting files: icons, man page, copyright file, and the licences of the bundled libraries.
  * @param {string} folder
  * @param {string} version
  */
@@ -13,7 +13,7 @@ export async function makePackageFiles(folder, version) {
   mkdirSync(folder, { recursive: true });
   await makeIcons(path.join(folder, 'icons'));
   const page = readFileSync(path.join(import.meta.dirname, 'resources', 'quorum-kiosk.1'), 'utf8').replaceAll('@VERSION@', version);
-  // Without a timestamp, so that the same sources give the same file.
+  // gzipSync writes no timestamp, so the same sources always give the same file.
   writeFileSync(path.join(folder, 'quorum-kiosk.1.gz'), gzipSync(page, { level: 9 }));
   const libraries = mergeLicences(['main', 'renderer'].map((part) => readFileSync(path.join(ROOT, 'out', part, 'licences.md'), 'utf8')));
   writeFileSync(path.join(folder, 'licences.md'), `# Libraries in Quorum Kiosk\n\n${libraries.map(({ text }) => text).join('\n')}`);
@@ -22,7 +22,8 @@ export async function makePackageFiles(folder, version) {
 }
 
 /**
- * Lists each library once, by name. @param {string[]} lists written by the build, with headings "## name - version (SPDX)"
+ * Merges the licence lists into one entry per library, sorted by name.
+ * @param {string[]} lists the licence lists that the build wrote, with headings of the form "## name - version (SPDX)"
  * @returns {{ name: string, text: string }[]}
  */
 function mergeLicences(lists) {

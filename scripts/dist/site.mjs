@@ -4,8 +4,8 @@ import { run } from '../setup/command.mjs';
 import { builtProgram, readJson } from '../setup/paths.mjs';
 
 /**
- * Checks a site and prepares its files in a working folder: the public ones for the packages (`publicFiles`), and the provisioning files with
- * their codes. Those of an earlier run stay until `publish` is called.
+ * Validates a site and prepares its files in a working folder: the public files for the packages (`publicFiles`), and the provisioning
+ * files with their codes. The provisioning files and codes of an earlier run are not replaced until `publish` is called.
  * @param {string} folder the site's folder
  * @param {string} release the folder of all packages
  * @throws SetupError if the site file or a kiosk's bundle is invalid

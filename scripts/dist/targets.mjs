@@ -5,7 +5,7 @@ const REACHABLE_MS = 8_000;
 const BUILDER_TOOLS_URL = 'https://github.com/electron-userland/electron-builder-binaries/releases/';
 
 /**
- * The packages of each system. `needsDownload`: needs a tool that the builder downloads.
+ * A package format for one operating system. `needsDownload` is true if electron-builder has to download a tool to build it.
  * @typedef {{ name: string, platform: NodeJS.Platform, needsDownload: boolean }} Target
  */
 /** @type {Target[]} */
@@ -23,7 +23,8 @@ const TARGETS = [
 const SYSTEMS = { linux: 'Linux', win32: 'Windows', darwin: 'macOS' };
 
 /**
- * The packages to make. @throws SetupError for one that can't be made on this system
+ * Returns the package formats to build.
+ * @throws SetupError if a requested format can't be built on this system
  * @param {readonly string[]} requestedNames empty for all that this system can make
  * @param {NodeJS.Platform} platform
  * @returns {Target[]}
@@ -45,7 +46,7 @@ export function chooseTargets(requestedNames, platform) {
   });
 }
 
-/** Why a package can't be made now, and what to do; null if it can. @param {Target} target */
+/** Returns why a package can't be built now and what to do about it, or null if it can be built. @param {Target} target */
 export async function findObstacle(target) {
   if (target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb') && !(await toolsReachable()))
     return 'deb needs dpkg-deb, which is not here: make it on Debian or Ubuntu';

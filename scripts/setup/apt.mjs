@@ -27,8 +27,8 @@ export async function installPackages(packages, waitMs = WAIT_MS) {
 }
 
 /**
- * Resolves with null when done, or with the owner of a lock. apt's own DPkg::Lock::Timeout only waits for dpkg's locks, not for those of
- * package lists and downloads.
+ * Runs apt-get. Resolves with null on success, or with a description of the process that holds a lock it needs. apt's own
+ * DPkg::Lock::Timeout is not enough, because it only waits for dpkg's locks, not for those on the package lists and downloads.
  * @param {readonly string[]} args
  */
 async function aptGet(args) {
@@ -36,7 +36,7 @@ async function aptGet(args) {
     await run('apt-get', args, { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' } });
     return null;
   } catch (error) {
-    // The second message is dpkg's: another program took its lock after apt had released it.
+    // The second pattern matches dpkg's message, which appears if another program took dpkg's lock after apt had released it.
     const lockMessage = /Could not get lock.*|locked by another process.*/.exec(errorMessage(error))?.[0];
     if (lockMessage === undefined) throw error;
     const [, pid, name = 'dpkg'] = /process (?:with pid )?(\d+)(?: \((.+)\))?/.exec(lockMessage) ?? [];

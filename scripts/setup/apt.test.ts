@@ -12,7 +12,7 @@ import { installPackages } from './apt.mjs';
 import { findChromium, installBrowser } from './libraries.mjs';
 
 const PACKAGE = 'Package: qk-tiny\nVersion: 1\nArchitecture: all\nMaintainer: nobody <nobody@example.invalid>\nDescription: empty\n';
-/** Holds a lock like apt and dpkg, until its standard input ends. */
+/** A Perl script that locks a file in the same way as apt and dpkg, and holds the lock until its standard input ends. */
 const LOCK_SCRIPT = `use Fcntl; open(F, '>', shift) or die $!; my $lock = pack('s s x4 q q i x4', F_WRLCK, 0, 0, 0, 0);
   fcntl(F, F_SETLK, $lock) or die $!; $| = 1; print 'held'; <STDIN>;`;
 
@@ -22,7 +22,7 @@ let folder: string;
 let stderrLines: string[];
 let holder: ChildProcessByStdio<Writable, Readable, null> | undefined;
 
-/** A real apt-get with its own folders. Its dpkg uses another database, so that each lock can be tested alone. */
+/** Configures the real apt-get to use temporary folders. Its dpkg gets a separate database, so that each lock can be tested alone. */
 beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-apt-'));
   const at = (name: string) => path.join(folder, name);

@@ -24,8 +24,8 @@ const STAMP = path.join(OUT, '.sources');
 const PARTS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part));
 
 /**
- * Name, size and time of every source file. Times are whole milliseconds and names have slashes, so that Node under Wine accepts what
- * was built on Linux.
+ * Hashes the name, size and modification time of every source file. Times are whole milliseconds and names use forward slashes, so that
+ * Node under Wine gets the same hash and accepts a build that was made on Linux.
  */
 function fingerprint() {
   const hash = createHash('sha256');

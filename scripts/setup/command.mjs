@@ -17,18 +17,18 @@ export function run(command, args, { cwd, env, timeoutMs } = {}) {
   return new Promise((resolve, reject) => {
     const interrupt = () => {
       child.once('close', () => process.exit(INTERRUPTED_STATUS));
-      // After SIGINT, npm continues to remove packages for a minute, even those that the next set-up installs. Other commands may finish:
-      // a killed dpkg has to be repaired by hand.
+      // Kill npm outright: after SIGINT it keeps removing packages for a minute, even those that the next set-up installs. Other commands
+      // get SIGINT and may finish cleanly, because a killed dpkg has to be repaired by hand.
       child.kill(command === 'npm' ? 'SIGKILL' : 'SIGINT');
     };
-    // Set this before the command starts, so that a signal never leaves it running alone.
+    // Install the handlers before the command starts, so that a signal never ends this process and leaves the command running.
     for (const signal of SIGNALS) process.once(signal, interrupt);
     const child = spawn(...resolveCommand(command, args), {
       cwd,
       env: env ?? process.env,
       stdio: ['ignore', 'pipe', 'pipe'],
       timeout: timeoutMs,
-      // A separate process group: signals from the terminal only reach it through this program.
+      // Run the command in its own process group, so that signals from the terminal reach it only through this program.
       detached: process.platform !== 'win32',
     });
     let stdout = '';

@@ -32,7 +32,7 @@ export function areDependenciesFresh() {
   return existsSync(STAMP) && readFileSync(STAMP, 'utf8') === lockHash() && isComplete();
 }
 
-/** Whether all packages that npm lists are there. After an interruption some are missing. */
+/** Reports whether all packages that npm lists as installed really exist. An interrupted npm leaves some of them missing. */
 function isComplete() {
   try {
     const { packages } = readJson(path.join(ROOT, 'node_modules', '.package-lock.json'));

@@ -22,7 +22,7 @@ const VIRTUAL_DISPLAY = [
   { name: 'xauth', file: '/usr/bin/xauth' },
 ];
 
-/** For tests with real faults: network cuts, full and failing disks, interrupted system calls, clock jumps. */
+/** The packages for tests with real faults: network cuts, full and failing disks, interrupted system calls, and clock jumps. */
 const FAULT_TOOLS = [
   { name: 'iproute2', file: '/usr/sbin/tc' },
   { name: 'iptables', file: '/usr/sbin/iptables' },
@@ -32,7 +32,7 @@ const FAULT_TOOLS = [
   { name: 'libfaketime', file: `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/faketime/libfaketimeMT.so.1` },
 ];
 
-/** For tests of printing: a private spooler, and tools to read the pages. */
+/** The packages for the printing tests: a private print spooler, and tools to read the printed pages. */
 const PRINT_TOOLS = [
   { name: 'cups-daemon', file: '/usr/sbin/cupsd' },
   { name: 'cups-client', file: '/usr/sbin/lpadmin' },
@@ -40,7 +40,7 @@ const PRINT_TOOLS = [
   { name: 'zbar-tools', file: '/usr/bin/zbarimg' },
 ];
 
-/** For tests with Node for Windows, which comes as a zip file. Wine depends on wine64. */
+/** The packages for running Node for Windows, which comes as a zip file. The wine package pulls in wine64. */
 const WINE = [
   { name: 'wine', file: '/usr/bin/wine' },
   { name: 'unzip', file: '/usr/bin/unzip' },
@@ -50,7 +50,7 @@ export function hasDisplay(environment = process.env) {
   return process.platform !== 'linux' || Boolean(environment.DISPLAY || environment.WAYLAND_DISPLAY);
 }
 
-/** @param {boolean} virtualDisplay include what a virtual display needs */
+/** Returns the system packages that windows need but that are missing. @param {boolean} virtualDisplay also check those for Xvfb */
 export function missingPackages(virtualDisplay) {
   return findMissing(virtualDisplay ? [...VIRTUAL_DISPLAY, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
 }
@@ -98,7 +98,7 @@ export function isDebianRoot() {
   return isDebian() && process.getuid?.() === 0;
 }
 
-/** Installs the system libraries for windows if this user may do so, else lists them. @param {boolean} virtualDisplay */
+/** Installs the libraries that Electron needs or, if this user can't, throws an error that lists them. @param {boolean} virtualDisplay */
 export async function installLibraries(virtualDisplay) {
   const missing = missingPackages(virtualDisplay);
   if (missing.length === 0) return;
@@ -130,14 +130,14 @@ export function installWine() {
 }
 
 /**
- * Installs a current browser for the tests, unless there is one: the fallback runtime has an old Chromium. The headless build is a third
- * faster.
+ * Installs a current browser for the tests unless there is one, because the fallback runtime has an old Chromium. It installs the headless
+ * build, which is a third faster.
  */
 export function installBrowser() {
   return installTools(findChromium() === null ? [HEADLESS] : [], 'the tests of windows', "The page can't be tested in a current browser");
 }
 
-/** Debian's package name, which is also the program's name. */
+/** The name of Debian's package for headless Chromium, which is also the name of the executable. */
 const HEADLESS = 'chromium-headless-shell';
 
 /** The absolute path of a Chromium or Chrome on PATH, or null. */

@@ -18,7 +18,7 @@ export function isAlive(pid) {
   }
 }
 
-/** Returns a process id with the start time, because ids are reused; null if the process is not running. @param {number} pid */
+/** Returns the pid plus the process's start time, because pids are reused. Returns null if it is not running. @param {number} pid */
 function identify(pid) {
   if (!isAlive(pid)) return null;
   if (process.platform !== 'linux') return String(pid);

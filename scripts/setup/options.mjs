@@ -17,7 +17,7 @@ export function parseOptions(command, help, config) {
   try {
     return parseArgs(config);
   } catch (error) {
-    // Only the first sentence: the rest is advice about `--` that does not apply here.
+    // Print only the error's first sentence, because the rest is advice about `--` that does not apply here.
     return exitWithUsage(command, errorMessage(error).replace(/\.\s.*/s, ''));
   }
 }

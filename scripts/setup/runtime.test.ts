@@ -99,7 +99,7 @@ describe('the official runtime', () => {
     await writeFile(cachePath(FAILURE), `no network\n${mirror()}\n`);
     await utimes(cachePath(FAILURE), 0, 0);
     handler = (_, response) => {
-      // More than the buffers hold, so the set-up has begun to read.
+      // Send more than the socket buffers hold, so that the set-up is killed only after it has begun to read.
       response.writeHead(200, { 'content-length': 1e9 }).write(Buffer.alloc(16e6), () => child.kill('SIGKILL'));
     };
     const child = start(30_000);
@@ -112,7 +112,7 @@ describe('the official runtime', () => {
     expect(await runtime()).toBe('2.0.0');
     expect(existsSync(cachePath(FAILURE))).toBe(false);
 
-    // The state after a kill between the two renames. The runtime is taken from the cache again.
+    // Simulate a kill between the two renames that replace the runtime. The set-up then installs it from the cache again.
     await rename(at('dist'), at('dist.old'));
     await setUp();
     expect(await runtime()).toBe('2.0.0');

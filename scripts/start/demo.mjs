@@ -8,7 +8,7 @@ import { builtProgram, fromCaller, readJson } from '../setup/paths.mjs';
 import { errorCode, SetupError } from '../setup/report.mjs';
 import { seasonFile, seasonFrom } from './season.mjs';
 
-/** The kiosks of the demo site, and those that `npm start` opens. */
+/** ALL_KIOSKS lists every kiosk of the demo site, and DEMO_KIOSKS those that `npm start` opens. */
 export const ALL_KIOSKS = [1, 2, 3, 4, 5];
 export const DEMO_KIOSKS = [1, 2, 3];
 
@@ -33,7 +33,7 @@ export function makeDemoSite() {
   const folder = demoFolder();
   const site = path.join(folder, 'site.json');
   const existed = existsSync(site);
-  // `site create` also adds the signing key to an old demo site.
+  // Also run `site create` for an old demo site that has no key for signing tickets yet.
   if (!existed || !existsSync(path.join(folder, 'tickets.pub'))) {
     mkdirSync(folder, { recursive: true });
     const size = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
@@ -113,7 +113,7 @@ export function lockDemo() {
   throw new SetupError(`another npm start has just begun; try again`);
 }
 
-/** Process ids are reused, so check that this is a start script. @param {number} pid */
+/** Reports whether a process is running start.mjs. A live pid is not enough, because pids are reused. @param {number} pid */
 function isStartScript(pid) {
   if (process.platform !== 'linux') return true;
   try {

@@ -8,7 +8,7 @@ import { SetupError } from '../setup/report.mjs';
 const START_MS = 15_000;
 
 /**
- * The environment for windows that need a position. Programs can't set it on Wayland, so this prefers X.
+ * Returns the environment variables for opening windows. It prefers X, because on Wayland programs can't position their windows.
  * @param {{ name: string } | null} display a virtual display; null for the user's own
  * @returns {NodeJS.ProcessEnv}
  */
@@ -23,9 +23,9 @@ export function windowEnvironment(display) {
 /**
  * Starts a virtual X server on a free display number.
  * @param {object} [options]
- * @param {boolean} [options.endsWithLastWindow] so that it does not stay if this process is killed
+ * @param {boolean} [options.endsWithLastWindow] exit with the last window, so that the server is not left behind if this process is killed
  * @param {string} [options.size] in pixels, for example `1280x800`
- * @param {readonly string[]} [options.wrapper] the beginning of a command that runs the server, for example as another user
+ * @param {readonly string[]} [options.wrapper] a command prefix for starting the server, for example to run it as another user
  */
 export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080', wrapper = [] } = {}) {
   const [program = '', ...args] = [...wrapper, 'Xvfb', '-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp'];

@@ -12,7 +12,7 @@ export function electronCommand() {
 }
 
 /**
- * The file with the current picture of a kiosk's window, if there is no real display.
+ * Returns the path of the file that holds the latest screenshot of a kiosk's window when there is no real display.
  * @param {string} siteFile
  * @param {number | string} kiosk
  */
@@ -21,8 +21,8 @@ export function pictureFile(siteFile, kiosk) {
 }
 
 /**
- * Passes on a kiosk's stderr without Chromium's harmless messages. If the kiosk dies without a message of its own, those are shown
- * too: they may say why, for example that the display doesn't answer.
+ * Forwards a kiosk's stderr, leaving out Chromium's harmless messages. If the kiosk dies without a message of its own, Chromium's
+ * messages are shown after all, because they may give the reason, such as an unreachable display.
  * @param {import('node:events').EventEmitter & { stderr: import('node:stream').Readable }} child
  */
 export function forwardErrors(child, prefix = '') {
@@ -42,7 +42,7 @@ export function forwardErrors(child, prefix = '') {
   });
 }
 
-/** Harmless messages of Chromium on machines without a desktop bus or a graphics card. @param {string} line */
+/** Reports whether a line is one of Chromium's harmless messages on machines without D-Bus or a GPU. @param {string} line */
 export function isNoise(line) {
   return /^\[\d+:\d{4}\/\d{6}\.\d+:(VERBOSE\d*|INFO|WARNING|ERROR):|^libva |Gtk-WARNING/.test(line);
 }

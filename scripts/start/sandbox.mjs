@@ -8,7 +8,7 @@ let available;
 
 /**
  * Reports whether this checkout's Electron can use Chromium's sandbox. If it can't, the first call says so in one line on standard error.
- * Only the demo, the tests and the benches ask: a packaged kiosk refuses to run without the sandbox.
+ * Only the demo, the tests and the benches call this. A packaged kiosk refuses to run without the sandbox.
  * @param {string} electron the path of the executable
  * @returns {boolean}
  */
@@ -27,14 +27,15 @@ export function sandboxArguments(electron) {
 }
 
 /**
- * Starts Electron once, because the answer depends on the kernel, on AppArmor's profile for this very file and on the SUID helper.
+ * Returns why the sandbox is unavailable, or null if it works. It finds out by starting Electron, because the answer depends on the
+ * kernel, on AppArmor's profile for this particular executable, and on the SUID helper.
  * @param {string} electron
  */
 function findObstacle(electron) {
   if (process.platform !== 'linux') return null;
   if (process.getuid?.() === 0) return 'it does not work for root';
   const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {
-    // A failed start may leave a core dump.
+    // Run in /tmp, because a failed start may leave a core dump in the working directory.
     cwd: '/tmp',
     env: windowEnvironment(null),
     encoding: 'utf8',

@@ -27,7 +27,7 @@ export function seasonFrom(now) {
 export function seasonFile() {
   const file = path.join(ROOT, 'out', 'season.json');
   const draft = `${file}.${process.pid}`;
-  // The demo opens on the first event, which shows plain Multi-Paxos. The second one sells offline.
+  // The demo opens on the first event, which uses plain Multi-Paxos. The second event gets reserves, so that it can be sold offline.
   const events = seasonFrom(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_KEEP } : event));
   writeFileSync(draft, JSON.stringify({ ...readJson(EXAMPLE), events }, null, 2));
   renameSync(draft, file);

@@ -21,7 +21,7 @@ export function countVitest(report) {
   /** @type {Counts} */
   const counts = { passed: 0, failed: [], skipped: [] };
   for (const file of report.testResults) {
-    // A file that could not be loaded has no tests to count.
+    // A file that could not be loaded has no tests, so count the file itself as a failure.
     if (file.status === 'failed' && file.assertionResults.length === 0)
       counts.failed.push({ name: file.name, reason: firstLine(file.message), file: file.name });
     for (const test of file.assertionResults) {
@@ -65,7 +65,7 @@ export function countPlaywright(report) {
 }
 
 /**
- * Each run is a test. Faults that are not possible here count as skipped.
+ * Counts the results in a nemesis report. Each run counts as one test, and faults that can't be injected here count as skipped.
  * @param {{ ok: boolean, seed: number, report?: string, missing: string[] }[]} report
  */
 export function countNemesis(report) {
@@ -79,12 +79,12 @@ export function countNemesis(report) {
   };
 }
 
-/** If more tests than this fail, a slow machine is not a likely cause. */
+/** The most failed tests that are retried. If more fail, a slow machine is not a likely cause. */
 const RETRIED_MAX = 2;
 
 /**
- * Whether the failed files may run again: only a few failures, all in known files, and none in a test with random seeds, where another
- * seed would hide the fault.
+ * Reports whether the failed test files may be retried. That requires only a few failures, all in known files, and none in a test with
+ * random seeds, because a retry with another seed would hide the bug.
  * @param {Counts} counts
  */
 export function mayRunAgain({ failed }) {
@@ -98,7 +98,7 @@ export function mayRunAgain({ failed }) {
 /**
  * Combines two runs. A test that failed and then passed is flaky. One that failed in the second run has failed.
  * @param {Counts} first
- * @param {Counts} second of the failed tests' files
+ * @param {Counts} second the results of retrying the files that had failures
  * @returns {Counts}
  */
 export function mergeRetry(first, second) {

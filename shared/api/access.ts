@@ -6,7 +6,7 @@ import type { SessionView } from './session';
 export type Access = 'anyone' | 'clerk' | readonly [Permission, ...Permission[]];
 
 export const SALES_ACCESS: Access = ['sell', 'void', 'reprint', 'reports'];
-/** Who may see tickets and use the printer. A preview is a valid ticket, and so is a PDF. */
+/** Who may see tickets and use the printer. Previews and PDFs are restricted too, because they carry a valid ticket code. */
 export const PRINT_ACCESS: Access = ['sell', 'reprint'];
 
 type Session = Pick<SessionView, 'state' | 'clerk'>;

@@ -1,10 +1,10 @@
 import type { CommandView } from './log';
 import type { ProgressResponse, Response } from './responses';
 
-/** An action counts as delayed if the clerk has not seen its outcome after this time. */
+/** An action counts as delayed if the clerk has not seen its outcome within this time. */
 export const DELAYED_MS = 2_000;
 
-/** A change that a clerk has made in the window, and whose outcome that clerk has not seen yet. */
+/** A state-changing request that a clerk has made in the window, and whose outcome that clerk has not seen yet. */
 export interface ActionView {
   readonly command: CommandView;
   /** The final response; null while the outcome is unknown. */

@@ -3,12 +3,12 @@ import type { KioskId } from '../ballot';
 import type { PrinterView } from './printing';
 import { settingsSchema } from './settings';
 
-/** The longest provisioning file, in characters: twice the size of the largest site file. */
+/** The maximum length of a provisioning file, in characters. It is twice the size of the largest site file. */
 export const PROVISIONING_MAX_LENGTH = 4 * 1024 * 1024;
 
 /** The options that are chosen when a kiosk is first started. */
 export const installChoicesSchema = z.strictObject({
-  /** Runs in full screen with the system's shortcuts blocked. Leaving requires a manager's PIN. */
+  /** If true, the window is full screen, the system's shortcuts are blocked, and quitting requires a manager's PIN. */
   kioskMode: z.boolean(),
   printsAtOnce: z.boolean(),
   startAtLogin: z.boolean(),
@@ -26,18 +26,18 @@ export interface FoundFile {
 }
 
 export interface AssistantState {
-  /** The site that this program was packaged for; null for any. */
+  /** The site that this program was packaged for, or null if it can be installed at any site. */
   readonly site: {
     readonly id: string;
     readonly place: string;
     readonly kiosks: readonly { readonly id: KioskId; readonly name: string }[];
   } | null;
-  /** Files on connected USB sticks. */
+  /** The provisioning files found on connected USB sticks. */
   readonly found: readonly FoundFile[];
   readonly printers: readonly PrinterView[];
 }
 
-/** The kiosk that a provisioning file is for, once the file has been opened with its code. */
+/** Describes the kiosk that a provisioning file is for, after the file has been decrypted with its code. */
 export interface OpenedFile extends Omit<FoundFile, 'text'> {
   readonly place: string;
 }

@@ -3,7 +3,7 @@ import type { LocalizedMessage } from '../i18n/messages';
 import type { Access } from './access';
 import type { SaleRef } from './service';
 
-/** The page calls all routes on one IPC channel, and receives pushed updates on the other. */
+/** The page calls every route on `CALL_CHANNEL`, and receives pushed updates on `UPDATE_CHANNEL`. */
 export const CALL_CHANNEL = 'kiosk:call';
 export const UPDATE_CHANNEL = 'kiosk:update';
 
@@ -12,7 +12,7 @@ export interface Route<Argument = never, Result = unknown> {
   /** Who may call it. This may depend on the argument. */
   readonly access: Access | ((argument: Argument) => Access);
   readonly schema: z.ZodType;
-  /** Handles a call. It throws an `AppError` to refuse it with a message for the clerk. */
+  /** Handles a call. To refuse the call with a message for the clerk, it throws an `AppError`. */
   readonly handle: (argument: Argument) => Result;
 }
 
@@ -20,13 +20,13 @@ export type RouteTable = Readonly<Record<string, Route>>;
 export type RouteArgument<R extends Route> = Parameters<R['handle']>[0];
 export type RouteResult<R extends Route> = Awaited<ReturnType<R['handle']>>;
 
-/** Errors are returned as values, because IPC would change their class. */
+/** The reply to a call. Errors are returned as values, because a thrown error would lose its class in crossing IPC. */
 export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: LocalizedMessage };
 
-/** The whole result of a route, or a JSON Patch (RFC 6902) to the result of the previous update. */
+/** An update pushed to the page: either a route's whole result, or a JSON Patch (RFC 6902) to apply to the previous result. */
 export type Update = { readonly result: object } | { readonly patch: readonly object[] };
 
-/** The page's only connection, as `window.kiosk`. */
+/** The page's only interface to the main process. It is exposed as `window.kiosk`. */
 export interface Bridge {
   call(route: string, argument?: unknown): Promise<IpcReply>;
   /** Calls the listener whenever the result of a pushed route has changed. */
@@ -34,8 +34,8 @@ export interface Bridge {
 }
 
 /**
- * How the window runs. `counter` is full screen, with shortcuts blocked and a PIN to leave. `demo` is opened by `npm start`, and can start
- * other kiosks.
+ * How the window runs. A `counter` window is full screen, blocks shortcuts and needs a PIN to quit. A `demo` window is opened by `npm
+ * start`, and can start other kiosks.
  */
 export type WindowMode = 'plain' | 'counter' | 'demo';
 
@@ -46,7 +46,7 @@ export interface TicketDocument {
   readonly code: string;
   /** The ticket as an SVG image of 80 x 127 mm. */
   readonly svg: string;
-  /** What would be printed next: 0 is the original, n is COPY n. */
+  /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
   /** True if the ticket is known to have been printed. */
   readonly onPaper: boolean;
@@ -71,7 +71,7 @@ export interface ConsoleOutput {
 
 export interface ExportedFile {
   readonly file: string;
-  /** Number of lines without the header. */
+  /** The number of rows, not counting the header. */
   readonly rows: number;
 }
 

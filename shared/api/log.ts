@@ -8,7 +8,7 @@ type Op = Command['op'];
 
 type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<ReturnType<Extract<KnownLogged, { op: O }>['view'][Part]>>;
 
-/** A command without its secrets. This is a discriminated union over `op`. If it was executed offline, `offline` is its request id. */
+/** A command without its secrets, as a discriminated union over `op`. If the command was executed offline, `offline` is its request id. */
 export type CommandView<O extends Op = Op> = {
   [K in O]: Readonly<Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'approver' | 'at'> & { op: K; offline?: string | undefined }> &
     PublicFields<K, 'command'>;
@@ -24,7 +24,7 @@ interface RefusalView {
   readonly duplicate?: true;
 }
 
-/** An applied command and its result, as `show` and the page get them. This is a discriminated union over `op`. */
+/** An applied command and its result, as sent to `show` and to the page. This is a discriminated union over `op`. */
 export type LoggedCommand<O extends Op = Op> = { [K in O]: CommandView<K> & { readonly result: ResultView<K> | RefusalView } }[O];
 
 /** A committed entry, as `show` returns it. */
@@ -38,9 +38,9 @@ export interface LogEntryView {
   readonly generation?: number;
   /** For a recovery: tickets up to these numbers, in selling order, are not sold again. */
   readonly heldBack?: readonly { readonly event: string; readonly upTo: number }[];
-  /** For a version entry: the version of the commands that may follow. */
+  /** For a version entry: the command version that later entries may use. */
   readonly version?: number;
-  /** For an entry that sets the members: the first slot that they decide. */
+  /** For an entry that sets the membership: the first slot that the new members vote on. */
   readonly inForce?: Slot;
 }
 

@@ -9,47 +9,47 @@ import type { LocalizedMessage } from '../i18n/messages';
  */
 export type PrintState = 'queued' | 'rendering' | 'submitted' | 'printing' | 'done' | 'failed' | 'unknown';
 
-/** Why a job failed, waits or is unknown. */
+/** Why a job has failed, is waiting, or has an unknown outcome. */
 export type PrintReason =
-  /** The log refused the claim. The detail says why. */
+  /** The job's print claim was refused when it was applied from the log. The job's `detail` says why. */
   | 'refused'
-  /** It can't be claimed in the log until there is a majority. */
+  /** The job's print claim can't be committed until a majority of the kiosks is reachable. */
   | 'no_majority'
   | 'not_rendered'
   | 'not_written'
-  /** The spooler or the printer refused it. */
+  /** The spooler or the printer rejected the job. */
   | 'not_taken'
   /** Cancelled at the spooler or by a clerk. */
   | 'cancelled'
   | 'aborted'
   /** The kiosk stopped before the page was sent. */
   | 'restarted'
-  /** The spooler does not know the job's name. */
+  /** The spooler has no record of a job with this name. */
   | 'vanished'
   /** This system's spooler does not report what becomes of a job. */
   | 'not_told';
 
-/** The states of a printer. `untold` means that the system reports no state, and `none` that no printer has this name. */
+/** The states of a printer. `untold` means that the system reports no state, and `none` means that the printer does not exist. */
 export const PRINTER_STATES = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'] as const;
 export type PrinterState = (typeof PRINTER_STATES)[number];
 
-/** `ticket` is 80 x 127 mm, with one job per ticket. `a4` has four tickets on a page. */
+/** The paper formats. `ticket` is 80 x 127 mm, with one print job per ticket. `a4` fits four tickets on a page. */
 export const PAPERS = ['ticket', 'a4'] as const;
 export type Paper = (typeof PAPERS)[number];
 
 export interface PrinterView {
-  /** Null for "PDF to a folder", which always exists. */
+  /** The system's name for the printer, or null for the built-in "PDF to a folder" option, which is always available. */
   readonly name: string | null;
   readonly label: string;
   readonly isDefault: boolean;
   readonly state: PrinterState;
-  /** The spooler's message; null for none. */
+  /** The spooler's status message, or null if there is none. */
   readonly detail: string | null;
 }
 
 /** A kiosk's printer, as the other kiosks see it. */
 export interface ChosenPrinter {
-  /** Its name on the kiosk's own screen; null for "PDF to a folder". */
+  /** The printer's name as shown on that kiosk's own screen, or null for "PDF to a folder". */
   readonly label: string | null;
   readonly state: PrinterState;
 }
@@ -57,31 +57,31 @@ export interface ChosenPrinter {
 export interface PrintedTicket {
   readonly event: string;
   readonly number: number;
-  /** 0 is the original, n is COPY n; null until it is claimed. */
+  /** The copy number: 0 is the original, and n is marked "COPY n". It is null until the ticket has been claimed for printing. */
   readonly copy: number | null;
 }
 
-/** A job in the print queue. Its id is also its name at the spooler. */
+/** A job in the print queue. Its id is also used as the job's name in the spooler. */
 export interface PrintJobView {
   readonly id: string;
   readonly kind: 'tickets' | 'receipt';
   readonly sale: string;
-  /** The clerk in whose name the tickets are claimed. */
+  /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
   /** The tickets of one A4 page or PDF file, or a single ticket on ticket paper. It is empty for a receipt. */
   readonly tickets: readonly PrintedTicket[];
-  /** For a receipt: 0 is the original, n is COPY n. */
+  /** The copy number of a receipt: 0 is the original, and n is marked "COPY n". */
   readonly copy: number | null;
-  /** Null for "PDF to a folder". */
+  /** The name of the printer, or null for "PDF to a folder". */
   readonly printer: string | null;
   readonly paper: Paper;
   readonly state: PrintState;
   readonly reason: PrintReason | null;
-  /** A message of the kiosk, or text of the spooler or the system; null for none. */
+  /** Details on `reason`: a translatable message from the kiosk, raw text from the spooler or the operating system, or null. */
   readonly detail: LocalizedMessage | string | null;
-  /** The PDF file, if it was printed to a folder. */
+  /** The path of the PDF file, if the job was printed to a folder. */
   readonly file: string | null;
-  /** ms since 1970, by this kiosk's clock. */
+  /** The job's timestamp, in ms since 1970 by this kiosk's clock. */
   readonly at: number;
 }
 
@@ -91,20 +91,20 @@ export interface PrintChoice {
   readonly paper: Paper;
 }
 
-/** A list on the screen has at most this many jobs. Thousands may wait while a printer is off. */
+/** The maximum number of jobs in a list on the screen. Lists are capped because thousands of jobs can pile up while a printer is off. */
 export const JOBS_LISTED_MAX = 50;
 
 /** The print queue and the printers. The version increases with each change. */
 export interface PrintQueueView {
   readonly version: number;
-  /** The jobs of the sales that a screen can list, and of the latest orders, oldest first. Some of them are done. */
+  /** All jobs, including finished ones, of the sales that a screen can list and of the most recently queued sales. Oldest first. */
   readonly jobs: readonly PrintJobView[];
-  /** The numbers of all jobs that need a clerk or are in progress, including those that are not in `jobs`. */
+  /** How many jobs need a clerk's decision, and how many are in progress. Both counts include jobs that are not in `jobs`. */
   readonly needClerk: number;
   readonly inProgress: number;
-  /** The number of sales with a job that waits for a majority. */
+  /** The number of sales with a job that is blocked until a majority of the kiosks is reachable. */
   readonly blockedSales: number;
-  /** "PDF to a folder" comes last. */
+  /** The available printers, with "PDF to a folder" last. */
   readonly printers: readonly PrinterView[];
   readonly choice: PrintChoice;
 }

@@ -9,7 +9,7 @@ export const searchQuerySchema = z.strictObject({
   /** A sale id (12.1), a request id, a ticket number or a ticket code. */
   text: z.string().trim().max(512).optional(),
   event: nameIdSchema.optional(),
-  /** Time of the sale in [from, to), ms since 1970, by the log's time. */
+  /** Selects sales whose log time is in [from, to), in ms since 1970. */
   from: z.int().min(0).optional(),
   to: z.int().min(0).optional(),
   kiosk: kioskIdSchema.optional(),
@@ -19,7 +19,7 @@ export const searchQuerySchema = z.strictObject({
   shift: z.int().min(1).optional(),
   /** The `next` value of the previous page, to continue from there. */
   before: z.int().min(0).optional(),
-  /** The `next` value of an earlier search. This search stops at the same row. */
+  /** The `next` value of an earlier search. It makes this search stop at the same row as that one did. */
   until: z.int().min(0).optional(),
   limit: z.int().min(1).max(SEARCH_SALES_MAX),
 });
@@ -39,7 +39,7 @@ export const reportQuerySchema = z.strictObject({
 });
 export type ReportQuery = z.infer<typeof reportQuerySchema>;
 
-/** The figures of a period: what was sold in it, and what was refunded in it (`back`), whenever that was sold. */
+/** The totals for a period. The `back` fields count the refunds made in the period, regardless of when the tickets were sold. */
 export interface Figures {
   readonly sales: number;
   readonly tickets: number;
@@ -63,18 +63,18 @@ export interface SalesReport {
   readonly applied: Slot;
   readonly totals: Figures;
   readonly events: readonly EventFigures[];
-  /** Hours with sales or returns, in the site's time zone, oldest first; `from` is in ms since 1970. */
+  /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */
   readonly hours: readonly (Figures & { readonly from: number })[];
   readonly kiosks: readonly (Figures & { readonly kiosk: KioskId; readonly name: string })[];
   readonly clerks: readonly (Figures & { readonly clerk: string; readonly name: string })[];
   readonly payments: readonly (Figures & { readonly payment: PaymentKind })[];
 }
 
-/** An entry of the log that changed the members. */
+/** A log entry that changed the membership. */
 export interface MembershipChange {
   readonly slot: Slot;
   readonly kind: 'founding' | 'configuration' | 'recovery';
-  /** For example `add 4`. It is null for the bootstrap entry and for a recovery, and if this kiosk lacks that part of the log. */
+  /** The change, such as `add 4`. It is null for the bootstrap entry, for a recovery, or if this kiosk lacks that part of the log. */
   readonly change: string | null;
   readonly members: readonly KioskId[];
   readonly generation: number;

@@ -3,14 +3,14 @@ import { COMMANDS, changesState } from '../commands';
 
 const [first, ...others] = COMMANDS.map(({ request }) => request);
 export const requestSchema = z.discriminatedUnion('op', [first!, ...others]);
-/** A request of a clerk or operator: from the window, its console or the command-line client. */
+/** A request from a clerk or the operator, made in the window, in its console or with the command-line client. */
 export type Request = z.infer<typeof requestSchema>;
 export type Operation = Request['op'];
 
 /** A request that changes the state of the site. Its id is optional, but its response always has one. */
 export type ChangingRequest = Extract<Request, { id?: unknown }>;
 
-/** A request of the page. Each change has an id, so that it takes effect once however often it is sent. */
+/** A request from the page. One that changes state must have an id, so that it takes effect only once even if it is resent. */
 export type PageRequest = Exclude<Request, ChangingRequest> | (ChangingRequest & { readonly id: string });
 
 export function isChanging(request: Request): request is ChangingRequest {

@@ -38,7 +38,7 @@ export interface Refusal {
   readonly requestId?: RequestId;
   readonly reason: Reason;
   readonly message: string;
-  /** The message as code and values, for a window in another language. Absent if only clients see it. */
+  /** The message as a code and values, so that a window can translate it. It is absent if only command-line clients see the refusal. */
   readonly said?: LocalizedMessage;
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;
@@ -47,7 +47,7 @@ export interface Refusal {
   readonly first?: Admission;
   /** For `wrong_event`: the event on the ticket. */
   readonly event?: string;
-  /** For a scanned ticket that is `already_void` or `cancelled`: when and where that happened. */
+  /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: ReversalStamp;
   /** Set if the kiosk decided offline, from its ledger rather than the log. */
   readonly offline?: true;

@@ -21,26 +21,29 @@ export interface KioskSummary {
   readonly id: KioskId;
   readonly name: string;
   readonly address: string;
-  /** `joining`: its configuration is not in force yet. `lost`: a member that has lost its data. `none`: neither connected nor a member. */
+  /**
+   * The kiosk's membership status. `joining`: it was added, but that change is not in force yet. `lost`: it is a member that has lost its
+   * data. `none`: it is neither connected nor a member.
+   */
   readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
   readonly leader: boolean;
   readonly self: boolean;
   readonly linked: boolean;
-  /** Its commit index as it last reported it, or null if it does not respond. */
+  /** The commit index that the kiosk last reported, or null if it is not responding. */
   readonly chosen: Slot | null;
-  /** How many slots it is behind the most advanced kiosk; null if it is not linked. */
+  /** How many slots the kiosk is behind the most up-to-date one, or null if it is not connected. */
   readonly lag: number | null;
-  /** The time since it was last heard from, coarsely rounded. It is null if it has not been heard since this kiosk started. */
+  /** The time since the kiosk was last heard from, coarsely rounded, or null if it has been silent since the local kiosk started. */
   readonly heardMs: number | null;
   /** The kiosks that it reports being connected to, or null if it does not respond. */
   readonly reaches: readonly KioskId[] | null;
-  /** Its printer; null if it is not linked or has no window. */
+  /** The kiosk's printer, or null if the kiosk is not connected or runs without a window. */
   readonly printer: ChosenPrinter | null;
 }
 
-/** Validity of this kiosk's certificate. Without a valid one, no other kiosk links with it. */
+/** The validity of this kiosk's certificate. Other kiosks refuse to connect to a kiosk without a valid certificate. */
 export interface CertificateView {
-  /** ms since 1970. */
+  /** The expiry time, in ms since 1970. */
   readonly expiresAt: number;
   /** The state is `soon` if the certificate expires within EXPIRY_WARNING_MS. */
   readonly state: 'good' | 'soon' | 'expired';
@@ -50,7 +53,7 @@ export interface CertificateView {
 export interface PendingView {
   readonly requestId: string;
   readonly op: Command['op'];
-  /** ms since 1970, by this kiosk's clock. */
+  /** When the request was made, in ms since 1970 by this kiosk's clock. */
   readonly at: number;
   /** For a `cancel`: the request to cancel. */
   readonly target: string | null;
@@ -62,14 +65,14 @@ export interface KioskView {
   readonly kiosk: { readonly id: KioskId; readonly name: string };
   readonly site: { readonly id: string; readonly place: string; readonly currency: string; readonly timeZone: string };
   readonly connection: Connection;
-  /** Why it can't sell, as a sentence; null if it can. */
+  /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly reason: string | null;
   /** `reason` in structured form, so that a screen can translate it. */
   readonly why: NotSelling | null;
   readonly role: Role;
   readonly leader: KioskId | null;
   readonly ballot: string;
-  /** Number of members that this kiosk reaches, itself included. */
+  /** The number of members that this kiosk can reach, including itself. */
   readonly reached: number;
   readonly memberCount: number;
   readonly events: readonly EventState[];
@@ -83,7 +86,7 @@ export interface KioskView {
   readonly clockOffMs: number;
   /** Requests that this kiosk has sent and that have no response yet. */
   readonly pending: readonly PendingView[];
-  /** This kiosk lost its data. It may sell, but has no vote until it is readmitted. */
+  /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
   readonly lostData: boolean;
   readonly generation: number;
   readonly certificate: CertificateView;
@@ -95,7 +98,7 @@ export interface KioskView {
   readonly reserves: readonly ReserveView[];
   /** True while the demo simulates an unplugged network cable. */
   readonly unplugged: boolean;
-  /** Null if this kiosk has never asked for a reserve or worked offline. */
+  /** The state of this kiosk's own reserve, or null if it has never asked for a reserve or worked offline. */
   readonly reserve: OwnReserve | null;
 }
 
@@ -105,23 +108,23 @@ export type SaleStatus = 'live' | 'cancelled' | 'void';
 /** A ticket is `void` if it was refunded or cancelled. */
 export type TicketState = 'good' | 'used' | 'void';
 
-/** A sale in the log, or in this kiosk's ledger. */
+/** A sale that is recorded in the replicated log, or in this kiosk's local ledger of offline sales. */
 export interface SaleView {
   readonly sale: string;
   readonly requestId: string;
   readonly slot: Slot;
   readonly kiosk: KioskId;
   readonly clerk: string;
-  /** ms since 1970, by the log's time. */
+  /** The time of the sale according to the log, in ms since 1970. */
   readonly at: number;
   readonly status: SaleStatus;
   /** Set for an offline sale that is only in this kiosk's ledger so far. `slot` is then the slot of its reserve. */
   readonly unreported?: true;
   readonly total: number;
   readonly payment: Paid;
-  /** The shift in which it was sold; null for none. */
+  /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
-  /** How often the receipt was claimed for printing. */
+  /** How many times the receipt has been claimed for printing. */
   readonly receipts: number;
   /** The refunds and cancellations of its tickets, oldest first. */
   readonly reversals: readonly {
@@ -142,10 +145,10 @@ export interface SaleView {
     readonly starts: string | null;
     readonly category: string;
     readonly categoryName: string;
-    /** Cents for one ticket. */
+    /** The price of one ticket, in cents. */
     readonly price: number;
     readonly tickets: readonly number[];
-    /** How often each ticket was claimed for printing. */
+    /** How many times each ticket has been claimed for printing. */
     readonly printed: readonly number[];
     /** Whether each ticket is known to have been printed. */
     readonly confirmed: readonly boolean[];
@@ -161,7 +164,7 @@ export interface LogPageView {
   readonly applied: Slot;
 }
 
-/** Who makes a request: the operator, who may do everything, or the clerk at the window, maybe with a manager's PIN. */
+/** Who makes a request: the operator, who may do anything, or the clerk at the window, optionally with a manager's approval. */
 export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; readonly approval: Approval | null };
 
 /** The API of a running kiosk, for its window and the command-line client. */
@@ -169,15 +172,15 @@ export interface KioskService {
   /** The currency of all amounts. */
   readonly currency: string;
   /**
-   * Executes a request if the actor is allowed to make it. It never throws: a refusal is a response. `exit` and `stop` respond before they
-   * take effect. A clerk's change never times out, and resolves only when its outcome is final.
+   * Executes a request if the actor is allowed to make it. It never throws, and returns refusals as responses. `exit` and `stop` respond
+   * before they take effect. A clerk's state-changing request never times out: it resolves only when its outcome is final.
    */
   handle(request: Request, actor: Actor, onProgress?: (progress: ProgressResponse) => void): Promise<Response>;
   view(): KioskView;
-  /** Calls the listener after changes of the view. Returns a function that ends the subscription. */
+  /** Calls the listener whenever the view has changed. Returns a function that unsubscribes. */
   subscribe(listener: (view: KioskView) => void): () => void;
-  /** At most `limit` applied entries from slot `from` on. */
+  /** Returns up to `limit` applied entries, starting at slot `from`. */
   log(from: Slot, limit: number): Promise<LogPageView>;
-  /** A sale in the log or in this kiosk's ledger, or null. */
+  /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
   sale(id: string): SaleView | null;
 }

@@ -11,13 +11,13 @@ export interface SessionView {
    * - locked: the clerk has stepped away. The cart stays, and a PIN unlocks the screen.
    */
   readonly state: 'set_up' | 'signed_out' | 'locked' | 'signed_in';
-  /** The clerk who is signed in, also while the screen is locked. */
+  /** The clerk who is signed in. It stays set while the screen is locked. */
   readonly clerk: ClerkView | null;
-  /** The clerk's open shift at this kiosk; without one nothing can be sold. */
+  /** The clerk's open shift at this kiosk, or null. A clerk can't sell without an open shift. */
   readonly shift: ShiftView | null;
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly ClerkView[];
-  /** A demo site: each window begins with a signed-in clerk and an open shift. */
+  /** True on a demo site, where each window starts with a signed-in clerk and an open shift. */
   readonly demo: boolean;
 }
 
@@ -30,7 +30,7 @@ export type SignIn =
       readonly reason: 'wrong_pin' | 'unknown_clerk' | 'wait' | 'faulty';
       readonly message: string;
       readonly said: LocalizedMessage;
-      /** After too many wrong PINs: milliseconds until the next one is checked. */
+      /** Set after too many wrong PINs: how many milliseconds must pass before another attempt is accepted. */
       readonly waitMs?: number;
     };
 

@@ -6,11 +6,11 @@ const MAX_LOCK_MINUTES = 120;
 
 /** Settings of one kiosk's window. They are stored on this machine only. */
 export const settingsSchema = z.strictObject({
-  /** Null for the system's language, or English if that has no texts. */
+  /** The display language. Null selects the system's language, or English if there is no translation for it. */
   language: z.enum(LANGUAGES).nullable(),
   /** `system` follows the desktop's theme and contrast. */
   theme: z.enum(['system', 'light', 'dark', 'contrast']),
-  /** The screen is locked after this many minutes without input; 0 for never. */
+  /** The screen locks after this many minutes without input. 0 disables automatic locking. */
   lockMinutes: z.int().min(0).max(MAX_LOCK_MINUTES),
   /** If true, a sale's tickets are printed immediately. Otherwise a preview is shown first. */
   printsAtOnce: z.boolean(),

@@ -4,7 +4,7 @@ import { requestIdSchema, saleIdSchema } from '../domain/ids';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 
-/** The largest quantity in a cart line. It exceeds the limit of a buy, so that the screen can point out the mistake. */
+/** The largest quantity in a cart line. It is above the limit for one sale, so that the screen can show an excessive entry and flag it. */
 const MAX_LINE_QUANTITY = 999;
 
 const cartLineSchema = z.strictObject({
@@ -19,7 +19,7 @@ export type CartLine = Readonly<z.infer<typeof cartLineSchema>>;
 const orderSchema = z.strictObject({
   items: z.array(cartLineSchema).min(1).max(MAX_ITEMS_PER_BUY),
   payment: paymentSchema,
-  /** The total that the customer was told, in cents. */
+  /** The total that the customer was quoted, in cents. */
   expects: centsSchema,
   /** The hold that the tickets come from. */
   hold: saleIdSchema.optional(),
@@ -45,5 +45,5 @@ export const tillSchema = z.strictObject({
   /** The last sale, which stays on the screen until the next one begins. */
   last: saleIdSchema.nullable(),
 });
-/** The cart and the open sale of a window. The main process keeps them while the page reloads or the screen is locked. */
+/** A window's cart and sale in progress. The main process stores them, so that they survive a page reload or a screen lock. */
 export type Till = Readonly<z.infer<typeof tillSchema>>;

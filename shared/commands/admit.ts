@@ -8,7 +8,7 @@ import { codeSchema, commandFields, offlineFields, requestFields } from './field
 import { ParseError, parseGateOption, parseRequestOptions, parseTicketCode, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const op = z.literal('admit');
-/** `undo` reverts the last scan, as if it had admitted nobody. */
+/** What a scan does: `in` admits the ticket holder, `out` checks them out, and `undo` reverts the ticket's last scan. */
 const actionSchema = z.enum(['in', 'out', 'undo']);
 /** Set if a manager has approved the request, which allows an old scan to be undone. */
 const manager = z.literal(true).optional();
@@ -45,18 +45,18 @@ export interface AdmitResult extends Applied<'admit'> {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** The ticket's category if the gate should check eligibility (for example, Student), or null for the full price. */
+  /** The ticket's category (such as Student) if gate staff should check the holder's eligibility, or null for a full-price ticket. */
   readonly check: string | null;
   /** How many people are inside now. */
   readonly inside: number;
-  /** The ticket was sold offline and its sale is not in the log yet, so its category is unknown. */
+  /** Set if the ticket was sold offline and its sale is not in the log yet. Its category is then unknown. */
   readonly unreported?: true;
 }
 
 const FLAGS = ['--out', '--undo', '--manager'];
 const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
-/** Admits a ticket holder once; a later scan reports when and where that happened. It also checks people out and undoes scans. */
+/** Admits a ticket holder once. A repeat scan is refused with the time and place of the first. It can also check out or undo a scan. */
 export const admit = {
   op: 'admit',
   permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),

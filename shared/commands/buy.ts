@@ -25,11 +25,11 @@ import { parseDigits, quote } from './typedText';
 const op = z.literal('buy');
 const n = z.int().min(1).max(MAX_TICKETS_PER_BUY);
 const optionalFields = {
-  /** By default exact cash, or free if the total is 0. */
+  /** How the customer pays. The default is the exact amount in cash, or `free` if the total is 0. */
   payment: paymentSchema.optional(),
   /** The total in cents that the customer was quoted. If the price has changed, nothing is sold. */
   expects: centsSchema.optional(),
-  /** The hold to sell from. Tickets beyond those in the hold come from the pool. */
+  /** The hold to sell from. If more tickets are requested than the hold contains, the rest come from the event's general pool. */
   hold: saleIdSchema.optional(),
 };
 
@@ -39,7 +39,7 @@ const request = z.strictObject({
     .array(
       z.strictObject({
         n,
-        /** By default the first category of the first open event. */
+        /** If the event and category are omitted, the first category of the first open event is sold. */
         event: nameIdSchema.optional(),
         category: nameIdSchema.optional(),
       }),
@@ -61,11 +61,11 @@ const command = z.strictObject({
   ...recallFields,
   items: z.array(itemSchema).min(1).max(MAX_ITEMS_PER_BUY),
   ...optionalFields,
-  /** The secret for the ticket codes. If it is absent, no code of this sale is valid. */
+  /** The secret that is embedded in the sale's ticket codes. If it is absent, none of the sale's codes is valid. */
   secret: saleSecretSchema.optional(),
   /** The shift whose drawer gets the money. */
   shift: shiftNumberSchema.optional(),
-  /** The kiosk owns the sale: only it may print the originals or cancel. See "Printing" in docs/reserves.md. */
+  /** Set if the selling kiosk owns the sale, so no other may print its originals or cancel it. See "Printing" in docs/reserves.md. */
   own: z.literal(true).optional(),
 });
 
@@ -78,19 +78,19 @@ export interface BuyResult extends Applied<'buy'> {
   /** The total price in cents. */
   readonly total: number;
   readonly payment: Paid;
-  /** The shift in which it was sold; null for none. */
+  /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
   /** How many tickets of the first item's event are left. */
   readonly remaining: number;
-  /** The sale was voided since, so the tickets are no longer valid. */
+  /** Set if the sale has since been voided, so its tickets are no longer valid. */
   readonly voided?: true;
-  /** The sale was made offline and is not in the log yet. `remaining` and `slot` then refer to this kiosk's reserve. */
+  /** Set if the sale was made offline and is not in the log yet. `remaining` and `slot` then refer to this kiosk's reserve. */
   readonly unreported?: true;
 }
 export interface BuyResponse extends ResponseTo<BuyResult> {
   /** Event of the first item. */
   readonly event: string;
-  /** All numbers, in the order of the items. */
+  /** The numbers of all tickets sold, in the order of the items. */
   readonly tickets: readonly number[];
 }
 
@@ -186,7 +186,7 @@ function parsePayment(options: ReadonlyMap<string, string>, currency: string | n
   };
 }
 
-/** Describes a payment for the end of a line of text. It is empty for exact cash. */
+/** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */
 export function paymentText({ kind, given, change, rounding }: Paid, total: number, currency: string): string {
   if (kind === 'card') return ' by card';
   if (kind === 'split') return ` (${plainMoney(given, currency)} in cash, ${plainMoney(total - given, currency)} by card)`;

@@ -17,7 +17,7 @@ export type CancelRequest = z.infer<typeof request>;
 export type CancelCommand = z.infer<typeof command>;
 export interface CancelResult extends Applied<'cancel'> {
   readonly target: RequestId;
-  /** The cancelled sale; null if nothing was sold, and never will be. */
+  /** The sale that was cancelled, or null if the target request had sold nothing. In that case it can no longer take effect. */
   readonly sale: string | null;
   readonly items: readonly SoldItem[];
 }
@@ -28,7 +28,7 @@ export interface CancelResponse extends ResponseTo<CancelResult> {
 /** Cancels a request, so that it never takes effect. If it has already sold tickets, they return to the pool. */
 export const cancel = {
   op: 'cancel',
-  // Clerks can cancel only pending requests. A completed sale needs a refund, which appears in the shift's report.
+  // Clerks can cancel only pending requests. A completed sale must be refunded instead, so that it shows up in the shift's report.
   permission: ({ target }: CancelRequest, context): RequiredPermission => {
     const pending = context.openCommand(target);
     if (pending === null) return 'operator';

@@ -13,12 +13,12 @@ const changeSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('add'),
     kiosk: kioskIdSchema,
-    /** The address. It is needed only if the site file lacks it or is out of date. */
+    /** The new kiosk's address. It is needed only if the address in the site file is missing or out of date. */
     host: hostSchema.optional(),
     port: portSchema.optional(),
   }),
   z.strictObject({ kind: z.literal('remove'), kiosk: kioskIdSchema }),
-  /** A member that lost its data gets its vote back, as a new incarnation. */
+  /** Restores the vote of a member that lost its data, by accepting its new incarnation. */
   z.strictObject({ kind: z.literal('readmit'), kiosk: kioskIdSchema }),
   z.strictObject({ kind: z.literal('leader'), kiosk: kioskIdSchema }),
   z.strictObject({ kind: z.literal('address'), kiosk: kioskIdSchema, host: hostSchema, port: portSchema }),
@@ -31,7 +31,10 @@ const command = z.strictObject({
   ...commandFields,
   ...recallFields,
   change: changeSchema,
-  /** The leader's verdict on a change that leaves the members as they are. Such a change is in a batch, not a configuration entry. */
+  /**
+   * The outcome that the leader decided, if the membership stays the same. The command is then logged in an ordinary batch rather than as a
+   * configuration entry.
+   */
   outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });
 
@@ -44,7 +47,7 @@ export interface ChangeResponse {
   readonly requestId: RequestId;
   readonly kiosk: KioskId;
   readonly members: readonly KioskId[];
-  /** The first slot that these members decide; absent if nothing had to change. */
+  /** The first slot that these members vote on. It is absent if the membership did not need to change. */
   readonly inForce?: Slot;
 }
 

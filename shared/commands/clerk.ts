@@ -26,7 +26,7 @@ const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>
       name: clerkNameSchema,
       permissions: permissionsSchema,
       pin,
-      /** Refused if the site already has clerks: two kiosks may be set up at the same time. */
+      /** If set, the command is refused when the site already has clerks. This guards against two kiosks being set up at once. */
       first: z.literal(true).optional(),
     }),
     z.strictObject({
@@ -40,7 +40,7 @@ const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>
   ]);
 
 const op = z.literal('clerk');
-/** The kiosk hashes the PIN. Only the hash enters the log. */
+/** A request carries the plain PIN. The kiosk hashes it, and only the hash is written to the log. */
 const request = z.strictObject({ op, action: actionSchema(pinSchema), ...requestFields });
 const command = z.strictObject({ op, ...commandFields, action: actionSchema(pinHashSchema) });
 

@@ -9,7 +9,7 @@ const fields = {
   op: z.literal('confirm'),
   sale: saleIdSchema,
   ...paperFields,
-  /** Set if no paper came out. It lists the copy number of each claim to release. A claim stays if a later one has been made. */
+  /** Set if printing failed. It lists the copy number of each claim to release. A claim is kept if a later claim has been made. */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
 const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
@@ -22,12 +22,12 @@ export interface ConfirmResult extends Applied<'confirm'> {
 }
 
 /**
- * Records that tickets were printed, so that no other kiosk offers to print them, or that they were not, so that the next print is not
- * marked as a copy. Only the print queue issues this command.
+ * Records whether tickets were actually printed. If they were, no other kiosk offers to print them. If they were not, their claims are
+ * released, so that the next print is not marked as a copy. Only the print queue issues this command.
  */
 export const confirm = {
   op: 'confirm',
-  // Clerks print only through the print queue. A clerk who could make and release claims could print a second original.
+  // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
   notDone: 'noted',
   request,

@@ -4,26 +4,26 @@ import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
 import type { NotDone } from '../i18n/messages';
 
-/** What a window needs to run a command: a permission, any signed-in clerk, or the operator, for whom no PIN can stand in. */
+/** Who may run a command: a clerk with this permission, any signed-in clerk, or only the operator, whom a manager's PIN can't replace. */
 export type RequiredPermission = Permission | 'clerk' | 'operator';
 
 /** The clerk at the window, and that clerk's open shift. */
 export interface ClerkContext {
   readonly id: string;
   readonly shift: number | null;
-  /** Returns a command of this kiosk whose outcome is unknown, or null. */
+  /** Looks up one of this kiosk's pending commands by its request id. Returns null if no such command is pending. */
   readonly openCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
 }
 
 /**
- * Defines a command of a clerk or operator. The request schema, the help text, the parser and the permission check are all derived from the
- * list of definitions in `index.ts`.
+ * Defines a command that a clerk or the operator can issue. The request schema, the help text, the parser and the permission check are all
+ * derived from the list of definitions in `index.ts`.
  */
 export interface Definition {
   readonly op: string;
   readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
   readonly request: z.ZodObject;
-  /** For commands that can be typed: the lines in `help`, and the parser of the words after the name. */
+  /** Commands that can be typed have `help`, their lines in the help text, and `parse`, which parses their arguments. */
   readonly help?: readonly { readonly use: string; readonly does: string }[];
   /** @throws ParseError */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
@@ -37,21 +37,21 @@ export interface LoggedDefinition extends Definition, EntryDefinition {}
 /** The part of a definition that concerns the log. Commands that kiosks issue automatically have only this part. */
 export interface EntryDefinition {
   readonly op: string;
-  /** The command in the log. */
+  /** The schema of the command as it is stored in the log. */
   readonly command: z.ZodObject;
   /**
-   * Returns the version of commands that this command needs; the default is 1. Until the log has reached that version, the command is
-   * refused, because an older program would not understand it.
+   * Returns the minimum command version that this command requires; the default is 1. Until the log has been upgraded to that version, the
+   * command is refused, because a kiosk that runs an older release would not understand it.
    */
   readonly since?: (command: never) => number;
-  /** Selects the phrase for a refusal that says what did not happen, such as "nothing was sold". */
+  /** Selects the phrase, such as "nothing was sold", with which a refusal says what did not happen. */
   readonly notDone: NotDone;
   readonly view: LogView<never, never, object, object>;
 }
 
 /**
- * The public form of a command and of its result. It is the format of `show --json`, so fields must not be renamed or removed, and the
- * page gets the same form. List the fields one by one, so that PIN hashes and ticket secrets never leave the kiosk.
+ * Converts a command and its result to their public form, which is sent to the page and printed by `show --json`. Because it is an output
+ * format, fields must not be renamed or removed. Copy fields one by one, so that PIN hashes and ticket secrets are never exposed.
  */
 interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
@@ -61,7 +61,7 @@ interface LogView<Command, Result, PublicCommand, PublicResult> {
   resultText?(result: PublicResult, currency: string): string;
 }
 
-/** Returns its argument. It lets the compiler infer the public forms from `command` and `result`. */
+/** Returns its argument unchanged. It exists so that the compiler infers the public types from `command` and `result`. */
 export function logView<C, R, PublicCommand, PublicResult>(view: LogView<C, R, PublicCommand, PublicResult>) {
   return view;
 }

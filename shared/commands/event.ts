@@ -34,23 +34,23 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     kind: z.literal('change'),
     event: nameIdSchema,
     name: eventSchema.shape.name.optional(),
-    /** Null removes a time. */
+    /** For each of these three times, null clears the current value. */
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
-    /** It must cover the tickets that are sold or held, whatever their numbers. */
+    /** The new capacity. It must be at least the count of sold and held tickets, but may be below the highest ticket number sold. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
     keep: eventSchema.shape.keep,
     /** Replaces the categories on sale. */
     categories: eventSchema.shape.categories.optional(),
-    /** New prices. Other categories stay as they are. */
+    /** New prices for the listed categories. Other categories keep their prices. */
     prices: z
       .array(z.strictObject({ category: nameIdSchema, price: categorySchema.shape.price }))
       .min(1)
       .max(20)
       .optional(),
-    /** New quotas; null removes one. */
+    /** New quotas for the listed categories. A null quota removes the category's limit. */
     quotas: z
       .array(z.strictObject({ category: nameIdSchema, quota: categorySchema.shape.quota.unwrap().nullable() }))
       .min(1)

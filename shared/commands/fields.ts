@@ -13,7 +13,7 @@ export const MAX_TIMEOUT_MS = 3_600_000;
 export const requestFields = {
   id: requestIdSchema.optional(),
   timeoutMs: z.int().min(1).max(MAX_TIMEOUT_MS).optional(),
-  /** By default `operator`, for the command-line client. */
+  /** The clerk who makes the request. The default is `operator`, the user of the command-line client. */
   clerk: clerkSchema.optional(),
 };
 
@@ -28,17 +28,17 @@ export const commandFields = {
   issued: slotSchema,
   /** When the request was made, in ms since 1970 by that kiosk's clock. Reports use the time of the log entry instead. */
   at: z.int().min(0),
-  /** The manager who approved it with a PIN. */
+  /** The manager who approved the command by entering a PIN. */
   approver: clerkIdSchema.optional(),
 };
 
 const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
 export const ticketsSchema = anyTicketsSchema.min(1);
 
-/** Tickets to print, or the receipt instead. */
+/** Fields that say what to print: either a list of tickets or the receipt. */
 export const paperFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
 
-/** Arguments for `refine`, which require either tickets or the receipt, but not both. */
+/** Arguments for zod's `refine` that require either tickets or the receipt, but not both. */
 export const ticketsOrReceipt = [
   ({ tickets, receipt }: { readonly tickets: readonly unknown[]; readonly receipt?: true | undefined }) =>
     (receipt === true) === (tickets.length === 0),
@@ -50,18 +50,21 @@ export const codeSchema = z.string().trim().min(1).max(CODE_LENGTH_MAX);
 
 /** Fields of a command that a kiosk can execute offline and report later. */
 export const offlineFields = {
-  /** Set in such a report: the id of the client's request. The report has an id of its own, and `at` is the time of the execution. */
+  /**
+   * Set if the command reports an action that was executed offline. It holds the id of the client's original request, because the report
+   * has its own `requestId`. `at` is then the time of the offline execution.
+   */
   offline: requestIdSchema.optional(),
 };
 
-/** Fields of a command that only the owner of a sale may give without restriction. See "Printing" in docs/reserves.md. */
+/** Fields of a command that is restricted unless it comes from the kiosk that owns the sale. See "Printing" in docs/reserves.md. */
 export const ownerFields = {
-  /** The incarnation of the kiosk. It is absent if that kiosk's ledger may lack print claims of the sale. */
+  /** The issuing kiosk's incarnation, which shows that it is the owner. The kiosk omits it if it may have lost print claims of the sale. */
   incarnation: incarnationSchema.optional(),
 };
 
-/** Fields of a command that may have to recall reserves. */
+/** Fields of a command that may need tickets back from the kiosks' reserves, and so may have to recall those reserves. */
 export const recallFields = {
-  /** Reserves that an earlier attempt recalled without success. This attempt does not wait for them. */
+  /** The reserves that an earlier attempt failed to recall. This attempt goes ahead without waiting for them. */
   without: z.array(reserveIdSchema).optional(),
 };

@@ -31,11 +31,11 @@ const request = z.strictObject({
   action: z.discriminatedUnion('kind', [
     z.strictObject({
       kind: z.literal('make'),
-      /** By default the first open event. */
+      /** The event to hold tickets for. The default is the first open event. */
       event: nameIdSchema.optional(),
       n,
       for: holder,
-      /** A time with offset, or a time of day such as 18:30. */
+      /** When the hold expires: an ISO 8601 time with offset, or a time of day such as 18:30. */
       until: z.union([until, z.string().regex(TIME_OF_DAY, 'must be a time such as 18:30')]),
     }),
     release,
@@ -58,13 +58,13 @@ export interface HoldResult extends Applied<'hold'> {
   readonly event: string;
   /** The number of tickets that were held or released. */
   readonly n: number;
-  /** ISO 8601 with offset. */
+  /** When the hold expires, as ISO 8601 with offset. */
   readonly until: string;
   /** How many tickets remain on sale to other customers. */
   readonly remaining: number;
 }
 
-/** Holds tickets for somebody until a time. Those that are unsold by then return to the pool automatically. */
+/** Holds tickets for a customer until a deadline. Any that are still unsold then return to the pool automatically. */
 export const hold = {
   op: 'hold',
   permission: 'sell',

@@ -17,7 +17,7 @@ export type ImportRequest = z.infer<typeof request>;
 export type ImportCommand = z.infer<typeof command>;
 export interface ImportResult extends Applied<'import'>, Report {}
 
-/** Records the sales in the ledger of a lost data folder. It frees no numbers, because the ledger may be an old copy. */
+/** Imports the offline sales from a lost kiosk's ledger file. It frees no unsold ticket numbers, because the file may be out of date. */
 export const importLedger = {
   op: 'import',
   permission: 'kiosks',

@@ -54,7 +54,7 @@ export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in 
 
 const [first, ...others] = LOGGED_COMMANDS.map(({ command }) => command);
 export const commandSchema = z.discriminatedUnion('op', [first!, ...others]);
-/** A client's request in the log. */
+/** A command: the form in which a request is stored in the log. */
 export type Command = z.infer<typeof commandSchema>;
 
 type KnownDefinition = (typeof COMMANDS)[number];
@@ -66,7 +66,7 @@ export type OkResponse = Parameters<KnownDefinition['formatResponse']>[0];
 const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
 const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
 
-/** Returns a command's definition. Its functions accept only values with the same `op`, which the compiler can't check. */
+/** Returns a command's definition. Pass its functions only values with the same `op`; the compiler can't check this. */
 export function findDefinition(op: KnownDefinition['op']): Definition {
   return byOp.get(op)!;
 }

@@ -13,9 +13,12 @@ const command = z.strictObject({
   ...commandFields,
   incarnation: reserveSchema.shape.incarnation,
   certificate: reserveSchema.shape.certificate,
-  /** The kiosk's newest reserve, or null. A delayed duplicate of the command names an older one, and so lends nothing. */
+  /** The id of the kiosk's newest reserve, or null. A delayed duplicate of this command names an outdated reserve, and so lends nothing. */
   after: reserveIdSchema.nullable(),
-  /** How many tickets of each event to lend, possibly while the last reserve is still open. Before version 3 the state machine decided. */
+  /**
+   * How many tickets of each event the kiosk wants. It may ask while its previous reserve is still open. Before command version 3, this
+   * field did not exist and the state machine chose the amounts.
+   */
   wanted: z
     .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_KEEP) }))
     .max(MAX_RESERVE)
@@ -25,7 +28,7 @@ const command = z.strictObject({
 export type LendCommand = z.infer<typeof command>;
 
 export interface LendResult extends Applied<'lend'> {
-  /** Null if nothing was lent. */
+  /** The id of the new reserve, or null if nothing was lent. */
   readonly reserve: string | null;
   readonly lent: readonly Numbers[];
 }

@@ -7,7 +7,7 @@ import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
 import { MAX_TIMEOUT_MS } from './fields';
 import { parseDigits, quote } from './typedText';
 
-/** The options that every command accepts if it changes the state. */
+/** The options that all state-changing commands accept. */
 export const REQUEST_OPTIONS = ['id', 'timeout', 'clerk'];
 export const NAME_LENGTH_MAX = 120;
 
@@ -93,7 +93,7 @@ export function parseAmount(text: string, label: string, currency: string | null
 
 const PAYMENTS = ['cash', 'card', 'free'] as const;
 
-/** Parses a kind of payment, or `cash=10,card` for a part in cash. */
+/** Parses a payment method: `cash`, `card`, `free`, or a split payment such as `cash=10,card`. */
 export function parsePaymentKind(text: string, currency: string | null): Payment {
   const [, cashPart] = /^cash=(.*),card$/.exec(text) ?? [];
   if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', currency) };

@@ -20,7 +20,7 @@ export interface PaymentResult extends Applied<'payment'> {
   readonly payment: Paid;
 }
 
-/** Corrects how a sale was paid, until its shift is closed. */
+/** Corrects how a sale was paid. This is allowed only while the sale's shift is open. */
 export const payment = {
   op: 'payment',
   permission: 'void',

@@ -13,18 +13,18 @@ export type PrintRequest = z.infer<typeof request>;
 export type PrintCommand = z.infer<typeof command>;
 export interface PrintResult extends Applied<'print'> {
   readonly sale: string;
-  /** For each ticket, or for the receipt: 0 is the original, n is COPY n. */
+  /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
   readonly copies: readonly number[];
 }
 export type PrintResponse = ResponseTo<PrintResult>;
 
 /**
- * Claims tickets or a receipt for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, if it
- * comes from the kiosk that sold it. All others are for copies. Only the print queue issues this command.
+ * Claims tickets or a receipt for printing; nothing is printed without a claim. A ticket's first claim grants the original, provided that
+ * it comes from the kiosk that sold the ticket. All other claims grant copies. Only the print queue issues this command.
  */
 export const print = {
   op: 'print',
-  // Clerks print only through the print queue. A clerk who could make and release claims could print a second original.
+  // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
   notDone: 'printed',
   request,

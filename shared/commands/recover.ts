@@ -7,20 +7,20 @@ import { ParseError, parseEventUpTo, parseNameId } from './parsing';
 
 const request = z.strictObject({
   op: z.literal('recover'),
-  /** The site's id, as a confirmation. */
+  /** The site's id, which the operator must type to confirm the recovery. */
   site: nameIdSchema,
-  /** For each event, the last number in selling order that other kiosks may have sold; 0 if no such ticket was seen. */
+  /** For each event, the last ticket number, in selling order, that other kiosks may have sold, or 0 if nobody has seen such a ticket. */
   heldBack: z
     .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
     .max(200)
     .optional(),
-  /** The operator confirms that this kiosk knows all sales. */
+  /** Set if the operator confirms that no sale is missing from this kiosk's log. */
   nothingSince: z.literal(true).optional(),
 });
 
 /**
- * Tickets that may have been sold in the lost part of the log: all free numbers up to `upTo`, in the order of selling. They are not
- * sold again.
+ * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, these are
+ * all free numbers up to `upTo`, in selling order.
  */
 export const heldBackSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
 export type HeldBack = z.infer<typeof heldBackSchema>;
@@ -30,11 +30,11 @@ export interface RecoverResponse {
   readonly ok: true;
   readonly op: 'recover';
   readonly generation: number;
-  /** The other members. If one of them still runs, it must be stopped. */
+  /** The other members before the recovery. Any of them that is still running must be stopped. */
   readonly away: readonly KioskId[];
 }
 
-/** Begins a new generation of the site with this kiosk as its only member. */
+/** Recovers from the permanent loss of a majority, by starting a new generation of the site with this kiosk as its only member. */
 export const recover = {
   op: 'recover',
   permission: 'kiosks',

@@ -28,7 +28,7 @@ export interface RefundsResponse {
   readonly sales: number;
   readonly tickets: number;
   readonly total: number;
-  /** How much of it is paid back in cash. */
+  /** The part of `total` that is to be refunded in cash. */
   readonly cash: number;
 }
 

@@ -19,7 +19,7 @@ export interface ReprintResponse {
   readonly op: 'reprint';
   readonly requestId: RequestId;
   readonly sale: string;
-  /** For each ticket, 0 means the original and n means COPY n. The printed number is higher if another kiosk claims it first. */
+  /** The expected copy number of each ticket, where 0 is the original. It ends up higher if another kiosk claims the ticket first. */
   readonly copies: readonly number[];
 }
 

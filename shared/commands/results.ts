@@ -2,7 +2,7 @@ import type { Admission } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { Command, KnownLogged } from './index';
 
-/** Why an applied command was refused. This is final, and the same at every kiosk. */
+/** Why a command was refused when it was applied. Every kiosk reaches the same result, and it is final except for `lent`. */
 export type AppliedReason =
   | 'sold_out'
   | 'not_enough'
@@ -23,17 +23,17 @@ export type AppliedReason =
   | 'change_pending'
   | 'unknown_kiosk'
   | 'not_allowed'
-  /** The payment does not fit the total, for example too little cash. */
+  /** The payment does not match the total, for example because too little cash was given. */
   | 'not_paid'
   /** The amount differs from the one that the customer was quoted. */
   | 'price_changed'
   | 'no_shift'
   | 'already_used'
-  /** Nobody is inside with this ticket. */
+  /** The ticket's holder is not currently checked in. */
   | 'not_inside'
-  /** Undoing a scan needs a manager, because it is older than a minute or another clerk made it. Or the end time of a hold is invalid. */
+  /** The time limit for an undo has passed, the scan to undo was made by another clerk, or a hold's end time is invalid. */
   | 'too_late'
-  /** The ticket is for an event that this gate is not admitting now. It stays valid. */
+  /** The ticket is for an event that this gate is not admitting now. The ticket stays valid. */
   | 'wrong_event'
   | 'bad_code'
   | 'unknown_clerk';
@@ -46,7 +46,7 @@ export type CommandResult =
       readonly op: Command['op'];
       readonly reason: AppliedReason;
       readonly message: string;
-      /** The message as code and values, for a window in another language. */
+      /** The message as a code and values, so that a window can translate it. */
       readonly said: LocalizedMessage;
       readonly remaining?: number;
       /** For `lent`: the reserves that are being recalled. */

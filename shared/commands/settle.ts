@@ -23,7 +23,7 @@ const command = z.strictObject({
 
 export type SettleCommand = z.infer<typeof command>;
 
-/** A sale from a reserve that has entered the log. */
+/** A sale that was made offline from a reserve and has now been recorded in the log. */
 export interface ReportedSale {
   readonly sale: string;
   /** The id of the client's original request. */
@@ -33,7 +33,7 @@ export interface ReportedSale {
   readonly total: number;
 }
 
-/** The sales that were new to the log, and notes on what has changed since they were made. */
+/** The outcome of reporting offline sales: those that were new to the log, and notes on conflicts or changes since they were made. */
 export interface Report {
   readonly sales: readonly ReportedSale[];
   readonly notes: readonly Note[];
@@ -43,7 +43,7 @@ export interface SettleResult extends Applied<'settle'>, Report {
   readonly freed: readonly Numbers[];
 }
 
-/** Reports the offline sales of a reserve, and returns its unsold numbers once it is closed. It is never refused. */
+/** Reports the offline sales made from a reserve. The final report also returns the unsold tickets to the pool. It is never refused. */
 export const settle = {
   op: 'settle',
   notDone: 'changed',

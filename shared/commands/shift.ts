@@ -42,7 +42,7 @@ export type ShiftRequest = z.infer<typeof request>;
 export type ShiftCommand = z.infer<typeof command>;
 export type ShiftAction = ShiftCommand['action'];
 export interface ShiftResult extends Applied<'shift'> {
-  /** A shift that was opened offline has the number 0 until it is reported. */
+  /** The shift's number. A shift that was opened offline has the number 0 until it has been reported to the log. */
   readonly shift: number;
   /** Cash that should be in the drawer now. */
   readonly expected: number;

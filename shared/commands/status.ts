@@ -8,7 +8,7 @@ import { quote } from './typedText';
 
 const request = z.strictObject({
   op: z.literal('status'),
-  /** Makes the client repeat the request. The kiosk ignores it. */
+  /** Makes the client poll the status repeatedly. The kiosk ignores this field. */
   watch: z.literal(true).optional(),
 });
 
@@ -33,15 +33,15 @@ export interface StatusResponse {
   readonly runtime: string;
   readonly version: string;
   readonly problem: string | null;
-  /** Why it can't sell, as a sentence; null if it can. */
+  /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly notSelling: string | null;
-  /** Members that lost their data. They have no vote until `change readmit`. */
+  /** Members that have lost their data. They have no vote until they are readmitted with `change readmit`. */
   readonly lost: readonly KioskId[];
-  /** What the operator should correct, as sentences. */
+  /** Descriptions of problems that the operator should correct. */
   readonly warnings: readonly string[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
-  /** Absent if this kiosk has never asked for a reserve or worked offline. */
+  /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */
   readonly reserve?: OwnReserve;
 }
 

@@ -3,7 +3,7 @@ const QUOTE_MAX = 60;
 const TYPO_LENGTH_MAX = 20;
 const LONG_WORD_LENGTH = 6;
 
-/** Quotes a typed text in a message: shortened, and without control characters. */
+/** Quotes user input for a message. It truncates long text and replaces control characters. */
 export function quote(text: string): string {
   const sanitized = text.replace(/\p{Cc}/gu, '\uFFFD');
   const characters = [...sanitized.slice(0, 2 * QUOTE_MAX)];

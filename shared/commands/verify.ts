@@ -14,11 +14,11 @@ export interface VerifyResponse {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** As in the response to `admit`. */
+  /** The ticket's category if gate staff should check the holder's eligibility, or null for a full-price ticket. */
   readonly check: string | null;
   /** `signature` means that the sale is not in this kiosk's log yet, so only the signature was checked. */
   readonly checked: 'signature' | 'log';
-  /** As in the response to `admit`. */
+  /** Set if the ticket was sold offline and its sale is not in the log yet. */
   readonly unreported?: true;
 }
 

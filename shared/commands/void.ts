@@ -29,9 +29,9 @@ const fields = {
   reason: z.string().max(REASON_LENGTH_MAX).optional(),
   /** Set if a manager has approved the request, which allows used tickets to be refunded. */
   manager: z.literal(true).optional(),
-  /** Set if clerks undo their own sale within a minute, which needs no manager. */
+  /** Set if a clerk is undoing their own sale within a minute of making it, which needs no manager's approval. */
   undo: z.literal(true).optional(),
-  /** The refund in cents that the clerk was shown. If it has changed, nothing is refunded. */
+  /** The refund in cents that the clerk was shown. If the actual amount differs, nothing is refunded. */
   expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
 };
 const request = z.strictObject({
@@ -57,7 +57,7 @@ export type VoidCommand = z.infer<typeof command>;
 export interface VoidResult extends Applied<'void'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
-  /** The refunded tickets that had been used. Their numbers stay out of sale, while all others return to the pool. */
+  /** The refunded tickets that had already been used at the gate. They are not resold, whereas the others return to the pool. */
   readonly used: readonly SoldItem[];
   /** The original price of the refunded tickets, in cents. */
   readonly total: number;

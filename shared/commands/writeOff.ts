@@ -12,7 +12,7 @@ import { ParseError, parseEventUpTo, parseRequestOptions, REQUEST_OPTIONS, split
 const fields = {
   op: z.literal('write-off'),
   reserve: reserveIdSchema,
-  /** For each event, the highest number that the kiosk has sold (0 for none), or `stolen` if a thief may sell any of them. */
+  /** For each event, the highest ticket number that the kiosk sold (0 for none), or `stolen` if a thief could sell the whole reserve. */
   soldUpTo: z.union([
     z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE),
     z.literal('stolen'),
@@ -27,11 +27,11 @@ export type WriteOffCommand = z.infer<typeof command>;
 export interface WriteOffResult extends Applied<'write-off'> {
   readonly reserve: string;
   readonly freed: readonly Numbers[];
-  /** The numbers that stay out of sale. */
+  /** The ticket numbers that stay withheld from sale, because they may have been sold. */
   readonly heldBack: readonly Numbers[];
 }
 
-/** The operator confirms that a kiosk will never sell from this reserve again. */
+/** Writes off a lost kiosk's reserve. By issuing it, the operator confirms that the kiosk will never sell from that reserve again. */
 export const writeOff = {
   op: 'write-off',
   permission: 'kiosks',

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { PERMISSIONS } from '../constants';
 import { nameIdSchema } from './site';
 
-/** The clerk name of the command-line client's user, who owns the process, may do everything, and needs neither a PIN nor a shift. */
+/** The clerk name for the user of the command-line client. This user owns the process, may do anything, and needs no PIN or shift. */
 export const OPERATOR = 'operator';
 
 /** The maximum number of clerks of a site, including former ones. */
@@ -15,7 +15,7 @@ export const clerkIdSchema = nameIdSchema.refine((id) => id !== OPERATOR, `${OPE
 
 /** A PIN as it is stored in the log, hashed with scrypt. The PIN itself never leaves the kiosk where it is typed. */
 export const pinHashSchema = z.strictObject({
-  /** log2 of scrypt's cost. */
+  /** The base-2 logarithm of scrypt's cost parameter N. */
   cost: z.int().min(10).max(20),
   salt: z.string().regex(/^[0-9a-f]{32}$/),
   key: z.string().regex(/^[0-9a-f]{64}$/),
@@ -27,7 +27,7 @@ export const clerkRecordSchema = z.strictObject({
   id: nameIdSchema,
   name: clerkNameSchema,
   permissions: permissionsSchema.readonly(),
-  /** False for a former clerk, who can't sign in. Old sales still refer to them. */
+  /** False for a former clerk, who can't sign in. The record is kept because old sales still refer to it. */
   active: z.boolean(),
   pin: pinHashSchema,
 });

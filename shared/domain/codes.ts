@@ -1,6 +1,6 @@
 import type { LocalizedMessage } from '../i18n/messages';
 
-/** Every ticket code begins with this. Like the rest of the code, it has only capital letters and digits. */
+/** The prefix of every ticket code. Like the rest of the code, it consists only of capital letters and digits. */
 export const CODE_PREFIX = 'QK2';
 
 export interface TicketCode {
@@ -11,5 +11,5 @@ export interface TicketCode {
   readonly secret: number;
 }
 
-/** The result of checking a code's form and signature, without the log. */
+/** The result of checking a ticket code's format and signature, without consulting the log. */
 export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };

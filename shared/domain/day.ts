@@ -30,13 +30,13 @@ export function wallClock(at: number, timeZone: string): number {
 /** The inverse of `wallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
 function wallTimeToEpoch(wall: number, timeZone: string): number {
   const guess = (at: number) => wall - (wallClock(at, timeZone) - at);
-  // The first guess may use the offset from the other side of a clock change. The second one is right.
+  // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.
   const first = guess(wall);
   const second = guess(first);
   return wallClock(second, timeZone) === wall ? second : Math.max(first, second);
 }
 
-/** From midnight (inclusive) to the next midnight (exclusive), in ms since 1970. */
+/** A calendar day, from midnight (inclusive) to the next midnight (exclusive), in ms since 1970. */
 export interface Day {
   readonly from: number;
   readonly to: number;

@@ -6,19 +6,19 @@ const HOUR_MS = 60 * 60 * 1_000;
 const DEFAULT_DURATION_MS = 3 * HOUR_MS;
 const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 
-/** When an event takes place and until when it is sold: ISO 8601 with offset. */
+/** When an event takes place and when its sales end. All times are ISO 8601 with offset. */
 export interface EventTimes {
   readonly starts?: string | undefined;
-  /** By default three hours after the start. */
+  /** When the event ends. The default is three hours after the start. */
   readonly ends?: string | undefined;
-  /** By default when the event is over. */
+  /** When ticket sales end. The default is the end of the event. */
   readonly salesEnd?: string | undefined;
 }
 
 /** The phase of an event. It is `upcoming` while it is not on sale and its doors have not opened. */
 export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
 
-/** Converts an ISO 8601 time to ms since 1970, for code in which lint forbids `Date`. */
+/** Converts an ISO 8601 time to ms since 1970. This alias exists for modules in which the linter forbids the `Date` global. */
 export const parseTime = Date.parse;
 
 /** Returns when an event ends, in ms since 1970, or null if it has no date. */
@@ -32,7 +32,7 @@ export function salesEndTime(event: EventTimes): number | null {
   return event.salesEnd === undefined ? eventEnd(event) : Date.parse(event.salesEnd);
 }
 
-/** When its doors open, in ms since 1970; null without a start. */
+/** Returns when an event's doors open, in ms since 1970, or null if it has no start time. */
 export function doorsOpenTime({ starts }: EventTimes): number | null {
   return starts === undefined ? null : Date.parse(starts) - DOORS_OPEN_BEFORE_MS;
 }

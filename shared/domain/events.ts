@@ -3,12 +3,12 @@ import { HOLDER_LENGTH_MAX } from '../constants';
 import { saleIdSchema } from './ids';
 import type { CategorySpec, EventSpec } from './site';
 
-/** Tickets that are held for somebody. They have no numbers before they are sold. */
+/** A hold: tickets set aside for a customer. They get their ticket numbers only when they are sold. */
 export const holdSchema = z.strictObject({
   /** The slot and position of the command that made the hold, as in a sale id. */
   id: saleIdSchema,
   n: z.int().min(1),
-  /** The name of the customer who will collect them. */
+  /** The name of the customer who will collect the tickets. */
   for: z.string().trim().min(1).max(HOLDER_LENGTH_MAX),
   /** When unsold tickets return to the pool, as ISO 8601 with offset. */
   until: z.iso.datetime({ offset: true }),
@@ -16,7 +16,7 @@ export const holdSchema = z.strictObject({
 export type Hold = z.infer<typeof holdSchema>;
 
 export interface CategoryState extends CategorySpec {
-  /** How many more tickets its quota allows. It is absent if there is no quota. */
+  /** How many more tickets the category's quota allows. It is absent if there is no quota. */
   readonly left?: number;
 }
 
@@ -26,19 +26,19 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly sold: number;
   readonly remaining: number;
   readonly open: boolean;
-  /** How many people are inside; absent for none. */
+  /** How many ticket holders are currently inside. It is absent if nobody is. */
   readonly inside?: number;
   /** Set if sales have ended automatically. */
   readonly ended?: true;
   readonly cancelled?: true;
-  /** Tickets that are held for somebody, the oldest first; absent for none. They do not count as remaining. */
+  /** The event's holds, oldest first, or absent if there are none. Held tickets do not count toward `remaining`. */
   readonly holds?: readonly Hold[];
   /** Set if a manager reopened the event after it was over, so that its sales no longer end automatically. */
   readonly reopened?: true;
-  /** How many of the remaining tickets are in reserves; absent for none. */
+  /** How many of the remaining tickets are lent to kiosks as reserves. It is absent if none are. */
   readonly lent?: number;
-  /** Number of tickets that a lost kiosk or a lost part of the log may have sold. They are not on sale. */
+  /** How many tickets are withheld from sale because they may have been sold by a lost kiosk or in a lost part of the log. */
   readonly heldBack?: number;
-  /** Set if the highest free number is sold first, which a recovery causes. */
+  /** Set if tickets are sold from the highest free number down. A recovery reverses the order, to avoid numbers of lost sales. */
   readonly downward?: boolean;
 }

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { MESSAGE_CODES } from '../i18n/messages';
 
-/** A reason not to sell that a kiosk has learned outside its log, for example from a handshake. It is kept in the data folder. */
+/** A fence is a reason to stop selling that a kiosk learned outside its log, such as in a handshake. It is saved in the data folder. */
 export const fenceSchema = z.object({
   /** The message for the clerk. It is absent for a removal, which has `removedFrom` instead. */
   reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
   /** The slot from which the removal of this kiosk is in force. */
   removedFrom: z.int().optional(),
-  /** The site's last chosen slot when the fence was lifted. */
+  /** Set once the fence is lifted: the highest commit index known then. The fence still applies until this kiosk has reached that slot. */
   liftedAt: z.int().optional(),
 });
 export type Fence = Readonly<z.infer<typeof fenceSchema>>;

@@ -8,17 +8,17 @@ export type RequestId = string;
 
 export const clerkSchema = z.string().min(1).max(CLERK_MAX);
 
-/** The id of a sale: the slot of its buy and its position in the batch, for example 12.1. */
+/** The id of a sale, such as 12.1: the log slot of its `buy` command, and the command's position in that slot's batch. */
 export const saleIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,15}$/, 'must be a sale as it was answered, for example 12.1');
 
 /** Shifts are numbered from 1, in the order of the log. */
 export const shiftNumberSchema = z.int().min(1).max(0xffff_ffff);
 
 /**
- * A random number in a buy and in the codes of its tickets. Somebody who steals a kiosk has the key that signs codes, but not the secrets
- * of later sales, and so can't forge their tickets.
+ * A random number that is stored in a `buy` command and embedded in the codes of its tickets. A thief who steals a kiosk gets the key that
+ * signs codes, but not the secrets of later sales, and so can't forge tickets for those sales.
  */
 export const saleSecretSchema = z.int().min(1).max(0xffff_ffff);
 
-/** The id of a reserve: the slot of its `lend` and its position in the batch. */
+/** The id of a reserve: the log slot of its `lend` command, and the command's position in that slot's batch. */
 export const reserveIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,2}$/, 'must be a reserve as status lists it, for example 12.1');

@@ -3,8 +3,8 @@ export const PAYMENT_KINDS = ['cash', 'card', 'free', 'split'] as const;
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
 
 /**
- * Decimal places of the currencies that don't have two (ISO 4217). Intl has such a list, too, but it changes with its version, and
- * an amount must mean the same at every kiosk.
+ * The number of decimal places of each currency that doesn't have two (ISO 4217). We don't use Intl's list, because it varies between
+ * versions, and an amount must mean the same at every kiosk.
  */
 const DECIMAL_PLACES: Readonly<Record<string, number>> = {
   ...Object.fromEntries('BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF'.split(' ').map((code) => [code, 0])),
@@ -19,14 +19,14 @@ function decimalPlaces(currency: string): number {
 }
 
 /**
- * How many cents make one unit of the currency. All amounts are whole numbers of the smallest unit, called cents here in every currency: 1
- * for yen, 1000 for dinars.
+ * Returns how many cents make one unit of the currency, for example 1 for yen and 1000 for dinars. All amounts are whole numbers of the
+ * currency's smallest unit, which this code calls a cent whatever the currency.
  */
 export function centsPerUnit(currency: string): number {
   return 10 ** decimalPlaces(currency);
 }
 
-/** The smallest coin in cents, where it is more than one cent. */
+/** The value of the smallest coin in cents, for the currencies in which it is more than one cent. */
 const SMALLEST_COINS: Readonly<Record<string, number>> = {
   AUD: 5,
   CAD: 5,

@@ -5,12 +5,12 @@ export const MAX_AMOUNT_CENTS = 2_000_000_000;
 /** An amount in cents of the site's currency. */
 export const centsSchema = z.int().min(0).max(MAX_AMOUNT_CENTS);
 
-/** How the customer pays. `given` is the cash that they gave; by default exactly the total. */
+/** How the customer pays. `given` is the cash that they handed over, and defaults to the exact total. */
 export const paymentSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('cash'), given: centsSchema.optional() }),
   z.strictObject({ kind: z.literal('card') }),
   z.strictObject({ kind: z.literal('free') }),
-  /** The given amount is paid in cash, and the rest by card. */
+  /** A split payment: the amount in `cash` is paid in cash, and the rest by card. */
   z.strictObject({ kind: z.literal('split'), cash: centsSchema.min(1) }),
 ]);
 export type Payment = z.infer<typeof paymentSchema>;

@@ -6,21 +6,21 @@ import { PAYMENT_KINDS } from './money';
 import { centsSchema } from './payment';
 import { categorySchema, nameIdSchema } from './site';
 
-/** The maximum number of sales in one `settle`, so that an entry stays small on a slow network. */
+/** The maximum number of sales reported in one `settle` command. It keeps the log entry small enough for a slow network. */
 export const REPORTED_MAX = 25;
 
 const numberSchema = z.int().min(1).max(MAX_CAPACITY);
 
-/** Ticket numbers that the log has lent to one incarnation of a kiosk. See docs/reserves.md. */
+/** A reserve: ticket numbers lent to one incarnation of a kiosk, which can sell them while offline. See docs/reserves.md. */
 export const reserveSchema = z.strictObject({
   id: reserveIdSchema,
   kiosk: kioskIdSchema,
   incarnation: incarnationSchema,
-  /** Serial number of the kiosk's certificate. If it is revoked, the reserve counts as stolen. */
+  /** The serial number of the kiosk's certificate. If that certificate is revoked, the reserve counts as stolen. */
   certificate: z.string().max(40),
-  /** When it was lent, in ms since 1970. */
+  /** When the reserve was lent, in ms since 1970. */
   since: z.int().min(0),
-  /** The numbers of a reserve that is not open are held back. */
+  /** Once a reserve is written off or stolen, the ticket numbers left in it are withheld from sale. */
   state: z.enum(['open', 'written_off', 'stolen']),
   items: z.array(
     z.strictObject({
@@ -29,14 +29,14 @@ export const reserveSchema = z.strictObject({
       first: numberSchema,
       /** The numbers that are not reported as sold, ascending. */
       tickets: z.array(numberSchema),
-      /** Numbers that may have been taken back and sold in a part of the log that a recovery lost. They are never freed. */
+      /** Numbers that may have been recalled and sold in a part of the log that was lost in a recovery. They are never freed. */
       unsure: z.array(numberSchema),
     }),
   ),
 });
 export type Reserve = z.infer<typeof reserveSchema>;
 
-/** The print claims and confirmations of a sale. Tickets are in the order of its items. */
+/** The print claims and confirmations of a sale. The arrays have one element per ticket, in the order of the sale's items. */
 export const marksSchema = z.strictObject({
   claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
   confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
@@ -56,7 +56,7 @@ export const reserveSaleSchema = z.strictObject({
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
   payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
-  /** Tickets of the first item's event that were left in the reserve. */
+  /** How many tickets for the first item's event were left in the reserve after this sale. */
   remaining: z.int().min(0).max(MAX_CAPACITY),
   items: z
     .array(
@@ -70,9 +70,9 @@ export const reserveSaleSchema = z.strictObject({
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
   marks: marksSchema,
-  /** Set if the request had already been sent when the kiosk went offline. If that attempt was chosen, the report cancels it. */
+  /** Set if the request was already in flight when the kiosk went offline. If that attempt was committed too, this report cancels it. */
   gaveUp: z.literal(true).optional(),
-  /** The kiosk owns the sale, and reports its print claims separately. Absent before version 3. */
+  /** Set if the kiosk owns the sale and reports its print claims separately. It is absent before command version 3. */
   own: z.literal(true).optional(),
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
@@ -86,15 +86,15 @@ const sale = saleIdSchema;
 const scanSchema = z.strictObject({ kiosk: kioskIdSchema, at: z.int().min(0) });
 const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan: scanSchema };
 
-/** A conflict or change that was found when an offline sale or scan was reported. `describeNote` makes a message of it. */
+/** A conflict or change that was found when an offline sale or scan was reported. `describeNote` turns it into a message. */
 const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: numberSchema }),
-  /** The same request also made another sale. `replaced` means that the other was this kiosk's abandoned attempt, and is now cancelled. */
+  /** The same request also made the sale `other`. For `replaced`, that sale was this kiosk's abandoned attempt and is now cancelled. */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),
-  /** `event_lost` means that a recovery has lost the event, so the sale can't be recorded. */
+  /** `event_lost` means that the event was lost in a recovery, so the sale can't be recorded. */
   z.strictObject({ kind: z.enum(['event_cancelled', 'event_closed', 'event_lost', 'quota_exceeded']), sale, event: nameIdSchema }),
-  /** An offline gate admitted a ticket with `scan`, although the log has admitted it with `otherScan`. */
+  /** An offline gate admitted a ticket (`scan`) for which the log already has another admission (`otherScan`). */
   z.strictObject({ kind: z.literal('admitted_twice'), ...scannedFields, otherScan: scanSchema }),
   /** An offline gate admitted a ticket that was refunded, or that is invalid for another reason. */
   z.strictObject({ kind: z.literal('admitted_invalid'), ...scannedFields }),
@@ -105,9 +105,9 @@ export type Note = z.infer<typeof noteSchema>;
 export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
-  /** Each kiosk's newest reserve, settled or not. A kiosk that is being removed gets none before `leavingUntil`, by the log's time. */
+  /** Each kiosk's newest reserve, settled or not. A kiosk that is being removed gets no new reserve before the log time `leavingUntil`. */
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
-  /** The notes that somebody has to act on, with the log's time. */
+  /** The notes that need somebody's attention, each with the log time at which it was raised. */
   alarms: z.array(z.strictObject({ note: noteSchema, at: z.int().min(0) })),
 });
 export type ReservesState = z.infer<typeof reservesSchema>;
@@ -118,11 +118,11 @@ export interface Numbers {
   readonly tickets: readonly number[];
 }
 
-/** A reserve for `show`, `status` and the window. */
+/** A reserve as displayed by `show`, `status` and the window. */
 export interface ReserveView {
   readonly id: string;
   readonly kiosk: KioskId;
-  /** ms since 1970. */
+  /** When the reserve was lent, in ms since 1970. */
   readonly since: number;
   /** A reserve is `lost` if its kiosk was removed or has lost its data. Its numbers stay lent until it is written off. */
   readonly state: Reserve['state'] | 'lost';
@@ -133,12 +133,12 @@ export interface ReserveView {
 export interface OwnReserve {
   /** True if the kiosk can't reach a leader and sells from its reserve. */
   readonly alone: boolean;
-  /** How many tickets of each event it can still sell offline. An event without a reserve is absent. */
+  /** How many tickets of each event the kiosk can still sell offline. Events without a reserve are omitted. */
   readonly left: readonly { readonly event: string; readonly n: number }[];
-  /** Its sales that the log does not have yet, oldest first. */
+  /** The ids of the kiosk's offline sales that are not in the log yet, oldest first. */
   readonly unreported: readonly string[];
-  /** How many scans at its gate the log does not have yet. */
+  /** How many of the kiosk's offline gate scans are not in the log yet. */
   readonly scans: number;
-  /** Its last report since it started; null for none. */
+  /** The kiosk's latest report of offline sales to the log, or null if it has made none since it started. */
   readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;
 }

@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../ballot';
 
-/** The rows of a shift's report. The tickets of a split payment are counted under `cash`. */
+/** The payment kinds that have a row in a shift's report. The tickets of a split payment are counted under `cash`. */
 export const SHIFT_KINDS = ['cash', 'card', 'free'] as const;
 export type SumsByKind = Readonly<Record<(typeof SHIFT_KINDS)[number], Sums>>;
 
@@ -14,7 +14,7 @@ export interface Sums {
 export interface ShiftTotals {
   /** The sales of this shift, before cash rounding. */
   readonly sold: SumsByKind;
-  /** Refunds in this shift, also for sales of other shifts. */
+  /** The refunds made in this shift, including refunds of sales from other shifts. */
   readonly back: SumsByKind;
   readonly cashIn: number;
   readonly cashOut: number;
@@ -22,12 +22,12 @@ export interface ShiftTotals {
   readonly rounding: number;
 }
 
-/** A clerk's shift at a kiosk: an X report while it is open, a Z report once it is closed. */
+/** A clerk's shift at a kiosk. It serves as the interim (X) report while the shift is open, and as the final (Z) report afterwards. */
 export interface ShiftView {
   readonly shift: number;
   readonly kiosk: KioskId;
   readonly clerk: string;
-  /** ms since 1970, by the log's time. */
+  /** When the shift was opened according to the log, in ms since 1970. */
   readonly openedAt: number;
   readonly openedSlot: Slot;
   /** Cash in the drawer at the start. */
@@ -43,11 +43,11 @@ export interface ShiftView {
     /** The clerk who closed the shift. */
     readonly clerk: string;
     readonly counted: number;
-    /** counted - expected; negative if money is missing. */
+    /** The counted cash minus the expected cash. It is negative if money is missing. */
     readonly difference: number;
-    /** Sales in these totals that were cancelled after the shift was closed; null for none. */
+    /** Sales that are included in the totals but were cancelled after the shift was closed, or null if there are none. */
     readonly cancelledSince: SumsByKind | null;
-    /** Sales from a reserve that were reported after the shift was closed. They are not in the totals. Absent for none. */
+    /** Offline sales that were reported after the shift was closed, and so are not in the totals. It is absent if there are none. */
     readonly reportedSince?: SumsByKind;
   } | null;
 }

@@ -11,7 +11,7 @@ export const categorySchema = z.strictObject({
   name: z.string().min(1).max(80),
   /** In cents of the site's currency; 0 for a free ticket. */
   price: z.int().min(0).max(MAX_PRICE_CENTS),
-  /** The maximum number of tickets of this category. By default only the capacity of the event counts. */
+  /** The maximum number of tickets in this category. Without a quota, only the event's capacity limits sales. */
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
 });
 export type CategorySpec = z.infer<typeof categorySchema>;
@@ -21,15 +21,15 @@ export const eventSchema = z.strictObject({
   name: z.string().min(1).max(120),
   /** The start time, in ISO 8601 with offset. */
   starts: z.iso.datetime({ offset: true }).optional(),
-  /** By default three hours after the start. */
+  /** The end time. The default is three hours after the start. */
   ends: z.iso.datetime({ offset: true }).optional(),
-  /** When sales end. By default this is when the event is over; without a date, they never end automatically. */
+  /** When sales end. The default is the end of the event. Sales for an undated event never end automatically. */
   salesEnd: z.iso.datetime({ offset: true }).optional(),
   /** Whether ticket holders may leave and re-enter. */
   reentry: z.boolean().optional(),
-  /** How many tickets each kiosk keeps in reserve, to sell while it is cut off. By default none. */
+  /** How many tickets each kiosk keeps in reserve, to sell while it is offline. The default is 0. */
   keep: z.int().min(0).max(MAX_KEEP).optional(),
-  /** Number of tickets. All categories share them. */
+  /** The total number of tickets, shared by all categories. */
   capacity: z.int().min(1).max(MAX_CAPACITY),
   categories: z.array(categorySchema).min(1).max(20),
 });
@@ -46,7 +46,7 @@ const kioskSpecSchema = z.strictObject({
   name: z.string().min(1).max(80),
   host: hostSchema,
   port: portSchema,
-  /** The kiosk with the highest priority takes over first. */
+  /** The kiosk's priority in leader elections. The kiosk with the highest priority is the first to take over. */
   priority: z.int().min(0).max(255).default(0),
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
@@ -66,7 +66,7 @@ function checkUnique<T>(
   });
 }
 
-/** The last name that `isTimeZone` accepted. A site has one time zone, and asking the system about it is slow. */
+/** Caches the last name that `isTimeZone` accepted, because the check is slow. One entry suffices, as a site has one time zone. */
 let lastValidTimeZone = 'UTC';
 
 function isTimeZone(name: string): boolean {
@@ -98,7 +98,7 @@ export const siteSchema = z
     /** A random id that distinguishes sites with the same name. */
     uid: z.string().regex(/^[a-z0-9]{8,64}$/, 'must be 8 to 64 of a-z 0-9'),
     ...localitySchema.shape,
-    /** A demo site: each window begins with a signed-in clerk and an open shift. */
+    /** Set on a demo site, where each window starts with a signed-in clerk and an open shift. */
     demo: z.literal(true).optional(),
     kiosks: z.array(kioskSpecSchema).min(1).max(255),
     members: z.array(kioskIdSchema).min(1).max(9),
@@ -117,7 +117,7 @@ export const siteSchema = z
         context.addIssue({ code: 'custom', path: ['events', index, 'categories'], message: `a category of ${event.id} appears twice` });
       }
     });
-    // The first entry of the log has all events, and must fit into one message.
+    // The first log entry contains all the events, so they must fit into one message.
     const bytes = new TextEncoder().encode(JSON.stringify(site.events)).length;
     if (bytes > PAGE_BYTES) {
       context.addIssue({
@@ -137,7 +137,7 @@ export type SiteFile = z.infer<typeof siteSchema>;
 
 export type SiteResult = { ok: true; site: SiteFile } | { ok: false; message: string };
 
-/** Parses a site file. An error names the place in the file, for example `events[0].capacity: ...`. */
+/** Parses a site file. An error message gives the path of the invalid field, for example `events[0].capacity: ...`. */
 export function parseSite(text: string): SiteResult {
   let json: unknown;
   try {

@@ -17,8 +17,8 @@ export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, to
 }
 
 /**
- * Computes the refund in cents when the price of a sale's valid tickets falls from `before` to `after`. It is a difference of takings, so
- * that all refunds of a sale add up to exactly what was paid, despite rounding.
+ * Computes the refund in cents when the total price of a sale's valid tickets falls from `before` to `after`. Subtracting the takings for
+ * the two totals ensures that a sale's refunds add up to exactly what was paid, despite cash rounding.
  */
 export function computeRefund(paid: Pick<Paid, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
   const [original, remaining] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];

@@ -11,7 +11,7 @@ import { localized, type MessageCode, toEnglish } from './messages';
 
 type Leaf = string | ((...values: never[]) => string);
 
-/** Every text of a language by its path, for example `sell.left`. */
+/** Returns every text in a catalogue, keyed by its path, for example `sell.left`. */
 function leaves(node: unknown, prefix = ''): Map<string, Leaf> {
   if (typeof node === 'string' || typeof node === 'function') return new Map([[prefix, node as Leaf]]);
   return new Map(Object.entries(node as object).flatMap(([key, child]) => [...leaves(child, prefix === '' ? key : `${prefix}.${key}`)]));
@@ -45,7 +45,7 @@ const STRUCTURED_KEYS = new Set([
   'errors.page_not_taken',
 ]);
 
-/** Messages that quote an untranslated text. By convention it is their last value, `detail`. */
+/** The codes of messages that quote untranslated text. By convention, that text is their last parameter and is named `detail`. */
 const CODES_WITH_DETAIL = [
   ...readFileSync(path.resolve(import.meta.dirname, 'en/errors.ts'), 'utf8').matchAll(
     /^ {2}(\w+): \([^)]*\bdetail: (?:LocalizedMessage \| )?string\)/gm,
@@ -158,7 +158,7 @@ function findHardCodedTexts(source: string): readonly string[] {
 }
 
 describe('refusals', () => {
-  /** Messages that are only an instruction, and the message for unexpected errors. */
+  /** Messages that need not give both a reason and a remedy: one is only an instruction, and the other reports unexpected errors. */
   const EXEMPT_CODES = new Set<string>(['file_first', 'unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
     const errors = CATALOGUES[language].errors as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
@@ -188,7 +188,7 @@ describe('components', () => {
   it.each(files)('%s has no refusals of its own, which would lack a code', (name) => {
     const source = readFileSync(path.join(folder, name), 'utf8');
     if (!name.endsWith('/errors.tsx')) expect(source).not.toMatch(/messages\.errorCode\(/);
-    // A notice that the page creates itself has its message code next to it.
+    // A component that renders an alert must also show the error's code.
     const hasAlert = /role=(?:"alert"|\{[^}]*'alert')|<StatusLine tone="bad"/.test(source);
     if (hasAlert && !/\/(Notice|layout)\.tsx$/.test(name)) expect(source).toMatch(/<Error(Text|Code) /);
   });
@@ -267,7 +267,7 @@ describe('main', () => {
   });
 
   it('only stops a running kiosk with messages from the list', () => {
-    // The files listed here only throw such errors at start-up: the kiosk then refuses to start, or skips the damaged data.
+    // Only these files may throw plain-text errors. They do so only at start-up, when the kiosk refuses to start or skips damaged data.
     const storage = path.resolve(import.meta.dirname, '../../main/storage');
     const matches = readdirSync(storage).filter(
       (name) =>

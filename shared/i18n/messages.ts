@@ -9,9 +9,9 @@ type Values<C extends MessageCode> = Parameters<(typeof errors)[C]>;
 
 /** The two fields in which a response carries a message. */
 export interface MessageFields {
-  /** The English text, for clients. */
+  /** The English text, for command-line clients. */
   readonly message: string;
-  /** The code and values, for a window in any language. */
+  /** The message's code and values, so that a window can show it in its own language. */
   readonly said: LocalizedMessage;
 }
 

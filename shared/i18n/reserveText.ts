@@ -39,7 +39,7 @@ export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
   }
 }
 
-/** For example "10 of match (11-20)". */
+/** Formats ticket numbers by event, giving their count and ranges, for example "10 of match (11-20)". */
 export function numbersText(items: readonly Numbers[]): string {
   return items.map(({ event, tickets }) => `${tickets.length} of ${event} (${ticketRanges(tickets)})`).join(', ') || 'nothing';
 }

@@ -1,6 +1,6 @@
 // This file imports no schemas, because the page loads it at start-up.
 
-/** Ticket numbers as ranges, for example "1, 3-4". */
+/** Formats ticket numbers as ranges, for example "1, 3-4". */
 export function ticketRanges(tickets: readonly number[]): string {
   const sorted = [...tickets].sort((a, b) => a - b);
   const ranges: string[] = [];

@@ -3,7 +3,7 @@ import { skipBecause } from './skip';
 
 export const IS_WINDOWS = process.platform === 'win32';
 
-/** Skips a test on Windows. The reason says what is different there. */
+/** Skips a test on Windows. `reason` explains why the test can't run there. */
 export function skipOnWindows(context: TestContext, reason: string): void {
   if (IS_WINDOWS) skipBecause(context, reason);
 }

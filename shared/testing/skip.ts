@@ -7,7 +7,7 @@ declare module 'vitest' {
   }
 }
 
-/** Skips a test that can't run on this machine. With CI=true, that counts as a failure. */
+/** Skips a test that can't run on this machine. With CI=true, such a skip counts as a failure. */
 export function skipBecause(context: TestContext, reason: string): never {
   context.task.meta.skipReason = reason;
   return context.skip(reason);

@@ -58,7 +58,7 @@ const showAttempt = (hash: string, counts: object = {}) =>
   );
 const cut = (kiosk: number, start: number, end: number): HistoryLine => ({ type: 'isolation', kiosks: [kiosk], hears: false, start, end });
 
-/** Kiosk 1 is cut off with a buy under way, and sells it offline. Then kiosk 2 recalls the reserve and sells the rest. */
+/** A correct log: kiosk 1 is cut off during a buy and completes it offline. Then kiosk 2 recalls the reserve and sells the rest. */
 const LOG = {
   lend: lend(1, 1, 2, 3),
   givenUp: buy(1, ABANDONED_SALE),

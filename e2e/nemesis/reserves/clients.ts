@@ -6,11 +6,11 @@ import type { BuyResponse } from '../../../shared/commands/buy';
 import { type Attempt, type BuyAttempt, type CommandCall, isSettled } from '../history';
 import type { Requester } from '../requester';
 
-/** A reserve lasts for several seconds, and the pool for several minutes. */
+/** The event to sell. At the clients' pace, a kiosk's reserve (`keep`) lasts several seconds, and the whole capacity several minutes. */
 export const RESERVE_EVENT = { event: 'match', category: 'adult', capacity: 30_000, priceCents: 1_200, keep: 200 };
 
 const THINK_MS = [20, 160] as const;
-/** Some requests time out before their kiosk notices that it is cut off. */
+/** The range of request timeouts. The shortest expire before a kiosk notices that it is cut off. */
 const TIMEOUT_MS = [300, 2_500] as const;
 const LONG_TIMEOUT_MS = 30_000;
 const RETRY_MS = 40;

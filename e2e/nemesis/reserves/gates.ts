@@ -4,10 +4,10 @@ import { type TestSite, until } from '../scenario';
 import { RESERVE_EVENT } from './clients';
 
 const TIMEOUT_MS = 30_000;
-/** These refusals say nothing about a ticket. */
+/** Refusals that say nothing about the ticket, so the scan is repeated. */
 const TRANSIENT_REASONS = ['no_majority', 'timeout', 'unreachable', 'faulty'];
 
-/** Two tickets that are scanned at one gate while it is cut off. The second is also scanned at another gate. */
+/** Checks offline admission: two tickets are scanned at a gate that is cut off, and the second is also scanned at another gate. */
 export class GateCheck {
   private scans = 0;
 
@@ -42,12 +42,12 @@ export class GateCheck {
     await this.expect(this.other, this.codes[1]!, 'admitted');
   }
 
-  /** The gate refuses a repeat while it is still cut off, even after a restart. */
+  /** Checks that the gate refuses a second scan of the first ticket while it is still cut off, even after a restart. */
   refuseRepeat(): Promise<void> {
     return this.expect(this.gate, this.codes[0]!, 'already_used');
   }
 
-  /** After the network is back, every gate refuses the first ticket, and the second one is listed as a conflict. */
+  /** Checks that, once the network is back, the other gate also refuses the first ticket and lists the second as admitted twice. */
   async checkReported(): Promise<void> {
     const { site, gate, other, sale } = this;
     await until(site, `the scans of sale ${sale} are reported, with one conflict`, async () => {

@@ -13,23 +13,23 @@ import { Client, RESERVE_EVENT } from './clients';
 import { GateCheck } from './gates';
 
 const CLIENTS_PER_KIOSK = 2;
-/** Sales that a kiosk must make in each cut, and again after a restart. With more than 25, a report takes two entries. */
+/** The range for how many sales a kiosk must make in a cut, and again after a restart. Over 25 in all take two log entries to report. */
 const SALES = [3, 20] as const;
 const KILL_CHANCE = 0.5;
 const DRAIN_CHANCE = 0.3;
 const DRAIN_MS = 300;
 const EXTRA_FAULTS_CHANCE = 0.5;
-/** Other faults begin within this time after a cut. It includes the report. */
+/** Extra faults begin within this time after a cut ends, so they can hit a kiosk while it reports its offline sales. */
 const EXTRA_FAULTS_MS = 3_000;
 /** After a cut, the links return for this long and fail again, up to twice. The shortest times interrupt a refill or a report. */
 const FLAP_MS = [50, 700] as const;
-/** Few enough for one buy, and enough for a reserve at every kiosk. */
+/** The tickets left for the last phase of the sell-out: few enough for one buy, but enough for a reserve at every kiosk. */
 const LAST_TICKETS = 90;
-/** How many recent slots are searched for a recall. That is more than it takes to sell all reserves. */
+/** How many recent slots are searched for a recall. Selling all the reserves takes fewer slots than this. */
 const LAST_SLOTS = 100;
 
 interface Round {
-  /** Each of these is cut off from all others. */
+  /** The kiosks to cut off. Each is isolated from all others. */
   readonly cut: readonly KioskId[];
   readonly killed: readonly KioskId[];
   readonly sales: number;
@@ -139,9 +139,9 @@ async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void
       }
     }),
   );
-  // After a recall the event lends nothing more.
+  // Wait until every kiosk holds a reserve again, unless there was a recall: after one, no more tickets are lent to reserves.
   if (!(await wasRecalled(site))) await waitForReserves(site, site.kiosks.all, 1);
-  // Every client asks for more than is free. Smaller buys could shrink the reserves to nothing without a recall.
+  // Force a recall: every client asks for more tickets than are left outside the reserves. Smaller buys might never need one.
   const nearlyAll = (await showAll(site)) - (site.kiosks.all.length - 1);
   await Promise.all(
     clients.map(async (client) => {

@@ -14,7 +14,7 @@ import { toCommand } from '../replay';
 export interface SendOptions {
   readonly client?: string;
   readonly kiosk?: number;
-  /** The client times out both if the request is `lost`, and if it takes effect but its response is lost. */
+  /** What happens to the request. The client times out on `lost` (no effect) and on `response-lost` (the request takes effect). */
   readonly fate?: 'answered' | 'response-lost' | 'lost' | 'not-sent';
   /** Whether the kiosk puts a repeated request into the log, although it already knows the result. */
   readonly throughLog?: boolean;

@@ -12,7 +12,7 @@ interface Operation {
 /**
  * Tries all orders of operations that real time and the log's order of writes allow (Wing and Gong, with Lowe's cache of dead ends). It
  * is slow but simple.
- * @param writes at the positions from 1, without gaps
+ * @param writes must have the positions 1, 2, 3 and so on, without gaps
  * @returns true if one order explains every answer
  */
 export function isLinearizable<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): boolean {

@@ -4,7 +4,7 @@ import type { Outcome } from '../effects';
 import { PendingRequests } from '../pendingRequests';
 import { ENGINE_RULES } from '../rules';
 
-/** Returns pending requests for which the test plays the rest of the engine, and a function that makes a request as a client. */
+/** Creates a `PendingRequests` with a fake engine that the test controls, and a `start` function that makes a client's request. */
 export function makeRequests({ soldOffline = false } = {}) {
   const fakeEngine = { now: 0, proposed: [] as string[], withdrawn: [] as string[], known: new Map<string, CommandResult>() };
   const clients: ((outcome: Outcome) => void)[] = [];

@@ -18,7 +18,10 @@ export function order(requestId: string, n = 1): Command {
   return { ...buy(requestId, `${n} match`), secret: 7 };
 }
 
-/** The escrow of kiosk 1, which is offline and holds tickets 1-10 under certificate A. The test plays the replica, the disk and the clock. */
+/**
+ * A test rig for the escrow of kiosk 1, which is offline and holds tickets 1-10 under certificate A. The test controls the fake replica,
+ * disk and clock.
+ */
 export class Rig {
   readonly office = new Office();
   readonly replica = {

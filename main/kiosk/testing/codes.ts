@@ -5,7 +5,7 @@ import type { TicketCode } from '../../../shared/domain/codes';
 import { ticketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
 
-/** The secret in the codes of a sale's tickets. Only the log has it. */
+/** Returns the secret that goes into a sale's ticket codes. Only the log has it, so this searches the kiosk's data files. */
 export async function saleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
   const texts = await readAllFiles(site.data(kiosk));
   return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);

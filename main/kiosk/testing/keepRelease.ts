@@ -18,11 +18,11 @@ import { fieldsIn, fieldsOf } from './schemaFields';
 const MEMBERS = [1, 2, 3];
 const GUEST = 4;
 
-/** Makes the kept release from the current sources. */
+/** Builds the current sources, runs a workload, and saves the program and its data as the release that upgrade tests start from. */
 export async function keepRelease(): Promise<void> {
   const builds = await mkdtemp(path.join(os.tmpdir(), 'qk-release-'));
   const release = path.join(builds, 'release');
-  // The same program, but it makes its snapshots early.
+  // A second build that takes snapshots much more often, so that the saved data include one.
   const earlySnapshotBuild = path.join(builds, 'hasty');
   let site: Site | null = null;
   try {

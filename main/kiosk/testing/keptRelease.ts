@@ -14,11 +14,11 @@ import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
 import { APP_VERSION } from '../../version';
 
-/** Data that earlier releases wrote, and the program of the last one. `releases/README.md` says how they are made. */
+/** The folder with the data that earlier releases wrote and the last release's program. `releases/README.md` explains how they are made. */
 
 const FOLDER = path.join(import.meta.dirname, 'releases');
 const PROGRAM = path.join(FOLDER, 'cli.js.br');
-/** The program of a release from before cli.js. It is only the kiosk, and takes no subcommand. */
+/** The program of a release that predates cli.js. It contains only the kiosk, and takes no subcommand. */
 const KIOSK_PROGRAM = path.join(FOLDER, 'kiosk.js.br');
 const DATA_NAME = /^data-(.+)\.json\.br$/;
 const MARKER = 'journal.exists';
@@ -44,10 +44,10 @@ export interface RecordedResponses {
 
 interface ReleaseData {
   readonly uid: string;
-  /** The public key of its tickets. */
+  /** The public key that verifies the release's tickets. */
   readonly key: string;
   readonly said: RecordedResponses;
-  /** The contents of all files, as Latin-1, by their paths from the site's folder. */
+  /** The contents of all data files as Latin-1 strings, keyed by their paths relative to the site's folder. */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -94,7 +94,7 @@ async function rewriteMarker(file: string, owner: { readonly incarnation: string
   for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(highWaterMarkFolder(), name), { force: true });
 }
 
-/** The site of the last release. Its certificates are new, since the old ones would have expired. */
+/** Creates a site with the data of the last release. It gets new certificates, because the original ones would eventually expire. */
 export async function keptSite(): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
   const site = await Site.create();
   const { said, uid, key } = await keptData(site.folder);

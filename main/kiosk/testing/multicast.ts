@@ -1,6 +1,6 @@
 import dgram from 'node:dgram';
 
-/** Whether packets to a group come back on the loopback of this machine. */
+/** Reports whether multicast works on this machine's loopback interface. */
 export async function hasMulticast(): Promise<boolean> {
   const socket = dgram.createSocket({ type: 'udp4', reuseAddr: true });
   try {

@@ -11,8 +11,8 @@ import { encodeTicket, saleSecret } from './codes';
 type HoldResponse = ResponseTo<HoldResult>;
 
 /**
- * A day at the box office, with every command that is written to the log except `change`. All of them must succeed.
- * @param name of the day: part of all ids, so that a site can have several days
+ * Simulates a day at the box office that uses every logged command except `change`. All of them must succeed.
+ * @param name the name of the day. It is part of every id, so that one site can run several days
  */
 export async function officeDay(site: Site, kiosk: number, name: string): Promise<void> {
   const ann = `ann-${name}`;

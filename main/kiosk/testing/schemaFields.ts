@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-/** All fields of a schema by their paths, for example `void.tickets`, and the words that they may hold: `shift.action.kind=open`. */
+/** Lists the paths of a schema's fields, such as `void.tickets`, and their enum and literal values, such as `shift.action.kind=open`. */
 export function fieldsOf(schema: z.core.$ZodType, path: string): readonly string[] {
   const { def } = (schema as z.core.$ZodTypes)._zod;
   switch (def.type) {

@@ -11,7 +11,7 @@ import { readOwner } from '../source';
 
 export interface Check {
   readonly name: string;
-  /** `warning` means that it works but needs attention, and `bad` that it does not work or will soon fail. */
+  /** `warning` means that the checked item works but needs attention. `bad` means that it does not work or will soon fail. */
   readonly state: 'good' | 'warning' | 'bad';
   readonly what: string;
   readonly remedy: string | null;
@@ -33,7 +33,7 @@ export function bad(name: string, what: string, remedy: string | null = null): C
 const NODE_MINIMUM = [20, 18] as const;
 const GROUP_AND_OTHERS_MODE = 0o077;
 const MIB = 1024 * 1024;
-/** A season with a million sales needs about 500 MiB at each kiosk. */
+/** Thresholds for free disk space. A season with a million sales needs about 500 MiB at each kiosk. */
 const SPACE_WARNING_BYTES = 2_048 * MIB;
 const SPACE_BAD_BYTES = 200 * MIB;
 const PROBE_COUNT = 30;
@@ -131,7 +131,7 @@ export async function checkSpace(data: string): Promise<Check> {
   return free < SPACE_WARNING_BYTES ? warning('disk space', what, remedy) : good('disk space', what);
 }
 
-/** Measures synced writes like those of a vote, next to the data folder. */
+/** Measures the latency of small synced writes, like those that store a Paxos vote, on the disk of the data folder. */
 export async function checkSpeed(data: string): Promise<Check> {
   const folder = await findExistingFolder(data);
   const probe = path.join(folder, `.doctor-${process.pid}`);

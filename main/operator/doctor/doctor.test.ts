@@ -173,7 +173,7 @@ describe('the doctor', () => {
     };
     const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
     closers.push(() => endpoint.close());
-    // The kiosk is running but waits for its port.
+    // The kiosk is now running, but another program still holds its port.
     expect(await findCheck('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
     server.close();
     await startPeer(1);
@@ -250,7 +250,7 @@ describe('the doctor', () => {
     ]);
     expect(queriedLetters).toEqual(['漢', '字', 'か', 'な']);
     expect(await checkFonts(multilingualSite, fontsWithout(''), 'linux')).toMatchObject([{ name: 'fonts', state: 'good' }]);
-    // If the system can't be asked, the check is left out.
+    // If the system's fonts can't be queried, the check is left out.
     expect(await checkFonts(multilingualSite, async () => null, 'linux')).toEqual([]);
     expect(await checkFonts(multilingualSite, fontsWithout('漢'), 'win32')).toEqual([]);
   });

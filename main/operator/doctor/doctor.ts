@@ -26,14 +26,14 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
   const linkedKiosks = status?.connected ?? [];
   const address = await checkAddress(site.value, self.value);
-  // A wrong address is only a warning if the kiosk is linked with others in spite of it.
+  // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
   checks.push(address.state === 'bad' && linkedKiosks.length > 0 ? { ...address, state: 'warning' } : address);
   if (bundle.ok) {
     const peers = site.value.kiosks.filter(({ id }) => id !== kiosk);
     const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, bundle.value)));
     for (const [index, { id }] of peers.entries()) {
       const [linkCheck, ...otherChecks] = peerChecks[index]!;
-      // A link needs only one of the two kiosks to reach the other.
+      // A peer that can't be reached from here is fine if it is linked anyway: only one of the two kiosks has to reach the other.
       const isLinked = linkCheck!.state !== 'good' && linkedKiosks.includes(id);
       checks.push(isLinked ? good(linkCheck!.name, 'linked, though it can not be called from here') : linkCheck!, ...otherChecks);
     }

@@ -2,17 +2,17 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
 import { type Check, good, warning } from './checks';
 
-/** At most this many characters are checked, because each starts a process. That is enough to detect a missing script. */
+/** At most this many characters are checked, because each check starts a process. That is enough to detect a missing writing system. */
 const LETTERS_MAX = 64;
-/** Every font has the Latin, Greek and Cyrillic characters below this code. */
+/** Characters below this code point (Latin, Greek and Cyrillic) are not checked, because every font has them. */
 const COMMON_SCRIPTS_END = 0x530;
 const EXAMPLES_MAX = 10;
 const FC_LIST_TIMEOUT_MS = 10_000;
 
-/** Whether a font of this system has the character; null if the system can't be asked. */
+/** Reports whether any font on this system has the character. Resolves with null if the fonts can't be queried. */
 export type HasGlyph = (letter: string) => Promise<boolean | null>;
 
-/** Queries fontconfig, which is also how Chromium finds fonts on Linux. */
+/** Reports whether any font has the character. It queries fontconfig, which is also how Chromium finds fonts on Linux. */
 export async function hasGlyph(letter: string): Promise<boolean | null> {
   try {
     const families = await runCommand('fc-list', [`:charset=${letter.codePointAt(0)!.toString(16)}`, 'family'], FC_LIST_TIMEOUT_MS);
@@ -28,7 +28,7 @@ export async function checkFonts(
   isAvailable: HasGlyph = hasGlyph,
   platform: NodeJS.Platform = process.platform,
 ): Promise<readonly Check[]> {
-  // Other systems have fonts for everything that can be typed on them.
+  // Only Linux is checked, because other systems ship fonts for everything that can be typed on them.
   if (platform !== 'linux') return [];
   const letters = collectLetters(site);
   const availability = await Promise.all(letters.map(isAvailable));

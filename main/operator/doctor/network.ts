@@ -79,7 +79,7 @@ export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle 
   return bad(name, `${port} can't be listened on (${code})`, 'choose a port from 1024 on in the site file');
 }
 
-/** Checks that the site file's host leads to this machine. The kiosk itself listens on all addresses. */
+/** Checks that the kiosk's host in the site file resolves to this machine. Only peers depend on it: the kiosk listens on all addresses. */
 export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Check> {
   const name = 'address';
   const { host } = self;
@@ -91,7 +91,7 @@ export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Che
   const remedy = `put an address of this machine into the site file (${localAddresses.join(' or ')}), or correct the name service`;
   if (isLoopback(host)) return bad(name, `others can't reach this kiosk at ${host}`, remedy);
   const resolvedAddresses = await resolveHost(host);
-  // Debian maps the machine's own name to a loopback address. The others ask the name service.
+  // Debian maps the machine's own name to a loopback address. In that case, query DNS to see the address that other kiosks get.
   const externalAddresses = resolvedAddresses.length > 0 && resolvedAddresses.every(isLoopback) ? await queryDns(host) : resolvedAddresses;
   if (externalAddresses.some((address) => localAddresses.includes(address))) return good(name, `${host} leads to this machine`);
   if (externalAddresses.length > 0)
@@ -158,7 +158,7 @@ function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
 function checkClock(kiosk: number, date: number, localTime: number): Check {
   const name = `clock of kiosk ${kiosk}`;
   if (Number.isNaN(date)) return warning(name, 'it does not tell its time', `update kiosk ${kiosk}`);
-  // The Date header has only whole seconds.
+  // The Date header is truncated to whole seconds, so add half a second.
   const skew = Math.abs(date + MS_PER_SECOND / 2 - localTime) / MS_PER_SECOND;
   const what = skew < 1 ? 'agrees with this one' : `${skew.toFixed(0)} s apart from this one`;
   const remedy = 'set both clocks by the network (NTP): on Debian, apt install systemd-timesyncd';
@@ -221,7 +221,7 @@ export async function checkPrinter(spooler: Pick<Spooler, 'printers'> = new Cups
     ];
   if (printers.length === 0)
     return [warning('printer', 'no printer is set up: tickets go to the PDF folder', `set it up at http://localhost:631, ${pdfAdvice}`)];
-  // One ready printer is enough.
+  // One ready printer is enough, so if there is one, problems with the others are only warnings.
   const reportProblem = printers.some(({ state }) => isReady(state)) ? warning : bad;
   return printers.map(({ label, name, state, detail }) => {
     if (isReady(state)) return good('printer', label);

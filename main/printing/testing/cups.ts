@@ -92,7 +92,7 @@ export class PrivateCups {
     await rename(`${file}.new`, file);
   }
 
-  /** Paths of the complete pages, oldest first. The file name is that of the job. */
+  /** Returns the paths of the fully printed pages, oldest first. Each file name ends with the name of its job. */
   async pages(): Promise<readonly string[]> {
     const out = path.join(this.folder, 'out');
     const names = (await readdir(out)).filter((name) => name.endsWith('.pdf'));
@@ -113,7 +113,7 @@ export class PrivateCups {
 
   private async configure(printers: readonly string[]): Promise<void> {
     const resolvePath = (...segments: string[]) => path.join(this.folder, ...segments);
-    // CUPS runs no backend from a folder that its group can write to.
+    // The mode matters, because CUPS refuses to run a backend from a group-writable folder.
     for (const name of ['etc/ppd', 'cache', 'state/certs', 'spool', 'bin/backend', 'bin/filter', 'tmp', 'out'])
       await mkdir(resolvePath(name), { recursive: true, mode: 0o755 });
     for (const kind of ['daemon', 'notifier'])
@@ -194,7 +194,7 @@ OpPolicy default
 `;
 }
 
-/** Returns the backend script, which writes each page to a file named after the time and the job. It polls the mode file. */
+/** Returns a CUPS backend script that saves each page in a file named after the time and the job, or fails as the `mode` file says. */
 function backendScript(folder: string): string {
   return `#!/bin/sh
 # job-id user title copies options [file]

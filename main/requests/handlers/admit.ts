@@ -11,7 +11,7 @@ import { reserveOfSale } from '../../tickets';
 import { hasOtherKey, readCode } from '../codes';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
-/** Admits a ticket holder. The log decides whether the ticket was already used; on an offline kiosk, the ledger does. */
+/** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
 export async function admit(
   request: AdmitRequest,
   approver: string | undefined,
@@ -40,8 +40,8 @@ export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyRespons
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
   const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(reserveOfSale(sale)) !== undefined;
-  // A stolen kiosk can sign tickets that were never sold. If this kiosk has the slot and the slot has no such sale, it is no
-  // ticket.
+  // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
+  // doesn't know the sale, the ticket is forged.
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
   const at = deps.engine.siteTime;
@@ -52,13 +52,14 @@ export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyRespons
   return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown ? 'log' : 'signature' };
 }
 
-/** Checks the signature, and refuses a stolen kiosk's unreported tickets even before the log knows of the theft. */
+/** Checks a code's signature. Also refuses tickets of a stolen kiosk's unreported sales, even before the log records the theft. */
 function readTicket(text: string, { files, engine: { tickets, escrow } }: HandlerDeps): CodeCheck {
   const code = readCode(text, files.ticketKey);
   const reserve = code.ok && tickets.sale(code.sale) === null ? tickets.reserves.get(reserveOfSale(code.sale)) : undefined;
   if (reserve === undefined) return code;
   if (files.isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
-  // A thief could also forge tickets from other kiosks' reserves. A connected kiosk reports its real sales within seconds.
+  // A thief could also use the old signing key to forge tickets from another kiosk's reserve. If that kiosk is reachable, refuse the
+  // ticket: a real sale would have been reported to the log within seconds.
   const mayBeForged = Boolean(files.site.revoked?.length) && hasOtherKey(text, files.ticketKey);
   return mayBeForged && escrow.reaches(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
 }

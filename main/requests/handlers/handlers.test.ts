@@ -96,7 +96,7 @@ it.each([
   expect(slots).toEqual(Array.from({ length: LAST_SLOT }, (_unused, index) => index + 1));
   expect(responses).toBe(sales === 0 ? 1 : 11);
   expect(largestRange).toBe(64);
-  // A shorter request ends earlier and names the next slot, unless the log ends there.
+  // A request for fewer slots stops early and returns `nextSlot`, unless it has reached the end of the log.
   for (const [from, last, nextSlot] of [
     [1, 3, 4],
     [LAST_SLOT - 2, 3, undefined],

@@ -123,7 +123,7 @@ export class Membership {
     return { ...base, progress: 'catching_up', percent: percent(peer.commitIndex, replica.commitIndex) };
   }
 
-  /** A removal waits until a majority of the remaining members has the whole history. */
+  /** Returns the progress of a removal, which has to wait until a majority of the remaining members have the whole history. */
   private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, kiosk: number): ProgressResponse {
     const remainingMembers = replica.members.filter((member) => member.kiosk !== kiosk);
     const fractions = remainingMembers.map((member) => {

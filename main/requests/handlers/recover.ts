@@ -6,7 +6,7 @@ import { recoveryTime } from '../../engine';
 import { unknownEvent } from '../../tickets';
 import type { HandlerDeps } from './submitter';
 
-/** Recovers a site that has lost its majority. Refused while a majority is reached, and at a removed kiosk. */
+/** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or has been removed. */
 export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
   const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'recover', reason, ...explanation });
   const problem = deps.engine.problem;
@@ -14,7 +14,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
   const replica = deps.driver.view();
   if (site !== deps.files.site.site) return refuse('bad_request', messageFields('other_site', deps.files.site.site, site));
   if (replica.members.length === 0) return refuse('not_allowed', messageFields('no_log'));
-  // A removed kiosk never reaches a majority, even while the members go on selling.
+  // A removed kiosk never reaches a majority, even while the members go on selling, so it can't tell whether a recovery is needed.
   if (deps.feed.view.role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
   if (replica.majority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
   // The log can't be recovered while a snapshot replaces it.

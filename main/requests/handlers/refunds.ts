@@ -12,7 +12,7 @@ const SLICE_ROWS = 2_000;
 
 const lastResponse = new LastResult<Promise<Response>>();
 
-/** Lists the refunds still due for cancelled events: all valid, paid tickets in this kiosk's copy of the log. */
+/** Lists the refunds still due for cancelled events: their paid tickets that are not void yet in this kiosk's copy of the log. */
 export async function refunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
   const events = tickets.events();
   const eventIds = events.map(({ id }) => id);

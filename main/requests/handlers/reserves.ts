@@ -10,7 +10,7 @@ import { readLedger } from '../../storage';
 import { Ledger, reserveOfSale } from '../../tickets';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
-/** Writes off a reserve. It is refused while the holder is reachable, unless that kiosk is reported stolen. */
+/** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */
 export async function writeOff(
   request: WriteOffRequest,
   approver: string | undefined,
@@ -25,7 +25,10 @@ export async function writeOff(
   return submitter.submit({ op, ...base, reserve: id, soldUpTo }, timeoutMs);
 }
 
-/** Imports the ledger records that the log lacks, one at a time. After a failure, repeating the request imports the rest. */
+/**
+ * Imports a kiosk's offline ledger file by submitting the records that the log lacks, one at a time. After a failure, repeating the request
+ * imports the rest.
+ */
 export async function importLedger(
   request: ImportRequest,
   approver: string | undefined,
@@ -38,7 +41,7 @@ export async function importLedger(
   const contents = await readIfFile(file).catch(() => null);
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
   const header = contents?.records.find((record) => record.t === 'begun');
-  // If the record with the site's id is damaged, the reserve of a sale has to show that the ledger is from this site.
+  // The ledger must come from this site. If its header, which names the site, is damaged, a sale from a known reserve counts as proof.
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(reserveOfSale(sale))?.kiosk === kiosk;
   if (contents === null || !(header === undefined ? ledger.unreported().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
@@ -53,7 +56,7 @@ export async function importLedger(
   for (const step of steps) {
     for (const command of step()) {
       const response = await submitter.submit(command, timeoutMs);
-      // If the log refuses a command such as a scan, that refusal is recorded too, so the import continues.
+      // A command such as a ticket scan counts as imported even if the log refuses it, because the log records the refusal.
       if (!response.ok && (command.op === op || engine.tickets.knownResult(command) === null)) return { ...response, op, requestId };
       if (response.ok && response.op === op) reports.push(response);
     }

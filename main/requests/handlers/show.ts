@@ -6,7 +6,7 @@ import { toEnglish } from '../../../shared/i18n/messages';
 import { currentReserves, reserveAlarms } from '../../status/reserveViews';
 import type { HandlerDeps } from './submitter';
 
-/** Maximum commands per `show` page: more would block the kiosk for too long. */
+/** A `show` page ends once it has this many commands, because a larger page would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;
 const SLOTS_PER_READ = 64;
 
@@ -35,7 +35,7 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(alarms.length === 0 ? {} : { alarms }),
   };
-  // Entries applied from now on are not part of the confirmed state.
+  // Stop at `last`, so that the page matches `state` even if more entries are applied while it is being read.
   const end = Math.min(to, last);
   const log: LogEntryView[] = [];
   let next = from;

@@ -76,7 +76,7 @@ export class Submitter {
     return 'ok' in outcome ? outcome : resultResponse(op, requestId, outcome.result);
   }
 
-  /** Returns a refusal if nothing can be submitted. A kiosk that has just started may be reading its log, so this waits a moment. */
+  /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */
   async checkReady(op: Command['op'], requestId: string, notDone: NotDone = findLoggedDefinition(op).notDone): Promise<Refusal | null> {
     const { deps } = this;
     const refuse = refusalFactory(op, requestId);
@@ -90,7 +90,7 @@ export class Submitter {
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
   async outcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
-    // This refusal is not final: if this kiosk is behind, the log may already have the request.
+    // Refuse with `no_majority`, which is not final, because this kiosk may be lagging behind a log that already has the request.
     if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
       return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
     const saveRefusal = await this.outbox.save(command);

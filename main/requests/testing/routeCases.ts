@@ -6,7 +6,7 @@ import type { KioskRoutes } from '../routes';
 export interface RouteCase<A> {
   readonly validArgument: A;
   readonly optional?: readonly string[];
-  /** Its schema takes any short text. */
+  /** Set if the route's schema accepts any short string. */
   readonly anyText?: true;
 }
 

@@ -30,7 +30,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     site.isolate(5);
     const sale = site.buy(1, 1);
     site.run(3_000);
-    // 1, 2 and 4 are three of five and continue. The checker sees that each slot has a majority of its own configuration.
+    // Kiosks 1, 2 and 4 are a majority of the five, so sales continue. The checker verifies each slot against its own configuration.
     expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     site.isolate(4);
     const blockedSale = site.buy(1, 1);
@@ -76,7 +76,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     const site = openSite(seed);
     const leader = site.leader()!;
     const others = [1, 2, 3].filter((kiosk) => kiosk !== leader);
-    // Single Accepts get lost while the leader has several in flight. Then it crashes.
+    // Some Accepts are lost while the leader has several in flight. Then the leader crashes.
     site.faults = { ...site.faults, loss: 0.4 };
     const sales = Array.from({ length: 12 }, () => {
       const request = site.buy(leader, 1);
@@ -88,7 +88,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(awaitResult(site, site.buy(others[0]!, 1))).toMatchObject({ ok: true });
     site.start(leader);
     awaitConvergence(site);
-    // Every acknowledged sale exists once. The checker has compared the answers.
+    // Every sale that was answered must have succeeded. The checker has already compared each answer with the log.
     for (const sale of sales) if (sale.result !== null) expect(sale.result).toMatchObject({ ok: true });
   });
 
@@ -179,7 +179,7 @@ describe('choosing values, much later', () => {
     expect(site.replayMessages()).toBeGreaterThan(5_000);
     expect(readState()).toEqual(before);
     expect(site.checker.length).toBe(length);
-    // Repeated requests are in the log again, as duplicates.
+    // The replayed requests may enter the log again, but only as duplicates, which have no effect.
     site.run(1_000);
     awaitConvergence(site);
     expect(readState()).toEqual(before);

@@ -7,7 +7,7 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     const leader = site.leader()!;
     const [follower = 0, otherFollower = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     const sale = site.buy(leader, 3);
-    // The others accept it, and the leader crashes before it answers.
+    // The followers accept the sale, and the leader crashes before it answers.
     site.run(4);
     site.crash(leader);
     const repeat = site.retry(follower, sale);

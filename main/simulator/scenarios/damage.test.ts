@@ -13,7 +13,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     const site = openSite(seed);
     const { leader, follower } = findRoles(site);
     for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
-    // Peers save what they heard once a second.
+    // Wait for the peers to journal the votes that they have seen, which they do once a second.
     site.run(2_500);
     site.crash(follower);
     site.lose(follower, 14);
@@ -51,12 +51,12 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     site.wipe(victim, true);
     site.start(victim);
     expect(site.until(() => site.view(victim).lostData, 5_000)).toBe(true);
-    // It can't be added as another member.
+    // The wiped kiosk can't be added as a new member. It has to be readmitted.
     expect(awaitResult(site, site.change(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(awaitResult(site, site.change(victim, 'readmit', victim))).toMatchObject({ ok: true });
     expect(site.until(() => site.view(leader).inForce && !site.view(victim).lostData, 10_000)).toBe(true);
     expect(site.checker.members).toHaveLength(3);
-    // Its vote counts: the site sells without the other kiosk.
+    // The readmitted kiosk's vote counts, so the site sells without the other kiosk.
     site.crash(other);
     expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: true });
     site.start(other);
@@ -90,7 +90,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       ).toBe(true);
       site.repairDisk(victim);
       awaitConvergence(site);
-      // Its vote counts again.
+      // The repaired kiosk's vote counts again, so the site can sell without one of the others.
       site.crash(others[0]!);
       expect(awaitResult(site, site.buy(victim, 1))).toMatchObject({ ok: true });
     }

@@ -2,7 +2,7 @@ import type { EngineRules } from '../../engine';
 import { HASH_INTERVAL } from '../../paxos';
 import { awaitResult, openSite } from './harness';
 
-/** The two members of a site find that their states differ. Neither has a majority. Then a customer comes to kiosk 1, which has a reserve. */
+/** Makes the states of a site's two members differ, so that neither has a majority. Then tries to buy at kiosk 1, which has a reserve. */
 export function sellDuringDispute(seed: number, rules: Partial<EngineRules> = {}) {
   const site = openSite(seed, { initialMembers: 2, keep: 10, rules });
   while (site.checker.length <= HASH_INTERVAL) awaitResult(site, site.buy(1));

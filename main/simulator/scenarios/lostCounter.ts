@@ -3,8 +3,8 @@ import { awaitResult, openSite } from './harness';
 
 /**
  * Kiosk 3 sells two tickets offline, prints the first, and restarts without its ledger's counter. A third customer asks for a ticket,
- * and the first is printed again. Then the network returns, while kiosk 2 is down.
- * @param ledger an old ledger has only the first sale, without its print claim
+ * and the first ticket is printed again. Then the network returns, while kiosk 2 is down.
+ * @param ledger with `old`, the ledger is also rolled back to just after the first sale, before its print claim
  * @returns the site, and the highest number that was sold offline
  */
 export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Partial<SiteOptions> = {}): { site: Site; highest: number } {

@@ -49,7 +49,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     site.start(2);
     const blockedSale = site.buy(3, 1);
     site.run(5_000);
-    // Kiosks 2 and 3 are running, but they are no majority, because kiosk 2 has lost its vote.
+    // Kiosks 2 and 3 are running, but they are not a majority, because kiosk 2 has lost its vote.
     expect(blockedSale.result).toBeNull();
     expect(site.view(2).role).toBe(site.kiosk(2).tickets.applied > 0 ? 'learner' : 'founding');
     site.start(1);

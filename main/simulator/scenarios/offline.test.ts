@@ -5,7 +5,7 @@ import { Random } from '../random';
 import type { Site, SiteOptions } from '../site';
 import { awaitResult, openSite, SEEDS } from './harness';
 
-/** Three kiosks of the current version. Kiosk 3 has sold tickets 1 to 3. Unless `options` say so, there are no reserves. */
+/** Opens a site of three up-to-date kiosks, and sells tickets 1 to 3 at kiosk 3. There are no reserves unless `options` sets `keep`. */
 function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   const site = openSite(seed, { supports: new Map([1, 2, 3].map((id) => [id, COMMANDS_VERSION])), ...options });
   site.run(1_000);

@@ -11,7 +11,7 @@ function waitUntil(site: Site, condition: () => boolean): void {
   expect(site.until(condition, 15_000), String(condition)).toBe(true);
 }
 
-/** Three kiosks with ten of a hundred tickets each. */
+/** Opens a site with 100 tickets, and waits until each of its three kiosks has a reserve, by default of ten tickets. */
 function openSiteWithReserves(seed: number, options: Partial<SiteOptions> = {}): Site {
   const site = openSite(seed, { keep: 10, capacity: 100, ...options });
   waitUntil(site, () => reserves(site).open.length === 3 && site.converged());

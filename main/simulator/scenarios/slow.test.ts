@@ -3,7 +3,7 @@ import { CALM } from '../faults';
 import { Site } from '../site';
 import { awaitResult, openSite, SEEDS } from './harness';
 
-/** One-way delays in ms: a quiet network, busy Wi-Fi, LTE, and worse. Each message draws its own. */
+/** The one-way delays, in ms, of a quiet network, busy Wi-Fi, LTE, and worse. Each message gets a random delay within the range. */
 const NETWORKS = [
   { name: 'a round trip of 2 ms', delayMin: 1, delayMax: 1 },
   { name: '60 to 300 ms', delayMin: 30, delayMax: 150 },
@@ -18,7 +18,7 @@ describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
     const site = new Site({ seed, initialMembers: 3, faults: { ...CALM, delayMin, delayMax } });
     site.awaitLeader(10 * roundTripMs + 2_000);
     for (const kiosk of [1, 2, 3]) expect(awaitResult(site, site.buy(kiosk), 4 * roundTripMs + 500)).toMatchObject({ ok: true });
-    // Two kiosks may have campaigned at the same time. From now on, none may campaign.
+    // Two kiosks may have campaigned at once, so let the election settle. After that, the leader and its ballot must not change.
     site.run(5 * roundTripMs);
     const leader = site.awaitLeader(10 * roundTripMs);
     const { ballot } = site.view(leader);

@@ -24,7 +24,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
       for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));
       site.heal();
       site.run(10 + 7 * moment);
-      // The checker compares the promise and the restored state with everything before.
+      // After the restart, the checker verifies that the kiosk has kept its promise and that its state matches the log.
       site.crash(3);
       site.start(3);
       expect(awaitResult(site, site.buy(3, 1, `after ${moment}`.replace(' ', '-')))).toMatchObject({ ok: true });

@@ -24,10 +24,10 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.recover(3);
     awaitResult(site, site.buy(3));
     for (const kiosk of [1, 2]) site.start(kiosk);
-    // Until they have heard from kiosk 3, the two can't know of the recovery.
+    // Until they have heard from kiosk 3, kiosks 1 and 2 can't know of the recovery.
     site.run(1_000);
     const old = site.buy(1);
-    // This is longer than a kiosk remembers one handshake.
+    // Run for longer than a kiosk remembers a single handshake, to show that the old majority stays blocked.
     site.run(20_000);
     expect(old).toMatchObject({ result: null, failure: 'no_majority' });
     expect([1, 2, 3].map((kiosk) => site.kiosk(kiosk).engine!.problem?.code)).toEqual(['older_generation', 'older_generation', undefined]);

@@ -25,7 +25,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const leader = site.leader()!;
     const kiosk = [1, 2, 3].find((id) => id !== leader)!;
     const at = [1, 2, 3].find((id) => id !== leader && id !== kiosk)!;
-    // The kiosk does not know whether this was sold.
+    // The kiosk is cut off right after this buy, so it does not learn whether the sale went through.
     const unknownSale = site.buy(kiosk, 2, 'ghost');
     site.run(1);
     site.isolate(kiosk);
@@ -73,7 +73,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const repeat = awaitResult(site, site.print(2, sale.sale, [1, 2]));
     expect(repeat).toMatchObject({ ok: true, op: 'print' });
     const first = awaitResult(site, site.retry(3, lostClaim));
-    // One of the two has the original of both tickets, the other has COPY 1.
+    // One of the two print requests gets the originals of both tickets, and the other gets copy 1 of each.
     const copies = [first, repeat].map((result) => (result.ok && result.op === 'print' ? result.copies.join() : ''));
     expect(copies.sort()).toEqual(['0,0', '1,1']);
     expect(awaitResult(site, site.cancel(2, 'sale'))).toMatchObject({ ok: false, reason: 'printed' });

@@ -27,8 +27,8 @@ interface FoundTicket<L = LastAdmission> {
 }
 
 /**
- * Admits one person per ticket. If two gates scan the same ticket, the scan that comes first in the log wins. If the other gate was
- * offline, it has admitted somebody all the same, and that raises an alarm.
+ * Admits one person per ticket. If two gates scan the same ticket, the scan that comes first in the log wins. If the losing gate was
+ * offline, it has already let somebody in, so its report raises an alarm.
  */
 export const admit: CommandHandler<AdmitCommand> = {
   fingerprint: ({ action, sale, event, number, secret = 0 }) => [action, sale, event, number, secret],
@@ -82,16 +82,16 @@ function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L
   const { pool, reversalRefusal, last } = ticket;
   if (action === 'in') return refusalAtGate(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true) return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
-  // A used ticket that was refunded keeps its number out of sale, so its admission can't be undone. Its holder can still leave.
+  // A refunded ticket's admission can't be undone, because the refund kept its number off sale as used. Its holder can still leave.
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
   if (last?.presence !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
   if (action === 'out' || manager === true) return ticket;
   if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', messageFields('undo_late'));
-  // Otherwise a clerk could undo a colleague's scan of a friend's ticket, and take the money back.
+  // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
   return last.admission.clerk === clerk ? ticket : refused('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
 }
 
-/** Tells the manager that an offline gate has admitted somebody whom the log refuses. */
+/** Raises an alarm for the manager, because an offline gate has admitted somebody whose scan the log refuses. */
 function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
   const fields = { sale, event, number, scan: { kiosk, at } };
   const note: Note =
@@ -136,7 +136,7 @@ function findUnreportedTicket(state: State, { sale, event, number }: Scan): Foun
   return unreportedTicket(state, event, number);
 }
 
-/** Returns a ticket whose sale is not in the applied log. The event must exist. */
+/** Builds the lookup result for a ticket whose sale is not in the applied log. The event must exist. */
 function unreportedTicket(state: State, event: string, number: number): FoundTicket {
   const key = unreportedKey(state, event, number);
   const pool = state.inventory.get(event)!;

@@ -13,7 +13,7 @@ import { checkAvailability, recall } from './recall';
 
 /** Sells all of the items or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
 export const buy: CommandHandler<BuyCommand> = {
-  // The payment is left out: a retry with another payment is still the same sale, and gets the original result.
+  // The fingerprint omits the payment: a retry with a different payment is still the same sale, and gets the original result.
   fingerprint: ({ items }) => [items],
 
   apply(state, command, slot, index) {

@@ -6,7 +6,7 @@ import { lentResult } from './recall';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
-  // The address of an added kiosk is left out, because each kiosk fills in the address that it knows, and a retry may differ.
+  // The fingerprint omits the address of an added kiosk, because each kiosk fills in the address it knows, so a retry's may differ.
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply({ reserves, now }, { change: { kind, kiosk }, outcome }, slot) {

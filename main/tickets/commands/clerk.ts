@@ -6,7 +6,7 @@ import type { CommandHandler } from './handler';
 
 /** Adds or changes a clerk. Once a site has clerks, it always keeps at least one active manager. */
 export const clerk: CommandHandler<ClerkCommand> = {
-  // The PIN's hash is left out, because a retry hashes the same PIN with a new salt.
+  // The fingerprint omits the PIN's hash, because a retry hashes the same PIN with a new salt.
   fingerprint: ({ action }) => [{ ...action, pin: action.pin !== undefined }],
 
   apply({ clerks }, { action }, slot) {

@@ -9,7 +9,7 @@ import { refused, unknownCategory, unknownEvent } from '../refusals';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recall } from './recall';
 
-/** This limit includes past events. */
+/** The maximum number of events at a site, including past ones. */
 const MAX_EVENTS = 1_000;
 /** The maximum number of categories of an event, including retired ones. */
 const MAX_CATEGORIES = 200;
@@ -56,7 +56,10 @@ export const event: CommandHandler<EventCommand> = {
 
 type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 
-/** Returns a refusal unless the capacity covers the tickets that are sold or held. It recalls the reserves if they are in the way. */
+/**
+ * Returns a refusal if the new capacity is too low for the tickets that are sold or held, or null if it is acceptable. If lowering it needs
+ * numbers that are lent, this recalls the reserves and returns the result `lent`.
+ */
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
   const refuse = (minCapacity: number, code: 'below_lent' | 'below_sold') =>

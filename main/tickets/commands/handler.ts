@@ -12,7 +12,7 @@ import type { Shifts } from '../shifts';
 
 /** The tables that commands read and change. */
 export interface State {
-  /** The site's currency, time zone and place. It is null only before slot 1, which has no commands. */
+  /** The site's currency, time zone and place. It is null only before slot 1 is applied, so command handlers can rely on it. */
   readonly locality: Locality | null;
   /** The log's time, in ms since 1970. It never goes back. */
   readonly now: number;

@@ -8,7 +8,7 @@ import { checkAvailability, recall } from './recall';
 const MAX_HOLDS = 200;
 
 export const hold: CommandHandler<HoldCommand> = {
-  // The end time is left out, because a retry may resolve a time such as `18:30` to another day.
+  // The fingerprint omits the hold's end time, because a retry may resolve a time such as `18:30` to a different day.
   fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),
 
   apply(state, command, slot, index) {

@@ -7,12 +7,12 @@ import type { PrintTable } from '../sales';
 import { findTicketIndex } from '../sales';
 import type { CommandHandler, State } from './handler';
 
-/** The part of the state that printing uses. The ledger has one of its own. */
+/** The part of the state that printing uses. The ledger supplies its own implementation for printing offline. */
 export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintTable };
 
 /**
  * Claims tickets or a receipt for printing. Every claim is counted, whether or not the page comes out. Only valid tickets can be claimed,
- * but a receipt can also be printed after a refund. The originals belong to the sale's owner, which may have claimed them offline.
+ * but a receipt can also be printed after a refund. Only the sale's owner gets original tickets, as it may have printed them offline.
  */
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],

@@ -10,7 +10,7 @@ import type { State } from './handler';
 /** A command that may have to recall reserves. */
 export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' | 'event' }>;
 
-/** A command's demand for `n` tickets of an event, of which `available` can be had without recalling reserves. */
+/** A command's demand for `n` tickets of an event. `available` is how many the pool can supply without recalling reserves. */
 export interface Demand {
   readonly pool: Pool;
   readonly n: number;

@@ -85,7 +85,7 @@ export const settle: CommandHandler<SettleCommand> = {
 export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {
-    // The ledger may be a copy from before the tickets were printed.
+    // Treat the tickets as printed, because the imported ledger may be a copy that was made before they were printed.
     return { ok: true, op: 'import', ...recordOfflineSale(state, asPrinted(sale), slot, index), slot };
   },
 };
@@ -101,8 +101,8 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     return { sales: [], notes: [note] };
   }
 
-  // Gates have recorded admissions under these tickets' numbers, which must be moved to the sale. Skip a number that was written off and
-  // lent again, because its admission belongs to another kiosk's ticket.
+  // Until a sale is reported, gates record its admissions by ticket number. Collect those keys, so the admissions can be moved to the sale.
+  // Skip a number that was written off and lent again, because its admission belongs to another kiosk's ticket.
   const reserve = reserves.get(reserveOfSale(offlineSale.sale));
   const keys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
@@ -119,7 +119,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     }
     return { pool, categoryIndex, price, tickets };
   });
-  // After a recovery, the shift may be lost, and its number given to another one.
+  // Check that the shift is still this clerk's at this kiosk. A recovery may have lost it, and its number may have been reused.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
   const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
   const sale = sales.addReported({ ...offlineSale, name: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
@@ -161,7 +161,7 @@ function claimRequest(
 }
 
 /**
- * Marks a number as sold. Normally it is in its reserve, unless the reserve was written off or lost in a recovery.
+ * Marks a number from an offline sale as sold. It is still in its reserve, unless that reserve was written off or lost in a recovery.
  * @returns another sale that has the same number, or null
  */
 function claimNumber(state: State, pool: Pool, number: number): Sale | null {

@@ -15,7 +15,7 @@ import type { CommandHandler, State } from './handler';
 
 /**
  * Cancels a request. If the request has not been applied yet, it will be refused whenever it arrives. If it made a sale, the tickets return
- * to the pool, unless they may already have been handed to a customer. Only the owner of a sale can know that they were not.
+ * to the pool, unless they may already have been handed to a customer. If the sale has an owner, only it can rule that out.
  */
 export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],

@@ -68,7 +68,7 @@ interface Request {
  * The reference model of the box office. It predicts the result of every command in a log, and shares no logic with the real state
  * machine. The property tests, the simulator and the nemesis all compare the product with it.
  *
- * The size of a reserve is policy, so the model does not predict which numbers are lent and freed. It takes them from the real result, and
+ * Reserve sizes are a policy choice, so the model does not predict which numbers are lent and freed. It reads them from the result, and
  * checks that each number is in one place at a time. It does not model the expiry of old requests, ticket secrets, the dates of events or
  * the limits on table sizes.
  */
@@ -141,11 +141,11 @@ export class Model {
    */
   execute(command: Command, position: Position, actual: CommandResult): Expected {
     this.position = position;
-    // These two are idempotent, so their request ids are not recorded.
+    // `lend` and `settle` are idempotent, so their request ids are not recorded.
     if (command.op === 'lend' || command.op === 'settle') return this.run(command, actual);
     const latest = this.resultsOf(command).at(-1);
     if (latest !== undefined) return { ...latest.result, duplicate: true };
-    // The report of an offline command and the client's request take effect only once between them.
+    // An offline command may enter the log both as a report and as the client's original request, but takes effect only once.
     const requestId = ('offline' in command && command.offline) || command.requestId;
     const attempt = this.resultsOf({ ...command, requestId }).at(-1)?.result;
     const result = attempt?.ok ? attempt : this.run(command, actual);
@@ -481,7 +481,7 @@ export class Model {
 
   /**
    * Records offline sales, whatever has happened to their events, quotas and shifts since.
-   * @param incarnation the one that reports them; null for an import
+   * @param incarnation the kiosk incarnation that reports the sales; null for an import
    */
   private report(submitted: readonly ReserveSale[], { sales, notes }: Report, incarnation: string | null): void {
     for (const logged of sales) {
@@ -531,7 +531,7 @@ export class Model {
     return given < due ? null : { kind, given, change: given - due, rounding: due - total };
   }
 
-  /** The cash, in cents, that a drawer keeps of a payment while the sale's valid tickets cost `total`. */
+  /** Returns how many cents of a payment stay in the drawer as cash, given that the sale's valid tickets cost `total`. */
   private cashPart({ kind, given }: Paid, total: number): number {
     if (kind === 'card') return 0;
     return kind === 'split' && given < total ? given : this.round(total);

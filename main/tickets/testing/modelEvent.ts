@@ -21,13 +21,13 @@ export class ModelEvent {
   sellsDownward = false;
   readonly categories: ReadonlyMap<string, ModelCategory>;
   readonly holds = new Map<string, { n: number; readonly until: number }>();
-  /** The sale that has each sold number. */
+  /** Maps each sold ticket number to the id of its sale. */
   readonly sold = new Map<number, string>();
-  /** The reserve that has each lent number. This includes the numbers that stay held back after their reserve has ended. */
+  /** Maps each lent ticket number to the id of its reserve. This includes numbers that stay held back after their reserve has ended. */
   readonly lent = new Map<number, string>();
   /** The numbers that were removed by lowering the capacity, and that lie below `highest`. */
   private readonly gaps = new Set<number>();
-  /** No number below this one is free. It only speeds up the search. */
+  /** A lower bound on the free numbers, kept only to speed up the search for one. */
   private lowest = 1;
 
   constructor({ capacity, categories, reentry = false, salesEnd }: EventSpec) {
@@ -84,7 +84,7 @@ export class ModelEvent {
     return this.capacity + this.gaps.size;
   }
 
-  /** A lower capacity removes the highest free numbers. A higher one first brings back the lowest of those. */
+  /** Changes the capacity. Lowering it removes the highest free numbers, and raising it first restores removed numbers, lowest first. */
   private resize(capacity: number): void {
     for (let number = this.highest; this.capacity > capacity; number -= 1) {
       if (!this.isFree(number)) continue;

@@ -2,7 +2,7 @@ import { compare } from 'fast-json-patch';
 import type { Update } from '../../../shared/api/ipc';
 import type { Router } from '../../requests/routes';
 
-/** Sends the page what has changed in the results of routes that have no argument. */
+/** Pushes updates to the page as JSON patches. It works for routes that take no argument, such as `view`. */
 export class Publisher {
   private readonly published = new Map<unknown, object>();
 
@@ -21,7 +21,7 @@ export class Publisher {
     this.send(route, previous === undefined ? { result } : { patch: compare(previous, result) });
   }
 
-  /** Makes the next update of a route complete, because the page may not have the last one. */
+  /** Makes the next update of a route carry the full result rather than a patch, because the page may lack the previous result. */
   reset(route: unknown): void {
     this.published.delete(route);
   }

@@ -11,11 +11,11 @@ export class IpcServer {
   private readonly waiters: (() => void)[] = [];
 
   constructor(private readonly window: BrowserWindow) {
-    // The kiosk's window takes over from the assistant's.
+    // Remove the handler of the setup assistant's window, if there was one, because a channel can have only one handler.
     ipcMain.removeHandler(CALL_CHANNEL);
     ipcMain.handle(CALL_CHANNEL, async ({ senderFrame }, name: unknown, argument: unknown): Promise<IpcReply> => {
       if (this.isOwnFrame(senderFrame)) return this.call(name, argument);
-      // The texts belong to the kiosk's code, which is not loaded yet when the window opens.
+      // Import the messages lazily, so that loading them does not delay the opening of the window.
       const { localized } = await import('../../../shared/i18n/messages');
       return { ok: false, error: localized('foreign_page') };
     });

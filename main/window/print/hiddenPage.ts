@@ -13,15 +13,16 @@ export class HiddenPage {
   private lastTask: Promise<unknown> = Promise.resolve();
 
   /**
-   * @param offscreen for a page that never goes to the system's printing. The compositor of an ordinary hidden window runs 60 times a
-   * second for long after each document. `hide()` would stop it too, but lowers the priority of the page's process.
+   * @param offscreen whether to render offscreen, which is only for a page that never prints through the system. It saves CPU time: the
+   * compositor of an ordinary hidden window keeps running 60 times a second long after each document. `hide()` would stop the compositor
+   * too, but it lowers the priority of the page's process.
    */
   constructor(private readonly offscreen = false) {}
 
   /**
-   * Runs the work when it is its turn, and resolves with the result. After any failure the page is destroyed, so that the work can do
-   * nothing more with it, and the next user gets a new one.
-   * @param limitMs counts from the start of the work
+   * Runs `work` after all earlier tasks, and resolves with its result. After any failure the page is destroyed, so that the failed task
+   * can't go on using it, and the next task gets a new page.
+   * @param limitMs the timeout, which starts when `work` does
    * @throws Error if the work fails or times out, or if the page crashes meanwhile
    */
   use<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
@@ -30,7 +31,7 @@ export class HiddenPage {
     return result;
   }
 
-  /** Starts the page's process, because it will be used soon. If that fails, the next user starts it. */
+  /** Starts the page's process in advance, to speed up the next task. If that fails, the task starts the process itself. */
   warm(): void {
     this.use(loadBlank, WARM_UP_TIMEOUT_MS).catch(() => undefined);
   }
@@ -66,7 +67,7 @@ export class HiddenPage {
   }
 }
 
-/** Loads an empty page once. Electron fails if a second load begins while the first one ends. */
+/** Loads `about:blank`, unless a page is already loaded. Electron fails a load that starts while the previous one is finishing. */
 export async function loadBlank(contents: WebContents): Promise<void> {
   if (contents.getURL() === '') await contents.loadURL('about:blank');
 }

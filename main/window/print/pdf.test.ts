@@ -12,7 +12,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** The page of a hidden window. Like in Electron, a load fails if it begins while another one ends. */
+/** A fake of a hidden window's `WebContents`. As in Electron, a load fails if it starts while the previous one is finishing. */
 class FakeContents extends EventEmitter {
   private readonly fault = faults.shift();
   private url = '';

@@ -9,14 +9,14 @@ import { documentHtml, pagesHtml } from './pageHtml';
 const MM_PER_INCH = 25.4;
 const BASE_TIMEOUT_MS = 5_000;
 const TIMEOUT_PER_PAGE_MS = 200;
-/** The second attempt gets this many times as long, in case the machine is only slow. */
+/** The timeout of the second attempt is multiplied by this factor, in case the machine is merely slow. */
 const RETRY_FACTOR = 4;
 const WINDOW_PDF_TIMEOUT_MS = 15_000;
 
 /**
- * Prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, it tries once more in a new page. That can't print a
- * ticket twice: only the PDF that is returned goes to a printer. The returned function throws AppError if both attempts fail.
- * @param page start it early if a print is likely
+ * Returns a function that prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, the function retries once in a
+ * new page, and throws an AppError if that fails too. A retry can't print a ticket twice, because only the returned PDF goes to a printer.
+ * @param page the page to print in. Pass one in order to call its `warm` method when a print is likely.
  */
 export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentPrinter {
   return (pages, size) => {
@@ -41,7 +41,7 @@ export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentP
  * @throws AppError if that fails or times out
  */
 export async function printWindowToPdf(window: BrowserWindow): Promise<Uint8Array> {
-  // The window's own colour would fill the margins.
+  // Make the background white for the print, because the window's own colour would fill the PDF's margins.
   const colour = window.getBackgroundColor();
   window.setBackgroundColor('#ffffff');
   return withTimeout(window.webContents.printToPDF({ pageSize: 'A4', printBackground: true }), WINDOW_PDF_TIMEOUT_MS, 'the page')
@@ -55,8 +55,8 @@ function throwPdfFailed(error: Error): never {
 }
 
 /**
- * Writes a document into the loaded page. Loading it by its address would start a new process each time, which takes twice as long as the
- * print. This is the only other way, since the page runs no scripts.
+ * Replaces the page's document through the DevTools protocol. Loading a URL would start a new process each time, which takes twice as long
+ * as the print itself, and a script can't do the job because the page has JavaScript disabled.
  */
 async function setDocument(contents: WebContents, html: string): Promise<void> {
   const devTools = contents.debugger;

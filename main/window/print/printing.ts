@@ -4,9 +4,9 @@ import { CupsSpooler, type DocumentPrinter, type PageDeps, PrintQueue, renderJob
 import { isBeingCancelled } from '../../requests/openSales';
 import { pagesHtml } from './pageHtml';
 
-/** The queue's first round waits this long after the start. By then the kiosk sells, or says why it can't. */
+/** The delay before the queue's first round, which keeps it out of startup. By then the kiosk is selling, or shows why it can't. */
 const FIRST_POLL_MS = 1_000;
-/** The queue resumes this long after a change, so that the page draws first. Its first round loads the code for printers. */
+/** The delay between a view change and resuming the queue. It lets the page draw first, as the first round loads the printing code. */
 const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
@@ -34,7 +34,7 @@ export interface SystemPrinting {
   readonly document: DocumentPrinter;
 }
 
-/** Returns CUPS, which takes PDFs. On Windows it returns Electron's printing, which takes HTML. */
+/** Returns this platform's spooler and a renderer for its document format: CUPS with PDF or, on Windows, Electron's printing with HTML. */
 export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): SystemPrinting {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
   return {
@@ -47,7 +47,8 @@ export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): S
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { spooler, document } = deps.system;
-  // The queue asks for each waiting job whether the kiosk is offline, which is too often to build a view. That change is published at once.
+  // `isOffline` uses the last published view, because it is called for every waiting job and building a view each time is too slow. The
+  // answer stays current, because a change of connection is published at once.
   let latestView = service.view();
   const queue = new PrintQueue({
     kiosk: latestView.kiosk.id,

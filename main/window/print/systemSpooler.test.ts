@@ -4,7 +4,7 @@ import { withTimeout } from '../../timeout';
 import { pagesHtml } from './pageHtml';
 import { type PrintingPage, SystemSpooler } from './systemSpooler';
 
-/** What Electron does with a print: call back with this, throw, or never answer. */
+/** How the fake `print` behaves: it calls back with these arguments, throws this error, or never calls back. */
 type Response = readonly [boolean, string] | Error | 'hangs';
 
 class FakePage implements PrintingPage {
@@ -102,7 +102,7 @@ describe('printers of a system without CUPS', () => {
     page.loadResult = new Error('ERR_ABORTED');
     expect(await submit()).toEqual({ kind: 'refused', detail: 'ERR_ABORTED' });
     page.loadResult = 'at once';
-    // Half of the page may have been printed.
+    // After any other failure the outcome is unclear, because part of the page may have been printed.
     for (const reason of ['Print job failed', 'Print job canceled', 'words of a later version']) {
       page.printResult = [false, reason];
       expect(await submit()).toEqual({ kind: 'unclear' });

@@ -10,14 +10,14 @@ export interface PrintingPage {
   use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T>;
 }
 
-/** The list of printers is cached for this time, because the system asks every printer on the network. */
+/** How long the list of printers is cached. Listing them is slow, because the system queries every printer on the network. */
 const PRINTERS_TTL_MS = 5_000;
 /** The default printer is cached longer, because querying Windows for it takes a second. */
 const DEFAULT_PRINTER_TTL_MS = 60_000;
 const LIST_TIMEOUT_MS = 10_000;
 /** A print needs a timeout, because a driver may open a dialog behind this window and wait forever. */
 const PRINT_TIMEOUT_MS = 60_000;
-/** `pageSize` is in micrometres. */
+/** The paper sizes in micrometres, the unit of Electron's `pageSize` option. */
 const SIZES: Readonly<Record<Paper, NonNullable<Exclude<WebContentsPrintOptions['pageSize'], string>>>> = {
   ticket: { width: 80_000, height: 127_000 },
   a4: { width: 210_000, height: 297_000 },
@@ -65,12 +65,12 @@ export class SystemSpooler implements Spooler {
           if (success) resolve({ kind: 'taken' });
           else resolve(PREFLIGHT_ERRORS.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unclear' });
         });
-        // Invalid settings throw before anything is sent.
+        // This line is not reached if the settings are invalid, because `print` then throws before it sends anything.
         wasSent = true;
       });
     }, PRINT_TIMEOUT_MS);
     return result.catch((error: Error): Submitted => {
-      // After a timeout or a crash the page may still come out. A refusal would make the next print a second original.
+      // After a timeout or a crash, the page may still be printed. Reporting `refused` would make the next print a second original.
       if (wasSent) return { kind: 'unclear' };
       return {
         kind: 'refused',

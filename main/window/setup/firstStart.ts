@@ -54,13 +54,16 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
   const site = await packedSite();
   return new Promise((resolve) => {
     new IpcServer(window).serve(createRouter(assistantRoutes(window, site, resolve), () => ({ state: 'signed_out', clerk: null }), log));
-    // Has no effect if the assistant has finished.
+    // If the assistant has finished, the promise is already resolved and this has no effect.
     window.on('closed', () => resolve(null));
     keepPageLoaded(window, ASSISTANT_URL, log);
   });
 }
 
-/** The route table of the assistant's window. This machine has no clerks yet, so the code of the file is the only protection. */
+/**
+ * The routes of the assistant's window. Anyone may call them, because this machine has no clerks yet. The only protection is the code that
+ * unlocks the provisioning file.
+ */
 function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (result: FirstStart) => void) {
   const fileText = z.string().max(PROVISIONING_MAX_LENGTH);
   const { spooler, document } = systemPrinting(createPdfPrinter(), new SystemSpooler(new HiddenPage(), new HiddenPage()));
@@ -108,15 +111,15 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
       const result = await install(openedFile, choices);
       if (!result.ok) throw new AppError(result.said);
       done({ installation: result.value, printer });
-      // Send the response first.
+      // Close the window only after the response has been sent to the page.
       setImmediate(() => window.destroy());
     }),
   };
 }
 
 /**
- * Returns an SVG page that has the size of a ticket but can't be mistaken for one. Its frame shows whether the margins are cut off, and
- * its code tests a scanner.
+ * Returns an SVG test page that is the size of a ticket but can't be mistaken for one. Its border shows whether the printer cuts off the
+ * margins, and its QR code can be used to test a scanner.
  */
 function testPage(kiosk: KioskId, site: string): string {
   const escaped = site.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);

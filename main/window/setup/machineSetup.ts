@@ -72,13 +72,13 @@ async function waitForSetUp(argv: readonly string[], firstResult: Result<Install
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation(argv)) await showStartFailure(kioskWindow, result.said);
   flushLog();
-  // Under systemd, a failure status causes a restart.
+  // Under systemd, exit with a failure status so that systemd restarts the program.
   if (isSupervised()) return app.exit(1);
   app.relaunch();
   app.exit(0);
 }
 
-/** Reads the installation, or makes it from a provisioning file. The value is null if the assistant has to ask for it. */
+/** Reads the installation, or creates it from a provisioning file. The result's value is null if the setup assistant has to run. */
 async function findInstallation(argv: readonly string[]): Promise<Result<Installation | null>> {
   const existing = await readInstallation();
   if (!existing.ok) return existing;

@@ -6,13 +6,13 @@ import { writeDurably } from '../../storage/files';
 
 export const UNIT = 'quorum-kiosk.service';
 const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
-/** This file exists if the last run ended with an internal error. It is in the user's runtime folder, and is named after the unit. */
+/** This file exists if the last run ended with an internal error. systemd expands %t to the runtime folder and %N to the unit's name. */
 const FATAL_MARKER = '%t/%N.wrong';
 
 /** Delay before a crashed kiosk restarts. After an internal error it is longer, so that the kiosk does not keep disturbing the others. */
 const RESTART_S = 5;
 const FATAL_RESTART_S = 25;
-/** Time limit for a call of systemctl. A start may also have to wait for the delay above. */
+/** The timeout for a systemctl call. `systemctl start` gets `FATAL_RESTART_S` on top, because it may have to wait out that delay. */
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
@@ -25,7 +25,7 @@ export function isSupervised(): boolean {
   return process.env[SUPERVISED_VARIABLE] !== undefined;
 }
 
-/** Quotes a text for systemd, which takes escapes as in C and needs `%` doubled. */
+/** Quotes a string for a systemd unit file, which uses C-style escapes and needs `%` doubled. */
 function quote(text: string): string {
   return JSON.stringify(text).replaceAll('%', '%%');
 }
@@ -64,8 +64,8 @@ function withoutSetupArguments(argv: readonly string[]): readonly string[] {
 }
 
 /**
- * Lets the user's systemd run this program instead of this process, and restart it after a crash.
- * @returns null if systemd has started it, and otherwise the reason why not
+ * Starts this program as a systemd user service, which replaces this process and is restarted after a crash.
+ * @returns null if the service has started, or else the reason why it has not
  */
 export async function handOverToSystemd(): Promise<string | null> {
   const { XDG_RUNTIME_DIR, APPIMAGE, DISPLAY, WAYLAND_DISPLAY } = process.env;

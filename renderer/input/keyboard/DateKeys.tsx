@@ -68,7 +68,7 @@ export function stepTime(localTime: string, unit: (typeof UNITS)[number], sign: 
   if (unit === 'month') {
     const day = date.getUTCDate();
     date.setUTCMonth(date.getUTCMonth() + sign);
-    // The month is too short for that day: take its last one.
+    // If the target month is too short for this day, the date has overflowed, so go back to that month's last day.
     if (date.getUTCDate() !== day) date.setUTCDate(0);
   } else date.setUTCMinutes(date.getUTCMinutes() + sign * STEP_MINUTES[unit]);
   return date.toISOString().slice(0, localTime.length);

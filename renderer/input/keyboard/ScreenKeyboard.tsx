@@ -44,12 +44,12 @@ export function ScreenKeyboard() {
         <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={enter} />
       </Keys>
     </section>,
-    // Render it inside the dialog, because a modal dialog makes everything else inert. It then also disappears with its field.
+    // Render the keyboard inside the field's dialog, because a modal dialog makes everything else inert. It then closes with the dialog.
     field.closest('dialog') ?? field.closest('form, .page') ?? document.body,
   );
 }
 
-/** Whether a field for names expects a capital letter at its caret. */
+/** Whether the caret is at the start of a word in a name field, so that the next letter should be a capital. */
 function startsName({ autocapitalize, value, selectionStart }: HTMLInputElement): boolean {
   return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
 }
@@ -62,7 +62,7 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
     const isNumber = field.inputMode === 'numeric' || field.inputMode === 'decimal';
     setLayer(isNumber ? '123' : 'abc');
     setShift(startsName(field));
-    // Typing replaces the old number.
+    // Select the old number, so that typing replaces it.
     if (isNumber) field.select();
   }, [field]);
 

@@ -6,7 +6,7 @@ const HUMAN_KEY_INTERVAL_MS = { least: 60, most: 1_000 };
 /** This many consecutive characters at a human pace indicate a physical keyboard. */
 const KEYBOARD_DETECTION_KEYS = 3;
 
-/** The text or date field with the focus. Fields for PINs have a keypad of their own. */
+/** Returns the focused text or date field, or null. PIN fields are excluded, because they have their own keypad. */
 function focusedField(): HTMLInputElement | null {
   const { activeElement: field } = document;
   return field instanceof HTMLInputElement && ['text', 'date', 'datetime-local'].includes(field.type) ? field : null;

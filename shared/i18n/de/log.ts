@@ -4,7 +4,7 @@ import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import { ticketCount } from './plurals';
 
-/** Describes a membership change that the log gives as a command line, for example `add 4`. */
+/** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
 function describeChange(change: string): string {
   const [kind, kiosk = '', where = ''] = change.split(' ');
   switch (kind) {

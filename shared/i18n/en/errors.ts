@@ -5,19 +5,19 @@ import { plainMoney } from '../../domain/money';
 
 export type MessageCode = keyof typeof errors;
 
-/** A message as a code and its values, which the receiver formats in its own language. It is plain data, for IPC and files. */
+/** A message as a code and its values, which the receiver formats in its own language. It is plain data, so it can be sent or saved. */
 export interface LocalizedMessage {
   readonly code: MessageCode;
   readonly values: readonly unknown[];
 }
 
-/** What a kiosk waits for before the site is founded. */
+/** What a kiosk is waiting for while it has no log yet. */
 export type BootstrapWait =
   | { readonly kind: 'connecting' }
   /** The kiosk has lost its data, and can't reach a peer that has a copy. */
   | { readonly kind: 'no_sales' }
   | { readonly kind: 'founding'; readonly awaited: readonly number[] }
-  /** The founders have signed different lists. */
+  /** The kiosks that bootstrap the site have signed conflicting versions of its initial settings. */
   | { readonly kind: 'disagreement'; readonly said: LocalizedMessage };
 
 /** Why a kiosk can't sell. `notSelling` formats it. */
@@ -40,7 +40,7 @@ function holders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1 ? `kiosk ${kiosks[0]} holds ${n} and is cut off` : `kiosks ${kiosks.join(', ')} hold ${n} and are cut off`;
 }
 
-/** What a refused request would have done. */
+/** The effect that a refused request did not have. It selects a phrase such as "nothing was sold". */
 export type NotDone = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
 
 const NOT_DONE: Readonly<Record<NotDone, string>> = {
@@ -101,10 +101,10 @@ const PERMITTED_ACTIONS = {
 
 /**
  * The messages by code. Clients and log files always use the English text.
- * A value named `detail` is a message of the system, a spooler or a library, which is not translated.
+ * A value named `detail` is text from the operating system, a spooler or a library, and is not translated.
  */
 export const errors = {
-  // Reserves.
+  // Messages about reserves and offline sales.
   lent: () => 'reserves have to come back first; the kiosk tries again by itself',
   sold_out_but_lent: (name: string, kiosks: readonly number[], n: number) => `${name} is sold out; ${holders(kiosks, n)}`,
   not_enough_but_lent: (name: string, remaining: number, kiosks: readonly number[], n: number) =>
@@ -162,7 +162,7 @@ export const errors = {
   note_event_lost: (sale: string, event: string) =>
     `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
 
-  // Refusals from the log.
+  // Refusals that result from applying a command in the log.
   no_events: () => 'this site has no events yet; ask a manager to add one',
   unknown_event: (event: string, knownIds: readonly string[], more: number) =>
     `there is no event "${event}"; events: ${joinNames(knownIds, more)}`,
@@ -237,7 +237,7 @@ export const errors = {
     `${minimum} tickets of ${event} are sold or held; choose a capacity of at least ${minimum}`,
   categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
 
-  // Refusals of this kiosk.
+  // Refusals that this kiosk decides locally.
   unable: (notDone: NotDone, why: NotSelling | null, kiosk: number) =>
     `${NOT_DONE[notDone]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks: readonly number[], site: string) =>
@@ -293,7 +293,7 @@ export const errors = {
     }; the site keeps trying. To withdraw this: change remove ${kiosk}`,
   stopped: () => 'this kiosk has stopped; restart it',
 
-  // At the window.
+  // Messages for requests made in the kiosk's window.
   recover_by_client: () =>
     'this kiosk does not know yet whether the site has clerks: run recover with the command-line client at this kiosk',
   watch_by_client: () => '--watch only works in the command-line client; see the Kiosks screen instead',
@@ -324,7 +324,7 @@ export const errors = {
   foreign_page: () => "only the kiosk's own page can do this; reload it",
   unexpected: (detail: string) => detail,
 
-  // Printing.
+  // Messages about printing.
   print_under_way: (sale: string) => `tickets of sale ${sale} are already being printed; wait for them`,
   receipt_under_way: (sale: string) => `the receipt of sale ${sale} is already being printed; wait for it`,
   print_gone: () => 'this print job is no longer in the queue; see its sale',
@@ -339,7 +339,7 @@ export const errors = {
   print_page_crashed: () => 'the process that prepares pages has crashed; print again',
   page_not_ready: (name: string) => `the page ${name} could not be prepared; print again`,
 
-  // What stops a kiosk.
+  // Failures that stop a kiosk.
   file_failed: (work: FileWork, file: string, code: string) =>
     `could not ${FILE_WORK[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,
   write_stalled: (file: string) =>
@@ -375,7 +375,7 @@ export const errors = {
   site_file_differs: (file: string, site: string) =>
     `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
 
-  // What a kiosk waits for. It continues by itself.
+  // Conditions that make a kiosk wait. It resumes automatically once they are resolved.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
   own_certificate_revoked: (kiosk: number) =>
     `the certificate of kiosk ${kiosk} was revoked; give it a new one, and connect it to the other kiosks`,
@@ -399,7 +399,7 @@ export const errors = {
   founder_with_other_list: (kiosk: number) =>
     `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
 
-  // The first start of a machine.
+  // Errors during the first-time setup of a machine.
   no_provisioning_file: () => 'this is not a provisioning file: choose the file for this kiosk, whose name ends in .provision',
   wrong_code: (kiosk: number) =>
     `the code does not open the file for kiosk ${kiosk}: enter this kiosk's code; if it is right, the file was changed: get a new one`,

@@ -3,7 +3,7 @@
 import { formatAge } from '../age';
 import { ticketCount } from './plurals';
 
-/** Describes a membership change that the log gives as a command line, for example `add 4`. */
+/** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
 function describeChange(change: string): string {
   const [kind, kiosk = '', where = ''] = change.split(' ');
   switch (kind) {
@@ -88,7 +88,7 @@ export const log = {
   retry: 'Try again',
 };
 
-/** The phrases that describe a command and its result (renderer/features/commandText.ts). */
+/** The phrases that describe a command and its result. They are used by renderer/features/commandText.ts. */
 export const commands = {
   done: 'done',
   sale: (sale: string) => `sale ${sale}`,

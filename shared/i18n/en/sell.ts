@@ -134,7 +134,7 @@ export const holds = {
   count: (n: string) => `${n} held`,
 };
 
-/** Reserves, and selling while offline. */
+/** Texts about reserves and selling while offline. */
 export const reserve = {
   cutOff: (n: number) => `Cut off: ${n} ${n === 1 ? 'ticket' : 'tickets'} left here`,
   toReport: (n: number) => `${saleCount(n)} not yet reported`,
