@@ -104,6 +104,7 @@ test(
     expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(printBox);
     // Once printing has finished, a tap outside the dialog both closes it and presses the button that was tapped.
     const next = buy.locator('.event').nth(1);
+    await expect(next.getByText('Has an offline reserve')).toBeInViewport({ ratio: 0.99 });
     await next.click({ force: true });
     await expect(dialog).toBeHidden();
     await expect(next).toHaveAttribute('aria-pressed', 'true');
@@ -141,7 +142,7 @@ test(
     await later.click();
     await savePicture([buy, restartedPage, kiosks], info.outputPath('unplugged.png'));
     await step(buy, 'Plug in').click();
-    await expect(restartedPage.locator('.log-row').filter({ hasText: /1 sale reported/i })).toBeVisible();
+    await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d.]+ reported/ })).toBeVisible();
 
     const add = kiosks.getByRole('button', { name: 'Add kiosk 4' });
     await expect(add).toBeInViewport({ ratio: 0.99 });

@@ -25,7 +25,7 @@ export function firstScreen(kiosk: number): Screen {
 /** The demo's bar of things to try: buy, show, add a kiosk, unplug or crash one, and bring it back. */
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
-  const stoppedKiosk = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked);
+  const stoppedKiosk = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked && !view.unplugged);
   const { demo } = messages;
   return (
     <aside className="demo-bar not-printed" aria-label={demo.title}>

@@ -37,7 +37,7 @@ export function EventTile({ event, timeZone, offline, reserveWarning, selected, 
           {stockText(event, stock, offline)}
         </span>
         {windowMode() === 'demo' && !offline && event.lent !== undefined && (
-          <span className="event-away">{messages.reserve.tryOffline}</span>
+          <span className="event-reserve">{messages.reserve.hasReserve}</span>
         )}
         {reserveWarning !== null && <span className="event-away">{reserveWarning}</span>}
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />

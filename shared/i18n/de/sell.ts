@@ -163,7 +163,7 @@ export const reserve: Catalogue['reserve'] = {
   conflicts: 'Konflikte getrennter Einlässe',
   offline: 'ohne Netz',
   shift: 'Schicht ohne Netz geöffnet',
-  tryOffline: 'Mit Vorrat: verkauft auch getrennt',
+  hasReserve: 'Hat einen Offline-Vorrat',
   notInReport: (n) => `Dieser Kiosk hat ${saleCount(n)} noch nicht gemeldet. Der Bericht zählt nur gemeldete Verkäufe.`,
   cashNotInReport: (amount) => `In der Kasse sollten ${amount} mehr Bargeld sein als angezeigt.`,
   holderAway: (kiosk) => `Kiosk ${kiosk} ist nicht erreichbar. Im Bericht fehlt, was er seither aus seinem Vorrat verkauft hat.`,

@@ -164,7 +164,7 @@ export const reserve = {
   conflicts: 'Conflicts from offline gates',
   offline: 'offline',
   shift: 'Shift opened offline',
-  tryOffline: 'Has a reserve: sells when cut off',
+  hasReserve: 'Has an offline reserve',
   notInReport: (n: number) => `This kiosk has not yet reported ${saleCount(n)}. This report only counts reported sales.`,
   cashNotInReport: (amount: string) => `The drawer should hold ${amount} more in cash than shown.`,
   holderAway: (kiosk: number) => `Kiosk ${kiosk} can’t be reached. This report lacks what it has sold from its reserve since.`,
