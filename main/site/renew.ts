@@ -8,7 +8,7 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 
 export interface RenewOptions {
   readonly folder: string;
-  /** The kiosk whose certificate is renewed, or null for all kiosks. */
+  /** The kiosk whose certificate is renewed, or null for all kiosks that are not revoked. */
   readonly kiosk: KioskId | null;
   readonly days: number | null;
 }
@@ -36,7 +36,8 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
     authority = await renewAuthority(authority, site.value.site, site.value.uid);
     await writeAuthority(folder, authority);
   }
-  const specs = spec === null ? site.value.kiosks : [spec.value];
+  const inUse = await kiosksInUse(folder, site.value);
+  const specs = spec === null ? site.value.kiosks.filter(({ id }) => inUse.includes(id)) : [spec.value];
   for (const { id, host } of specs) await writeBundle(folder, authority, id, host, lifetime);
   return { ok: true, value: { kiosks: specs.map(({ id }) => id), until: new Date(Date.now() + lifetime * DAY_MS) } };
 }

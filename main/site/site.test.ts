@@ -572,6 +572,7 @@ describe('renew and revoke', () => {
     expect(result.out).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
     const key = await keyOf('authority');
     expect(key).not.toBe(old);
+    await run('renew', site);
     expect(await Promise.all([1, 2, 3].map((id) => keyOf(`certificates/kiosk-${id}`)))).toEqual([key, old, key]);
     expect((await run('provision', site)).out.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
     expect(await run('provision', site, '--kiosk', '2')).toMatchObject({ status: 1, error: expect.stringMatching(/is revoked: .*renew/) });
