@@ -371,7 +371,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   const site = await loadSite(soloSite.siteFile);
   const key = await loadTicketKey(soloSite.siteFolder, 1, site.ok ? site.value.uid : '');
   const decoded = key.ok ? verifyCode(code, key.value) : null;
-  if (!key.ok || !decoded?.ok) throw new Error('the code of the ticket can not be read');
+  if (!key.ok || !decoded?.ok) throw new Error('the code of the ticket cannot be read');
   await scan(ticketCode({ ...decoded.ticket, secret: 1 }, key.value));
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');

@@ -145,7 +145,7 @@ function chooseColumn(id, requester, kiosks) {
 function describeExit(id, { code, signal }) {
   const what = wasKilled(code, signal)
     ? 'was closed. That killed its process like a power cut, but no sale is lost'
-    : `has ${code === 0 ? 'left in order' : `ended (${signal ?? `status ${code}`})`}`;
+    : `has ${code === 0 ? 'shut down cleanly' : `ended (${signal ?? `status ${code}`})`}`;
   return `\nKiosk ${id} ${what}. Restart it from another window, or with: npm run kiosk -- ${id}`;
 }
 

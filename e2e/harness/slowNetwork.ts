@@ -27,7 +27,7 @@ const LISTEN = `
 
 /**
  * Hosts whose links can be slow and lossy in each direction. The kernel wraps each of their packets into a datagram to this process
- * (VXLAN), which forwards it after the delay. netem would do the same, but few kernels have it.
+ * (VXLAN), which forwards it after the delay. netem would do the same, but containers often lack it.
  */
 export class SlowNetwork {
   private readonly queues = new Map<string, PacketQueue>();

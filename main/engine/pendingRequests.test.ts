@@ -255,7 +255,7 @@ describe('a cancel', () => {
     expect(fakeEngine.withdrawn).toEqual([]);
   });
 
-  it('also answers the buy, whose tickets can not be printed meanwhile', async () => {
+  it('also answers the buy, whose tickets cannot be printed meanwhile', async () => {
     const { fakeEngine, requests, start } = makeRequests();
     const buyOutcome = start(buy('r1'), 60_000);
     const cancelOutcome = start(cancel, 60_000);

@@ -166,7 +166,7 @@ describe('offline sales', () => {
     expect(await totals(inRoot('data'))).toMatchObject(FULL_AUDIT);
   });
 
-  it('can not be changed in a backup', async () => {
+  it('cannot be changed in a backup', async () => {
     await writeOfflineFolder(inRoot('data'), 5, 0);
     await backup(inRoot('data'), inRoot('backup'));
     await writeFile(inRoot('backup'), gzipSync(String(gunzipSync(await readFile(inRoot('backup')))).replace('offline-5', 'offline-6')));

@@ -21,7 +21,7 @@ async function loadLibrary() {
 
 /** The spooler did not respond. If `sent` is true, it may have received the request. */
 export class NoResponseError extends Error {
-  override readonly name = 'NoAnswer';
+  override readonly name = 'NoResponseError';
   constructor(
     message: string,
     readonly sent: boolean,

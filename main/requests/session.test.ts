@@ -158,7 +158,7 @@ describe('a kiosk that knows no clerks', () => {
     expect(await run(buy)).toMatchObject({ ok: false, reason: 'no_majority' });
   });
 
-  it('can not be used to get round the clerks that the other kiosks know', async () => {
+  it('cannot be used to get round the clerks that the other kiosks know', async () => {
     const { tickets, fake, run, session } = await createKiosk();
     fake.catchUp = () => {
       const command = { requestId: 'c1', kiosk: 2, clerk: 'operator', issued: 1, at: 0 };
@@ -287,7 +287,7 @@ describe('a clerk', () => {
     expect(await run(cash, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
   });
 
-  it('can not return cash from a drawer that was closed while the manager typed the PIN', async () => {
+  it('cannot return cash from a drawer that was closed while the manager typed the PIN', async () => {
     const { session, run, tickets } = await createStaffedKiosk();
     await session.signIn('ann', '2222');
     await run(openShift);

@@ -32,7 +32,7 @@ describe('settings of the window', () => {
     expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
   });
 
-  it('fall back to the defaults if the file is invalid or the folder can not be written', async () => {
+  it('fall back to the defaults if the file is invalid or the folder cannot be written', async () => {
     const file = path.join(folder, 'window.json');
     await writeFile(file, '{"language":"fr"}');
     const logLines: string[] = [];

@@ -123,7 +123,7 @@ function writeOffLost(site: Site, random: Random, at: number): void {
  * @param running the kiosks that are still running
  */
 export function checkReserves(site: Site, random: Random, running: readonly number[]): void {
-  // A removal may still be waiting for a recall.
+  // Let the site come to rest first, because a removal may still be waiting for a recall.
   checkIdle(site);
   const ids = running.filter((id) => site.view(id).role !== 'removed');
   const liveIncarnations = new Set(ids.map((id) => site.kiosk(id).member.incarnation));

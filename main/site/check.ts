@@ -104,7 +104,7 @@ async function checkAuthority(folder: string, problems: string[]): Promise<strin
     if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
       problems.push(`the authority's key in ${target} does not belong to its certificate`);
   } catch {
-    problems.push(`the authority in ${target} can't be read: it is no PEM key and certificate`);
+    problems.push(`the authority in ${target} can't be read: it is not a PEM key and certificate`);
   }
   problems.push(...(await checkKeyMode(path.join(target, AUTHORITY_FILES.key))));
   return cert;

@@ -83,9 +83,9 @@ export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: strin
 export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now: Date | null, uid?: string): string | null {
   const copy = replacementRemedy(folder, 'copy the whole bundle from where the site was made');
   const certificate = readCertificate(bundle.cert);
-  if (certificate === null) return `the certificate ${path.join(folder, BUNDLE_FILES.cert)} can't be read: it is no PEM certificate`;
+  if (certificate === null) return `the certificate ${path.join(folder, BUNDLE_FILES.cert)} can't be read: it is not a PEM certificate`;
   const authority = readCertificate(bundle.ca);
-  if (authority === null) return `the certificate ${path.join(folder, BUNDLE_FILES.ca)} can't be read: it is no PEM certificate`;
+  if (authority === null) return `the certificate ${path.join(folder, BUNDLE_FILES.ca)} can't be read: it is not a PEM certificate`;
   const name = subjectPart(certificate, 'CN');
   if (name !== certificateName(kiosk)) {
     return `the certificate in ${folder} is that of ${name ?? 'nobody'}, not of ${certificateName(kiosk)}: each kiosk has its own bundle`;
@@ -106,7 +106,7 @@ export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now:
     if (certificate.checkPrivateKey(createPrivateKey(bundle.key))) return null;
     return `the key in ${folder} does not belong to its certificate: ${copy}`;
   } catch {
-    return `the key ${path.join(folder, BUNDLE_FILES.key)} can't be read: it is no PEM key`;
+    return `the key ${path.join(folder, BUNDLE_FILES.key)} can't be read: it is not a PEM key`;
   }
 }
 

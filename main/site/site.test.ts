@@ -363,12 +363,12 @@ describe('check and list', () => {
     [
       'a key that is none',
       (siteFolder) => writeFile(path.join(bundleFolder(siteFolder, 2), 'kiosk.key'), 'x'),
-      /kiosk\.key can't be read: it is no PEM key/,
+      /kiosk\.key can't be read: it is not a PEM key/,
     ],
     [
       'a certificate that is none',
       (siteFolder) => writeFile(path.join(bundleFolder(siteFolder, 2), 'kiosk.crt'), 'x'),
-      /kiosk\.crt can't be read: it is no PEM certificate/,
+      /kiosk\.crt can't be read: it is not a PEM certificate/,
     ],
     ['an authority without its key', (siteFolder) => rm(path.join(siteFolder, 'authority', 'ca.key')), /the authority in .* lacks ca\.key/],
     [
@@ -506,7 +506,7 @@ describe('renew and revoke', () => {
     expect(one.out).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
     const after = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
     expect([after[0], after[2]]).toEqual([before[0], before[2]]);
-    if (!before[1]!.ok || !after[1]!.ok) throw new Error('a bundle can not be loaded');
+    if (!before[1]!.ok || !after[1]!.ok) throw new Error('a bundle cannot be loaded');
     expect(after[1]!.value.key).not.toBe(before[1]!.value.key);
     expect(after[1]!.value.ca).toBe(before[1]!.value.ca);
     expectMode(await stat(path.join(bundleFolder(site, 2), 'kiosk.key')), 0o600);

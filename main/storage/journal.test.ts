@@ -20,7 +20,7 @@ afterEach(async () => {
   for (const folder of folders.splice(0)) await rm(folder, { recursive: true });
 });
 
-it('a kiosk does not start if the journal that it read can not be synced', async () => {
+it('a kiosk does not start if the journal that it read cannot be synced', async () => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-journal-'));
   folders.push(folder, `${folder}-witnesses`);
   const options = { folder, marksFolder: `${folder}-witnesses`, kiosk: 1, uid: 'abcdefgh' };

@@ -119,13 +119,13 @@ describe('the ledger', () => {
     expect(await restart()).toMatchObject({ isSame: true });
   });
 
-  it('is not set aside while its counter can not be read', async () => {
+  it('is not set aside while its counter cannot be read', async () => {
     await rm(counter());
     await mkdir(counter());
     await expect(open()).rejects.toMatchObject({ fault: 'io' });
   });
 
-  it('stops the store if its counter can not be written', async (context) => {
+  it('stops the store if its counter cannot be written', async (context) => {
     skipOnWindows(context, 'Windows does not delete a folder with an open file');
     const store = await open();
     await rm(path.dirname(counter()), { recursive: true });

@@ -335,7 +335,7 @@ describe('a damaged journal (S13)', () => {
 
 describe('a data folder', () => {
   it.skipIf(process.platform !== 'linux')(
-    'that can not be made is an error, also where the system only says that there is nothing',
+    'that cannot be made is an error, also where the system only says that there is nothing',
     async () => {
       for (const folder of ['/proc/none/kiosk-1', '/dev/null'])
         await expect(Store.open({ ...options, folder }), folder).rejects.toThrow(StorageError);

@@ -33,8 +33,7 @@ export function makeDemoSite() {
   const folder = demoFolder();
   const site = path.join(folder, 'site.json');
   const existed = existsSync(site);
-  // Also run `site create` for an old demo site that has no key for signing tickets yet.
-  if (!existed || !existsSync(path.join(folder, 'tickets.pub'))) {
+  if (!existed) {
     mkdirSync(folder, { recursive: true });
     const size = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
     const options = ['--site', 'demo', ...size, '--from', seasonFile()];

@@ -129,9 +129,9 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['buy 1 match +', 'after + comes a number and event/category, for example + 2 match/child'],
     ['buy 1 + 3', 'after + comes a number and event/category, for example + 3 match/child'],
     ['buy 1 a/b/c', 'say event/category, not "a/b/c"'],
-    ['buy 1 /adult', '"" is no event id: 1 to 64 letters, digits, dots, dashes and underscores'],
-    ['buy 1 match/', '"" is no category id: 1 to 64 letters, digits, dots, dashes and underscores'],
-    ['buy 1 mätch', '"mätch" is no event id: 1 to 64 letters, digits, dots, dashes and underscores'],
+    ['buy 1 /adult', '"" is not a valid event id: 1 to 64 letters, digits, dots, dashes and underscores'],
+    ['buy 1 match/', '"" is not a valid category id: 1 to 64 letters, digits, dots, dashes and underscores'],
+    ['buy 1 mätch', '"mätch" is not a valid event id: 1 to 64 letters, digits, dots, dashes and underscores'],
     ['buy 1 --id', '--id needs a value'],
     ['buy 1 --id=', '--id needs a value'],
     ['buy 1 --id a/b', '--id must be 1 to 64 of A-Z a-z 0-9 . _ : -, not "a/b"'],
@@ -165,11 +165,11 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['stpo', 'there is no command "stpo"; did you mean stop?'],
     ['add-kiosk 4', 'there is no command "add-kiosk"; did you mean add_kiosk?'],
     ['cancel', 'say which request: cancel <requestId>, the id that its answer had'],
-    ['cancel a/b', '"a/b" is no request id: 1 to 64 of A-Z a-z 0-9 . _ : -'],
+    ['cancel a/b', '"a/b" is not a valid request id: 1 to 64 of A-Z a-z 0-9 . _ : -'],
     ['cancel r1 r2', 'cancel takes one request id; what is "r2"?'],
-    ['cancel r1 --id r1', 'a request can not give itself up: leave out --id, or take another'],
+    ['cancel r1 --id r1', 'a request cannot cancel itself: leave out --id, or use another id'],
     ['void', 'say which sale: void <sale>, for example void 12.1'],
-    ['void 12', '"12" is no sale: it has a slot and a number, for example 12.1'],
+    ['void 12', '"12" is not a valid sale: it has a slot and a number, for example 12.1'],
     ['void 12.1 --reason', '--reason needs a text'],
     ['void 12.1 --ticket a/b/1', '--ticket is a number or event/number, not "a/b/1"'],
     ['void 12.1 --ticket 0', '--ticket is a whole number from 1 to 1000000, not "0"'],
@@ -184,7 +184,7 @@ describe('a wrong line is refused, and the message says what would be right', ()
 
   it('shortens long text and replaces control characters in messages', () => {
     expect(refusal('x'.repeat(100_000))).toBe(`there is no command "${'x'.repeat(60)}…"; try help`);
-    expect(refusal('buy 1 \u001b[31mred')).toMatch(/^"\uFFFD\[31mred" is no event id/);
+    expect(refusal('buy 1 \u001b[31mred')).toMatch(/^"\uFFFD\[31mred" is not a valid event id/);
   });
 
   it('keeps the request id of a wrong line, if the id is valid', () => {

@@ -50,9 +50,9 @@ export const cancel = {
     if (target === undefined) throw new ParseError('say which request: cancel <requestId>, the id that its answer had');
     if (extra.length > 0) throw new ParseError(`cancel takes one request id; what is ${quote(extra.join(' '))}?`);
     if (!requestIdSchema.safeParse(target).success)
-      throw new ParseError(`${quote(target)} is no request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
+      throw new ParseError(`${quote(target)} is not a valid request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
     const requestOptions = parseRequestOptions(options);
-    if (requestOptions.id === target) throw new ParseError('a request can not give itself up: leave out --id, or take another');
+    if (requestOptions.id === target) throw new ParseError('a request cannot cancel itself: leave out --id, or use another id');
     return { op: 'cancel', target, ...requestOptions };
   },
   formatResponse: ({ target, sale, tickets, requestId }: CancelResponse) =>

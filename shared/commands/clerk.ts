@@ -69,7 +69,7 @@ export const clerk = {
       does: `somebody who sells at the windows; permissions: ${PERMISSIONS.join(', ')}`,
     },
     { use: 'clerk change <id> [--pin PIN] [--may ...] [--name TEXT]', does: 'a new PIN, permissions or name' },
-    { use: 'clerk disable|enable <id>', does: 'can not, or can, sign in' },
+    { use: 'clerk disable|enable <id>', does: 'forbid or allow signing in' },
   ],
   parse([kind, ...words]): ClerkRequest {
     const { before, text } = splitFreeText(words, 'name', NAME_LENGTH_MAX);
@@ -118,7 +118,7 @@ export const clerk = {
 function parseClerkId(positional: readonly string[], kind: string): string {
   const id = singleArgument(positional, `say which clerk: clerk ${kind} <id>`);
   if (!clerkIdSchema.safeParse(id).success)
-    throw new ParseError(`${quote(id)} is no clerk id: 1 to 64 letters, digits, dots, dashes and underscores, and not "operator"`);
+    throw new ParseError(`${quote(id)} is not a valid clerk id: 1 to 64 letters, digits, dots, dashes and underscores, and not "operator"`);
   return id;
 }
 

@@ -6,7 +6,7 @@ export const stop = {
   op: 'stop',
   permission: 'kiosks',
   request: z.strictObject({ op: z.literal('stop') }),
-  help: [{ use: 'stop', does: 'hand leadership over and leave in order' }],
+  help: [{ use: 'stop', does: 'hand over leadership and shut down cleanly' }],
   parse: (words) => parseWithoutArguments('stop', words),
   formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping: leadership is handed over, then this kiosk leaves',
 } as const satisfies Definition;

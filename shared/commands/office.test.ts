@@ -103,7 +103,7 @@ describe('the lines of a day in a box office', () => {
     ['buy 1 --pay card --given 5', '--given is for cash; leave it out, or --pay card'],
     ['buy 1 --given 5.555', '--given is an amount up to 20000000.00, for example 12.50, not "5.555"'],
     ['reprint', 'say which sale: reprint <sale>, for example reprint 12.1'],
-    ['reprint 12', '"12" is no sale: it has a slot and a number, for example 12.1'],
+    ['reprint 12', '"12" is not a valid sale: it has a slot and a number, for example 12.1'],
     ['admit', 'say which code: admit <code>, as it is printed on the ticket'],
     ['admit a --out --undo', '--out lets somebody out, and --undo undoes a scan; give one of them'],
     ['admit a b', 'say which code: admit <code>, as it is printed on the ticket; what is "b"?'],
@@ -122,12 +122,12 @@ describe('the lines of a day in a box office', () => {
     ['clerk add ann', 'say a PIN of 4 to 12 digits: --pin PIN'],
     ['clerk add ann --pin 12', '--pin is 4 to 12 digits'],
     ['clerk add ann --pin 1234 --may fly', /^there is no permission "fly"; permissions: all, or some of sell,/.source],
-    ['clerk add operator --pin 1234', /^"operator" is no clerk id/.source],
+    ['clerk add operator --pin 1234', /^"operator" is not a valid clerk id/.source],
     ['clerk disable ann --pin 1234', 'clerk disable takes a clerk alone; change the rest with: clerk change ann'],
     ['shift', 'say what to do with the drawer: shift open|close|in|out <money>'],
     ['shift open', 'say how much cash is in the drawer: shift open <money>'],
     ['shift in 5', 'say why: --reason TEXT'],
-    ['shift in 0 --reason x', '0 is no movement of cash'],
+    ['shift in 0 --reason x', 'the amount must not be 0'],
   ])('%s: %s', (line, message) => {
     const parsed = parseLine(line, 'USD');
     expect(parsed).toMatchObject({ ok: false });

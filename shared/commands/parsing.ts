@@ -63,19 +63,19 @@ export function parseInteger(text: string, option: string, min: number, max: num
 
 export function parseNameId(text: string, label: string): string {
   if (!nameIdSchema.safeParse(text).success)
-    throw new ParseError(`${quote(text)} is no ${label} id: 1 to 64 letters, digits, dots, dashes and underscores`);
+    throw new ParseError(`${quote(text)} is not a valid ${label} id: 1 to 64 letters, digits, dots, dashes and underscores`);
   return text;
 }
 
 export function parseSaleId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
-    throw new ParseError(`${quote(text)} is no sale: it has a slot and a number, for example 12.1`);
+    throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12.1`);
   return text;
 }
 
 export function parseHoldId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
-    throw new ParseError(`${quote(text)} is no hold: it has a slot and a number, for example 12.1; show lists them`);
+    throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12.1; show lists them`);
   return text;
 }
 

@@ -80,7 +80,7 @@ export const shift = {
       case 'out': {
         const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'shift']);
         const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, currency);
-        if (cents === 0) throw new ParseError('0 is no movement of cash');
+        if (cents === 0) throw new ParseError('the amount must not be 0');
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');
         return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
       }

@@ -34,7 +34,7 @@ interface Round {
   readonly killed: readonly KioskId[];
   readonly sales: number;
   readonly drained: boolean;
-  /** How long the links are up between further short cuts. */
+  /** After the main outage the links flap. Each entry is how long they stay up, in ms, before the next brief outage. */
   readonly flaps: readonly number[];
   readonly afterwards: readonly PlannedFault[];
 }

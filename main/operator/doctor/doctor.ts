@@ -35,7 +35,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
       const [linkCheck, ...otherChecks] = peerChecks[index]!;
       // A peer that can't be reached from here is fine if it is linked anyway: only one of the two kiosks has to reach the other.
       const isLinked = linkCheck!.state !== 'good' && linkedKiosks.includes(id);
-      checks.push(isLinked ? good(linkCheck!.name, 'linked, though it can not be called from here') : linkCheck!, ...otherChecks);
+      checks.push(isLinked ? good(linkCheck!.name, 'linked, though it cannot be called from here') : linkCheck!, ...otherChecks);
     }
   }
   checks.push(...(await checkPrinter()), ...(await checkFonts(site.value)));

@@ -201,9 +201,9 @@ function probe({ host, port }: KioskSpec, bundle: Bundle): Promise<ProbeResult> 
 }
 
 const PRINTER_PROBLEMS: Readonly<Record<Exclude<PrinterState, 'ready' | 'untold'>, readonly [what: string, remedy: string]>> = {
-  out_of_paper: ['out of paper', 'put paper in; it goes on by itself'],
+  out_of_paper: ['out of paper', 'add paper; printing then continues by itself'],
   stopped: ['stopped', 'see to paper and jams, then: cupsenable NAME'],
-  unreachable: ['can not be reached', 'is it switched on, and its cable in? Then it goes on by itself'],
+  unreachable: ['cannot be reached', 'check that it is switched on and plugged in; it then reconnects by itself'],
   none: ['gone', 'choose another printer at the kiosk'],
 };
 
