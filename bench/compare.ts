@@ -12,7 +12,7 @@ import { compareSamples, median, quantile, type Row, sum, takeTurns } from './re
 import { Site } from './site';
 import { progress } from './system';
 
-const KIOSKS = 3;
+const KIOSK_COUNT = 3;
 const SETTLE_MS = 500;
 const BETWEEN_TAPS_MS = 200;
 /** Unmeasured sales per kiosk before the `evening` bench. A real evening lasts hours, so V8's initial compilation should not count. */
@@ -20,7 +20,7 @@ const WARM_UP_SALES = 20;
 const PRINT_DRAIN_MS = 2_000;
 
 async function startClusters(folder: string): Promise<readonly Cluster[]> {
-  const clusters: Cluster[] = [await Site.create(folder, KIOSKS), await Etcd.create(folder)];
+  const clusters: Cluster[] = [await Site.create(folder, KIOSK_COUNT), await Etcd.create(folder)];
   await Promise.all(clusters.flatMap((cluster) => cluster.nodes.map((node) => cluster.start(node))));
   return clusters;
 }
@@ -32,25 +32,25 @@ function measureNodes(cluster: Cluster): () => ProcessorTime[] {
 
 export async function latency(folder: string, { passes, seconds }: Options): Promise<Row[]> {
   const clusters = await startClusters(folder);
-  const ms = 1_000 * seconds;
-  const measure = async (clients: number, role: 'leader' | 'follower') => {
-    progress(`  ${clients} at the ${role}`);
-    const pass = async (cluster: Cluster, duration: number) => {
+  const passMs = 1_000 * seconds;
+  const measureLatency = async (clientCount: number, role: 'leader' | 'follower') => {
+    progress(`  ${clientCount} at the ${role}`);
+    const runPass = async (cluster: Cluster, durationMs: number) => {
       const leader = await cluster.waitForLeader();
       const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
-      await sell(cluster, node, clients, { ms: ms / 3 });
-      const usage = measureNodes(cluster);
-      const { latencies, perSecond } = await sell(cluster, node, clients, { ms: duration });
-      const processorMs = sum(usage().map(({ total }) => total)) / latencies.length;
+      await sell(cluster, node, clientCount, { ms: passMs / 3 });
+      const readUsage = measureNodes(cluster);
+      const { latencies, perSecond } = await sell(cluster, node, clientCount, { ms: durationMs });
+      const processorMs = sum(readUsage().map(({ total }) => total)) / latencies.length;
       return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs };
     };
     // The first pass does not count, because V8 compiles a kiosk's code while it runs.
-    for (const cluster of clusters) await pass(cluster, 3 * ms);
-    return compareSamples('etcd', await takeTurns(clusters, passes, (cluster) => pass(cluster, ms)));
+    for (const cluster of clusters) await runPass(cluster, 3 * passMs);
+    return compareSamples('etcd', await takeTurns(clusters, passes, (cluster) => runPass(cluster, passMs)));
   };
-  const manyClients = await measure(MANY_CLIENTS, 'leader');
-  const follower = await measure(1, 'follower');
-  const oneClient = await measure(1, 'leader');
+  const manyClients = await measureLatency(MANY_CLIENTS, 'leader');
+  const follower = await measureLatency(1, 'follower');
+  const oneClient = await measureLatency(1, 'leader');
   for (const cluster of clusters) await cluster.kill();
   return [
     { what: '1 client at the leader, p50', unit: 'ms', ...oneClient((pass) => pass.p50), atMost: 2 },
@@ -108,7 +108,7 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
   const serve = (page: Page) => (printsAtOnce ? page.sell(BETWEEN_TAPS_MS) : page.sellAndPrint(BETWEEN_TAPS_MS));
   const sites: { site: Site; pages: Page[] }[] = [];
   for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
-    const site = await Site.create(path.join(folder, `${sites.length}`), KIOSKS, checkout);
+    const site = await Site.create(path.join(folder, `${sites.length}`), KIOSK_COUNT, checkout);
     for (const kiosk of site.nodes) {
       // The baseline checkout may be older, but every version reads this settings file.
       mkdirSync(site.files.data(kiosk));
@@ -118,31 +118,31 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
     sites.push({ site, pages });
   }
   await Promise.all(sites.map(({ pages }) => sellInTurns(pages, WARM_UP_SALES, serve)));
-  const sales = KIOSKS * seconds;
+  const salesPerPass = KIOSK_COUNT * seconds;
   const results = await takeTurns(sites, passes, async ({ site, pages }) => {
-    const [usage, start] = [measureNodes(site), performance.now()];
+    const [readUsage, start] = [measureNodes(site), performance.now()];
     await sellInTurns(pages, seconds, serve);
-    return { perSecond: (1_000 * sales) / (performance.now() - start), used: usage() };
+    return { perSecond: (1_000 * salesPerPass) / (performance.now() - start), used: readUsage() };
   });
   await sleep(PRINT_DRAIN_MS);
   for (const { site } of sites) {
     for (const kiosk of site.nodes) site.assertPrinted(kiosk, WARM_UP_SALES + passes * seconds);
     await site.kill();
   }
-  const samples = compareSamples('baseline', results);
+  const pickSamples = compareSamples('baseline', results);
   // The site makes one sale per second, so 10 ms per sale equals 1% of a core.
-  const time = (type: keyof ProcessorTime) => ({
+  const timePerSale = (type: keyof ProcessorTime) => ({
     unit: 'ms/sale',
-    ...samples(({ used: usage }) => sum(usage.map((kiosk) => kiosk[type])) / KIOSKS / sales),
+    ...pickSamples(({ used: usage }) => sum(usage.map((kiosk) => kiosk[type])) / KIOSK_COUNT / salesPerPass),
   });
   return [
     {
       what: `evening, ${printsAtOnce ? 'printing at once' : 'with the print dialog'}: processor time of a kiosk`,
-      ...time('total'),
+      ...timePerSale('total'),
       ...(baseline === undefined ? {} : { atMost: 1 / 3 }),
     },
-    ...PROCESS_TYPES.map((type) => ({ what: `  of which ${type}`, ...time(type) })),
-    { what: '  printed sales of the site', unit: '/s', ...samples((pass) => pass.perSecond) },
+    ...PROCESS_TYPES.map((type) => ({ what: `  of which ${type}`, ...timePerSale(type) })),
+    { what: '  printed sales of the site', unit: '/s', ...pickSamples((pass) => pass.perSecond) },
   ];
 }
 

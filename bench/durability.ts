@@ -16,23 +16,23 @@ const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=fdatasync -e status=s
 export async function durability(folder: string): Promise<Row[]> {
   if (process.getuid?.() !== 0) throw new Error('the check of durability needs root: it mounts disks of its own and traces the kiosks');
   install('strace', 'strace');
-  const [image, copy] = [path.join(folder, 'disk.img'), path.join(folder, 'cut.img')];
+  const [image, imageCopy] = [path.join(folder, 'disk.img'), path.join(folder, 'cut.img')];
   run('truncate', '-s', '512M', image);
   run('mkfs.ext4', '-q', '-F', image);
   const site = await Site.create(mount(image), 3);
   run('sync', '-f', site.files.siteFile);
-  const trace = (kiosk: number) => path.join(folder, `trace-${kiosk}`);
-  await Promise.all(site.nodes.map((kiosk) => site.start(kiosk, { wrapper: [...STRACE, trace(kiosk)] })));
+  const traceFile = (kiosk: number) => path.join(folder, `trace-${kiosk}`);
+  await Promise.all(site.nodes.map((kiosk) => site.start(kiosk, { wrapper: [...STRACE, traceFile(kiosk)] })));
   const leader = await site.waitForLeader();
 
-  const countSyncs = () => site.nodes.map((kiosk) => readFileSync(trace(kiosk), 'utf8').split(/journal-\d+\.db>/).length);
-  const before = countSyncs();
+  const countSyncs = () => site.nodes.map((kiosk) => readFileSync(traceFile(kiosk), 'utf8').split(/journal-\d+\.db>/).length);
+  const syncsBefore = countSyncs();
   await sell(site, leader, 1, { sales: SINGLE_SALES });
   // Count the syncs of all kiosks, at most one per sale each: any majority may store a sale, and a lagging kiosk syncs several at once.
-  const syncs = countSyncs().map((after, index) => Math.min(after - before[index]!, SINGLE_SALES));
+  const syncs = countSyncs().map((after, index) => Math.min(after - syncsBefore[index]!, SINGLE_SALES));
 
-  const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, copy));
-  const restartedSite = new Site(mount(copy), site.nodes);
+  const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, imageCopy));
+  const restartedSite = new Site(mount(imageCopy), site.nodes);
   const journals = site.nodes.map((kiosk) => readRequestIds(restartedSite.files.data(kiosk)));
   const durableCount = acknowledgedIds.filter((id) => journals.filter((ids) => ids.has(id)).length >= 2).length;
   await Promise.all(site.nodes.map((kiosk) => restartedSite.start(kiosk)));

@@ -5,9 +5,9 @@ import type { Client, Cluster } from './load';
 import { Program } from './processes';
 import { install, progress, run, waitFor } from './system';
 
-const PROGRAM = '/usr/bin/etcd';
+const ETCD_PATH = '/usr/bin/etcd';
 /** The shortest timeouts that etcd recommends, which give it its fastest failover on one machine. */
-const TIMING = ['--heartbeat-interval', '50', '--election-timeout', '500'];
+const TIMING_ARGS = ['--heartbeat-interval', '50', '--election-timeout', '500'];
 /** A value of the same size as a sale's command in the log. */
 const VALUE = 'x'.repeat(200);
 
@@ -21,7 +21,7 @@ interface Status {
 export class Etcd implements Cluster {
   readonly nodes = [1, 2, 3];
   private readonly programs = new Map<number, Program>();
-  private requests = 0;
+  private requestCount = 0;
 
   private constructor(
     private readonly folder: string,
@@ -30,7 +30,7 @@ export class Etcd implements Cluster {
 
   static async create(folder: string): Promise<Etcd> {
     install('etcd', 'etcd-server');
-    progress(`  ${run(PROGRAM, '--version').split('\n')[0]}`);
+    progress(`  ${run(ETCD_PATH, '--version').split('\n')[0]}`);
     return new Etcd(folder, await freePorts(6));
   }
 
@@ -46,17 +46,17 @@ export class Etcd implements Cluster {
       ...['--listen-peer-urls', peerUrl(node), '--initial-advertise-peer-urls', peerUrl(node)],
       ...['--initial-cluster', this.nodes.map((other) => `n${other}=${peerUrl(other)}`).join(',')],
     ];
-    this.programs.set(node, new Program([PROGRAM, ...args, ...TIMING], { stdio: 'ignore' }));
+    this.programs.set(node, new Program([ETCD_PATH, ...args, ...TIMING_ARGS], { stdio: 'ignore' }));
   }
 
   waitForLeader(): Promise<number> {
     return waitFor('etcd to agree on a leader', async () => {
-      const states = await Promise.all(this.nodes.map((node) => this.fetchStatus(node)));
-      const first = states[0]!;
-      const haveAgreed = states.every(
+      const statuses = await Promise.all(this.nodes.map((node) => this.fetchStatus(node)));
+      const first = statuses[0]!;
+      const haveAgreed = statuses.every(
         ({ leader, raftIndex }) => leader === first.leader && Math.abs(Number(raftIndex) - Number(first.raftIndex)) <= 2,
       );
-      return haveAgreed && this.nodes.find((_, index) => states[index]!.header?.member_id === first.leader);
+      return haveAgreed && this.nodes.find((_, index) => statuses[index]!.header?.member_id === first.leader);
     });
   }
 
@@ -66,8 +66,8 @@ export class Etcd implements Cluster {
     await client.put('hello', VALUE);
     return {
       sell: async () => {
-        this.requests += 1;
-        const key = `sale-${this.requests}`;
+        this.requestCount += 1;
+        const key = `sale-${this.requestCount}`;
         return (await client.put(key, VALUE)) ? key : null;
       },
       close: () => client.close(),

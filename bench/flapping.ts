@@ -38,14 +38,14 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
   for (const [name, pattern] of Object.entries(PATTERNS)) {
     progress(`dropping ${name}`);
     const end = performance.now() + rounds * ARRIVAL_INTERVAL_MS;
-    const [resumeMs, ...waits] = await Promise.all([
+    const [resumeMs, ...waitsMs] = await Promise.all([
       flap(site, hosts, pattern, end),
       ...pages.map((page, index) => serveQueue(page, rounds, (index * ARRIVAL_INTERVAL_MS) / pages.length)),
     ]);
-    const servedPercents = waits.map((kioskWaits) => (100 * kioskWaits.filter((ms) => ms <= SERVED_WITHIN_MS).length) / rounds);
+    const servedPercents = waitsMs.map((kioskWaits) => (100 * kioskWaits.filter((ms) => ms <= SERVED_WITHIN_MS).length) / rounds);
     rows.push(
       { what: `${name}: customers served in 3 s, worst kiosk`, unit: '%', samples: [Math.min(...servedPercents)], atLeast: 95 },
-      { what: '  longest wait for a printed ticket', unit: 'ms', samples: [quantile(waits.flat(), 1)] },
+      { what: '  longest wait for a printed ticket', unit: 'ms', samples: [quantile(waitsMs.flat(), 1)] },
       { what: '  from the return of the link until a leader is reached', unit: 'ms', samples: resumeMs, atMost: 500 },
     );
   }
@@ -62,34 +62,34 @@ async function flap(site: Site, hosts: Hosts, [target, chains]: (typeof PATTERNS
   const follower = site.nodes.findLast((kiosk) => kiosk !== leader)!;
   while (performance.now() < end) {
     const kiosks = target === 'all' ? site.nodes : [target === 'leader' ? leader : follower];
-    const firewall = (action: string) =>
+    const runIptables = (action: string) =>
       Promise.all(kiosks.map((id) => hosts.run(id, chains.map((chain) => `iptables -w ${action} ${chain} -j DROP`).join('; '))));
-    await firewall('-A');
+    await runIptables('-A');
     await sleep(DOWN_MS);
-    await firewall('-D');
+    await runIptables('-D');
     const upAt = performance.now();
-    const upInterval = sleep(UP_MS[resumeMs.length % UP_MS.length]);
+    const upTimeElapsed = sleep(UP_MS[resumeMs.length % UP_MS.length]);
     const findLeader = async () => {
       const statuses = await Promise.all(kiosks.map((kiosk) => site.files.status(kiosk)));
       return statuses.every(({ notSelling }) => notSelling === null) && statuses[0]!.leader;
     };
     leader = await waitFor('the link to be used', findLeader, POLL_MS);
     resumeMs.push(performance.now() - upAt);
-    await upInterval;
+    await upTimeElapsed;
   }
   return resumeMs;
 }
 
 /** Returns how long each customer waited for the printed ticket, including the time in the queue. */
-async function serveQueue(page: Page, customers: number, firstMs: number): Promise<number[]> {
-  const start = performance.now() + firstMs;
-  const waits: number[] = [];
-  for (let nth = 0; nth < customers; nth += 1) {
-    const arrivedAt = start + nth * ARRIVAL_INTERVAL_MS;
+async function serveQueue(page: Page, customerCount: number, firstArrivalMs: number): Promise<number[]> {
+  const start = performance.now() + firstArrivalMs;
+  const waitsMs: number[] = [];
+  for (let index = 0; index < customerCount; index += 1) {
+    const arrivedAt = start + index * ARRIVAL_INTERVAL_MS;
     await sleep(Math.max(0, arrivedAt - performance.now()));
-    waits.push((await serve(page)) - arrivedAt);
+    waitsMs.push((await serve(page)) - arrivedAt);
   }
-  return waits;
+  return waitsMs;
 }
 
 /** Sells one ticket and prints it. Returns the time at which the window reported the ticket as printed. */

@@ -17,35 +17,35 @@ const QUERIES = [{ text: '1' }, { text: '999999' }, { clerk: 'nobody' }, { event
 export async function growth(folder: string, { count, passes }: Options): Promise<Row[]> {
   const site = await Site.create(folder, 1);
   const rows: Row[] = [];
-  for (const size of [Math.ceil(count / 10), count]) {
-    progress(`  selling up to ${size}`);
-    const add = (what: string, unit: string, samples: number[], bound: Pick<Row, 'atMost'> = {}) =>
-      rows.push({ what: `${size} sales: ${what}`, unit, samples, ...bound });
+  for (const totalSales of [Math.ceil(count / 10), count]) {
+    progress(`  selling up to ${totalSales}`);
+    const addRow = (what: string, unit: string, samples: number[], bound: Pick<Row, 'atMost'> = {}) =>
+      rows.push({ what: `${totalSales} sales: ${what}`, unit, samples, ...bound });
     const page = await Page.open(site, KIOSK);
-    const sales = size - (await site.countSoldTickets());
+    const sales = totalSales - (await site.countSoldTickets());
     const salesPhase = await watchPauses(site, () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
-    add('rate on the way there', '/s', [salesPhase.result.perSecond]);
-    add('longest pause on the way there', 'ms', [salesPhase.pauseMs], { atMost: 100 });
-    add('memory of the main process', 'MB', [memoryMb(page.app.pid)], { atMost: 300 });
-    add('memory of all processes', 'MB', [page.app.memoryMb()]);
+    addRow('rate on the way there', '/s', [salesPhase.result.perSecond]);
+    addRow('longest pause on the way there', 'ms', [salesPhase.pauseMs], { atMost: 100 });
+    addRow('memory of the main process', 'MB', [memoryMb(page.app.pid)], { atMost: 300 });
+    addRow('memory of all processes', 'MB', [page.app.memoryMb()]);
 
     const queryPhase = await watchPauses(site, async () => ({
       searches: await takeTurns(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),
       reportMs: await page.evaluate(timeCall, 'report', {}),
     }));
     const slowestSearchMs = Math.max(...queryPhase.result.searches.map(median));
-    add('slowest kind of search', 'ms', [slowestSearchMs], size <= SEARCH_BOUND_SALES ? { atMost: 50 } : {});
-    add('first report', 'ms', [queryPhase.result.reportMs]);
-    add('longest pause by a search or report', 'ms', [queryPhase.pauseMs], { atMost: 100 });
+    addRow('slowest kind of search', 'ms', [slowestSearchMs], totalSales <= SEARCH_BOUND_SALES ? { atMost: 50 } : {});
+    addRow('first report', 'ms', [queryPhase.result.reportMs]);
+    addRow('longest pause by a search or report', 'ms', [queryPhase.pauseMs], { atMost: 100 });
 
-    const restarts: number[] = [];
-    while (restarts.length < passes) {
+    const restartsMs: number[] = [];
+    while (restartsMs.length < passes) {
       await site.kill();
       const { startedAt } = await site.launch(KIOSK);
       await site.waitForLeader();
-      restarts.push(Date.now() - startedAt);
+      restartsMs.push(Date.now() - startedAt);
     }
-    add('restart until it leads, worst', 'ms', [Math.max(...restarts)], { atMost: 2_000 });
+    addRow('restart until it leads, worst', 'ms', [Math.max(...restartsMs)], { atMost: 2_000 });
     await site.kill();
   }
   return rows;

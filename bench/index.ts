@@ -43,12 +43,12 @@ async function main(options: Options): Promise<void> {
   } finally {
     if (rows.length > 0) process.stdout.write(formatTable(rows));
   }
-  if (options.out !== undefined) save(options.out, rows, options);
+  if (options.out !== undefined) saveResults(options.out, rows, options);
   if (rows.some((row) => checkBound(row) === 'MISSED')) process.exitCode = FAILURE_STATUS;
 }
 
 /** Saves the rows as JSON, with the commit, the date and the machine. */
-function save(out: string, rows: readonly Row[], { bench, passes, seconds, rounds, baseline }: Options): void {
+function saveResults(outputFolder: string, rows: readonly Row[], { bench, passes, seconds, rounds, baseline }: Options): void {
   const findCommit = (cwd: string) => spawnSync('git', ['describe', '--always', '--dirty'], { cwd, encoding: 'utf8' }).stdout?.trim();
   const metadata = {
     commit: findCommit(ROOT),
@@ -57,10 +57,10 @@ function save(out: string, rows: readonly Row[], { bench, passes, seconds, round
     electron: readFileSync(path.join(ROOT, 'node_modules/electron/dist/version'), 'utf8').trim(),
     processors: `${os.availableParallelism()} x ${os.cpus()[0]?.model}`,
   };
-  mkdirSync(out, { recursive: true });
-  writeFileSync(path.join(out, `${bench}.json`), `${JSON.stringify({ ...metadata, passes, seconds, rounds, rows }, null, 2)}\n`);
+  mkdirSync(outputFolder, { recursive: true });
+  writeFileSync(path.join(outputFolder, `${bench}.json`), `${JSON.stringify({ ...metadata, passes, seconds, rounds, rows }, null, 2)}\n`);
   const caption = `three of each on one machine, in turns, windows open; commit ${metadata.commit}, Electron ${metadata.electron}, ${metadata.date}`;
-  if (bench === 'compare') writeFileSync(path.join(out, 'compare.svg'), drawChart(rows, caption));
+  if (bench === 'compare') writeFileSync(path.join(outputFolder, 'compare.svg'), drawChart(rows, caption));
 }
 
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => process.exit(1));

@@ -33,11 +33,11 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
   const clients = await Promise.all(Array.from({ length: clientCount }, () => cluster.openClient(node)));
   const latencies: number[] = [];
   const start = performance.now();
-  let remaining = sales;
+  let remainingSales = sales;
   await Promise.all(
     clients.map(async (client) => {
-      for (let now = performance.now(); now < start + ms && remaining > 0; now = performance.now()) {
-        remaining -= 1;
+      for (let now = performance.now(); now < start + ms && remainingSales > 0; now = performance.now()) {
+        remainingSales -= 1;
         await mustSell(client);
         latencies.push(performance.now() - now);
       }

@@ -5,10 +5,12 @@ import { parsePath, wholeNumber } from '../main/cli/options';
 
 export interface Options {
   readonly bench: string;
+  /** The one part of the bench to run. By default all parts run. */
   readonly only?: string;
   readonly passes: number;
   readonly seconds: number;
   readonly rounds: number;
+  /** The number of sales or log entries. */
   readonly count: number;
   readonly baseline?: string;
   readonly data: string;

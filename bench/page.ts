@@ -20,10 +20,10 @@ export class Page {
   private sessionId: string | undefined;
 
   private constructor(readonly app: App) {
-    let rest = '';
+    let partialMessage = '';
     (app.child.stdio[4] as Readable).setEncoding('utf8').on('data', (chunk: string) => {
-      const texts = (rest + chunk).split('\0');
-      rest = texts.pop()!;
+      const texts = (partialMessage + chunk).split('\0');
+      partialMessage = texts.pop()!;
       for (const message of texts.map((text) => JSON.parse(text))) this.responses.emit(`${message.id}`, message);
     });
   }

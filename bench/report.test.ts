@@ -2,19 +2,19 @@ import { expect, test } from 'vitest';
 import { checkBound, compareSamples, drawChart, quantile, takeTurns } from './report';
 
 const ROW = { what: 'latency', unit: 'ms', samples: [30, 15, 100] };
-const COMPARED = { ...ROW, reference: { name: 'etcd', samples: [20, 10, 10] } };
+const COMPARED_ROW = { ...ROW, reference: { name: 'etcd', samples: [20, 10, 10] } };
 
 test('quantiles are interpolated between sorted samples', () => {
-  expect([0, 0.5, 1].map((share) => quantile([100, 9, 20, 30], share))).toEqual([9, 25, 100]);
+  expect([0, 0.5, 1].map((fraction) => quantile([100, 9, 20, 30], fraction))).toEqual([9, 25, 100]);
 });
 
 test.each([
   [{ ...ROW, atMost: 30 }, 'holds'],
   [{ ...ROW, atMost: 0 }, 'MISSED'],
   [{ ...ROW, samples: [], atMost: 30 }, 'MISSED'],
-  [{ ...COMPARED, atMost: 2 }, 'holds'],
-  [{ ...COMPARED, atLeast: 2 }, 'MISSED'],
-  [{ ...COMPARED, atLeast: 1 }, 'ahead'],
+  [{ ...COMPARED_ROW, atMost: 2 }, 'holds'],
+  [{ ...COMPARED_ROW, atLeast: 2 }, 'MISSED'],
+  [{ ...COMPARED_ROW, atLeast: 1 }, 'ahead'],
 ])('a bound applies to the median of the ratios, or else of the samples (%#)', (row, result) => {
   expect(checkBound(row)).toBe(result);
 });
@@ -26,7 +26,7 @@ test('contenders go first in turns, and keep their own results', async () => {
 });
 
 test('the chart shows the rows with a bound relative to etcd', () => {
-  const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED, { ...COMPARED, atMost: 2 }], '');
+  const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED_ROW, { ...COMPARED_ROW, atMost: 2 }], '');
   expect(svg.match(/\S{3} of etcd/g)).toEqual(['1.5 of etcd']);
   expect(svg).not.toContain('NaN');
 });

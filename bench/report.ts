@@ -1,5 +1,6 @@
 /** One measured figure. Its bound applies to the median ratio if there is a reference, else to the median sample. */
 export interface Row {
+  /** The figure's label in the table. */
   readonly what: string;
   readonly unit: string;
   readonly samples: readonly number[];
@@ -14,9 +15,9 @@ export function sum(values: readonly number[]): number {
 }
 
 /** Returns the quantile for a share from 0 to 1, interpolated between two samples. It is NaN without samples. */
-export function quantile(samples: readonly number[], share: number): number {
+export function quantile(samples: readonly number[], fraction: number): number {
   const sorted = Float64Array.from(samples).sort();
-  const rank = share * (sorted.length - 1);
+  const rank = fraction * (sorted.length - 1);
   const [below, above] = [sorted[Math.floor(rank)]!, sorted[Math.ceil(rank)]!];
   return below + (above - below) * (rank % 1);
 }
@@ -64,24 +65,24 @@ function formatNumber(value: number): string {
 
 function formatSamples(samples: readonly number[] | undefined): string {
   if (!samples?.every(Number.isFinite)) return '';
-  const [min, middle, max] = [0, 0.5, 1].map((share) => formatNumber(quantile(samples, share)));
+  const [min, middle, max] = [0, 0.5, 1].map((fraction) => formatNumber(quantile(samples, fraction)));
   return min === max ? middle! : `${middle} [${min}..${max}]`;
 }
 
 export function formatTable(rows: readonly Row[]): string {
-  const head = ['figure', 'unit', 'Quorum Kiosk', 'next to', 'ratio', 'bound', 'result'];
-  const bound = (sign: string, value?: number) => (value === undefined ? '' : `${sign} ${formatNumber(value)}`);
+  const header = ['figure', 'unit', 'Quorum Kiosk', 'next to', 'ratio', 'bound', 'result'];
+  const formatBound = (sign: string, value?: number) => (value === undefined ? '' : `${sign} ${formatNumber(value)}`);
   const body = rows.map((row) => [
     row.what,
     row.unit,
     formatSamples(row.samples),
     row.reference === undefined ? '' : `${row.reference.name} ${formatSamples(row.reference.samples)}`,
     formatSamples(ratios(row)),
-    bound('<=', row.atMost) + bound('>=', row.atLeast),
+    formatBound('<=', row.atMost) + formatBound('>=', row.atLeast),
     checkBound(row),
   ]);
-  const widths = head.map((_, column) => Math.max(...[head, ...body].map((cells) => cells[column]!.length)));
-  const lines = [head, widths.map((width) => '-'.repeat(width)), ...body];
+  const widths = header.map((_, column) => Math.max(...[header, ...body].map((cells) => cells[column]!.length)));
+  const lines = [header, widths.map((width) => '-'.repeat(width)), ...body];
   return lines.map((cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |\n`).join('');
 }
 
@@ -89,7 +90,7 @@ const WIDTH = 760;
 const LABEL_WIDTH = 250;
 const BAR_WIDTH = 400;
 const ROW_HEIGHT = 46;
-const TOP = 58;
+const TOP_MARGIN = 58;
 
 function escapeXml(text: string): string {
   return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -98,20 +99,20 @@ function escapeXml(text: string): string {
 /** Draws the rows that have a bound relative to etcd as an SVG chart, for light and dark pages. */
 export function drawChart(rows: readonly Row[], caption: string): string {
   const chartRows = rows.filter((row) => row.reference?.name === 'etcd' && (row.atMost ?? row.atLeast) !== undefined);
-  const height = TOP + chartRows.length * ROW_HEIGHT + 18;
+  const height = TOP_MARGIN + chartRows.length * ROW_HEIGHT + 18;
   const parts = chartRows.map((row, index) => {
-    const y = TOP + index * ROW_HEIGHT;
+    const y = TOP_MARGIN + index * ROW_HEIGHT;
     const [ours, theirs] = [median(row.samples), median(row.reference!.samples)];
     const longest = Math.max(ours, theirs);
-    const bar = (value: number, top: number, kind: string) => {
+    const drawBar = (value: number, top: number, kind: string) => {
       const width = Math.max(2, (value / longest) * BAR_WIDTH);
       return `<rect class="${kind}" x="${LABEL_WIDTH}" y="${top}" width="${width.toFixed(1)}" height="14" rx="2"/><text class="value" x="${(LABEL_WIDTH + width + 6).toFixed(1)}" y="${top + 11}">${escapeXml(`${formatNumber(value)} ${row.unit}`)}</text>`;
     };
     return [
       `<text class="label" x="${LABEL_WIDTH - 12}" y="${y + 15}">${escapeXml(row.what)}</text>`,
       `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${escapeXml(`${formatNumber(median(ratios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
-      bar(ours, y + 3, 'ours'),
-      bar(theirs, y + 20, 'theirs'),
+      drawBar(ours, y + 3, 'ours'),
+      drawBar(theirs, y + 20, 'theirs'),
     ].join('\n');
   });
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${escapeXml(caption)}">

@@ -12,7 +12,7 @@ const EVENTS = ['cup', 'league'];
 export class Site implements Cluster {
   readonly files: SiteFiles;
   private readonly apps = new Map<number, App>();
-  private requests = 0;
+  private requestCount = 0;
 
   /** `folder` must have been filled by `create`. `checkout` is a built checkout of the app. */
   constructor(
@@ -52,11 +52,11 @@ export class Site implements Cluster {
   waitForLeader(): Promise<number> {
     return waitFor('the kiosks to agree on a leader', async () => {
       const responses = await Promise.all(this.nodes.map((kiosk) => this.files.ask(kiosk, { op: 'status' })));
-      const states = responses.flatMap((response) => (response.ok && response.op === 'status' ? [response] : []));
-      if (states.length < this.nodes.length) return false;
-      const first = states[0]!;
-      const areLinked = states.every(({ connected, majority }) => majority && connected.length === states.length - 1);
-      const haveAgreed = states.every(
+      const statuses = responses.flatMap((response) => (response.ok && response.op === 'status' ? [response] : []));
+      if (statuses.length < this.nodes.length) return false;
+      const first = statuses[0]!;
+      const areLinked = statuses.every(({ connected, majority }) => majority && connected.length === statuses.length - 1);
+      const haveAgreed = statuses.every(
         ({ leader, applied }) => leader === first.leader && applied > 0 && Math.abs(applied - first.applied) <= 2,
       );
       return areLinked && haveAgreed && first.leader;
@@ -67,9 +67,9 @@ export class Site implements Cluster {
     const connection = await this.files.connect(kiosk);
     return {
       sell: async () => {
-        this.requests += 1;
-        const id = `bench:${this.requests}`;
-        const { ok } = await connection.execute({ op: 'buy', items: [{ n: 1, event: EVENTS[this.requests % EVENTS.length]! }], id });
+        this.requestCount += 1;
+        const id = `bench:${this.requestCount}`;
+        const { ok } = await connection.execute({ op: 'buy', items: [{ n: 1, event: EVENTS[this.requestCount % EVENTS.length]! }], id });
         return ok ? id : null;
       },
       close: () => connection.close(),
@@ -82,9 +82,9 @@ export class Site implements Cluster {
   }
 
   /** @throws Error unless the kiosk has printed exactly this many PDF files */
-  assertPrinted(kiosk: number, sales: number): void {
+  assertPrinted(kiosk: number, expectedCount: number): void {
     const files = readdirSync(path.join(this.files.data(kiosk), 'tickets')).filter((name) => name.endsWith('.pdf'));
-    if (files.length !== sales) throw new Error(`kiosk ${kiosk} made ${sales} sales, but printed ${files.length} files`);
+    if (files.length !== expectedCount) throw new Error(`kiosk ${kiosk} made ${expectedCount} sales, but printed ${files.length} files`);
   }
 
   async kill(): Promise<void> {

@@ -20,8 +20,8 @@ const SALES_PER_SECOND = 200;
 const FRAME_MS = 1_000 / 60;
 
 /** Starts a site, and stops the measured kiosk again once Chromium has filled its caches, which takes two starts. */
-async function prepareSite(folder: string, size = 3, checkout = ROOT): Promise<Site> {
-  const site = await Site.create(folder, size, checkout);
+async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Promise<Site> {
+  const site = await Site.create(folder, kioskCount, checkout);
   for (const kiosks of [site.nodes, [KIOSK]]) {
     await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
     await site.waitForLeader();
@@ -43,23 +43,24 @@ export function withBaseline(part: (folder: string, options: Options, checkout: 
 /** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn. */
 export async function start(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
   const site = await prepareSite(folder, 3, checkout);
-  const file = (name: string) => path.join(ROOT, 'bench', 'start', name);
-  const probe = (url: string, script: string) => ({
-    switches: ['-r', file('probe.cjs')],
+  const startFile = (name: string) => path.join(ROOT, 'bench', 'start', name);
+  const probeOptions = (url: string, script: string) => ({
+    switches: ['-r', startFile('probe.cjs')],
     env: { QK_BENCH_PAGE: url, QK_BENCH_SCRIPT: script },
   });
-  const kiosk = () => site.launch(KIOSK, probe('app://kiosk/', 'sellable.js'));
-  const empty = () => App.launch([file('empty.cjs'), `--user-data-dir=${path.join(folder, 'empty')}`], probe('file://', 'drawn.js'));
+  const launchKiosk = () => site.launch(KIOSK, probeOptions('app://kiosk/', 'sellable.js'));
+  const launchEmpty = () =>
+    App.launch([startFile('empty.cjs'), `--user-data-dir=${path.join(folder, 'empty')}`], probeOptions('file://', 'drawn.js'));
   const measure = async (launch: () => Promise<App>) => {
     const app = await launch();
     const [, usableAt] = await app.waitForOutput(/^bench ([\d.]+)\n/m);
     await app.stop();
     return Number(usableAt) - app.startedAt;
   };
-  await measure(empty);
-  const samples = compareSamples('empty window', await takeTurns([kiosk, empty], rounds, measure));
+  await measure(launchEmpty);
+  const pickSamples = compareSamples('empty window', await takeTurns([launchKiosk, launchEmpty], rounds, measure));
   await site.kill();
-  return [{ what: 'start until it can sell', unit: 'ms', ...samples((ms) => ms), atMost: 1.5 }];
+  return [{ what: 'start until it can sell', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1.5 }];
 }
 
 export async function click(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
@@ -137,10 +138,10 @@ export async function frames(folder: string, { seconds }: Options): Promise<Row[
   const rows: Row[] = [];
   for (const screen of ['Sell', 'Sales', 'Reports', 'Kiosks', 'Log']) {
     await page.tap('nav button', screen);
-    const idle = await countDropped();
-    const [busy] = await Promise.all([countDropped(), sellAtRate(site, OTHER_KIOSK, SALES_PER_SECOND, seconds + 2)]);
+    const droppedWhenIdle = await countDropped();
+    const [droppedWhenBusy] = await Promise.all([countDropped(), sellAtRate(site, OTHER_KIOSK, SALES_PER_SECOND, seconds + 2)]);
     const what = `${screen}: dropped at ${SALES_PER_SECOND} sales per second`;
-    rows.push({ what, unit: 'frames', samples: [Math.max(0, busy - idle)], atMost: 0 });
+    rows.push({ what, unit: 'frames', samples: [Math.max(0, droppedWhenBusy - droppedWhenIdle)], atMost: 0 });
   }
   await site.kill();
   return rows;
@@ -158,9 +159,9 @@ export async function scroll(folder: string, { count, seconds }: Options): Promi
     const { metrics } = await page.send<{ metrics: { name: string; value: number }[] }>('Performance.getMetrics');
     return 1_000 * metrics.find(({ name }) => name === 'TaskDuration')!.value;
   };
-  const before = await readBusyMs();
+  const busyMsBefore = await readBusyMs();
   const intervals = await page.evaluate(recordFrames, seconds, '.log-list');
-  const workMs = ((await readBusyMs()) - before) / intervals.length;
+  const workMs = ((await readBusyMs()) - busyMsBefore) / intervals.length;
   await site.kill();
   return [
     { what: `scrolling ${count} log entries, work per frame`, unit: 'ms', samples: [workMs], atMost: FRAME_MS },
@@ -168,11 +169,11 @@ export async function scroll(folder: string, { count, seconds }: Options): Promi
   ];
 }
 
-/** Runs in the page. Returns the ms between frames. If `list` is a selector, that list scrolls by twenty rows per frame. */
-async function recordFrames(seconds: number, list: string | null): Promise<number[]> {
+/** Runs in the page. Returns the ms between frames. If `listSelector` is a selector, that list scrolls by twenty rows per frame. */
+async function recordFrames(seconds: number, listSelector: string | null): Promise<number[]> {
   const times = [await new Promise(requestAnimationFrame)];
   while (times.at(-1)! - times[0]! < 1_000 * seconds) {
-    if (list !== null) document.querySelector(list)!.scrollTop += 1_440;
+    if (listSelector !== null) document.querySelector(listSelector)!.scrollTop += 1_440;
     times.push(await new Promise(requestAnimationFrame));
   }
   return times.slice(1).map((time, index) => time - times[index]!);

@@ -6,11 +6,11 @@ import { numbersIn } from './helpers/boxOffice';
 import { sellAndDismiss } from './helpers/clerk';
 
 /** The number of random actions in one run, which takes about 20 seconds. `npm run nightly` repeats the run 45 times. */
-const STEPS = 300;
+const STEP_COUNT = 300;
 const REACTION_TIMEOUT_MS = 5_000;
 
 /** Generates one random action. `click` is an index into the clickable targets, taken modulo their number. */
-const step = fc.oneof(
+const actionArbitrary = fc.oneof(
   { weight: 30, arbitrary: fc.record({ click: fc.nat() }) },
   { weight: 3, arbitrary: fc.record({ type: fc.stringMatching(/^\d{1,4}$/) }) },
   { weight: 2, arbitrary: fc.record({ type: fc.string({ unit: 'grapheme', maxLength: 12 }) }) },
@@ -32,7 +32,7 @@ test('random clicks never break the page: each has an effect, and everything sho
   const actionLog: string[] = [];
   try {
     await sellAndDismiss(page, 1);
-    for (const action of fc.sample(step, { seed, numRuns: STEPS })) {
+    for (const action of fc.sample(actionArbitrary, { seed, numRuns: STEP_COUNT })) {
       const { targets, sold } = await page.evaluate(scanPage, REACTION_TIMEOUT_MS);
       if (sold !== null) ticketsBySale.set(sold.sale, numbersIn(sold.tickets));
       if ('reload' in action) {
@@ -65,13 +65,13 @@ test('random clicks never break the page: each has an effect, and everything sho
 /** Runs in the page. Returns the clickable targets and the sale on screen, and sets `window.answered` to wait for the next change. */
 function scanPage(timeoutMs: number) {
   const answered = new Promise<boolean>((resolve) => {
-    const changes = new MutationObserver((records) => {
+    const observer = new MutationObserver((records) => {
       // Ignore attributes that change without a click: the time, and React's generated ids.
       if (records.every(({ attributeName }) => attributeName === 'datetime' || attributeName === 'name')) return;
-      changes.disconnect();
+      observer.disconnect();
       resolve(true);
     });
-    changes.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+    observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
     for (const event of ['input', 'focusin'])
       document.addEventListener(event, ({ target }) => target instanceof HTMLInputElement && resolve(true), { once: true });
     // The browser's validation message (for a half-typed date, say) does not change the DOM, but it also counts as a reaction.

@@ -6,7 +6,7 @@ import { expectTidy } from './helpers/looks';
 
 /** The hardest layout: many events, long names and large amounts on the smallest screen. */
 
-const NAMES = [
+const EVENT_NAMES = [
   'UCSB v UCLA',
   'The Extraordinarily Long Invitational Semi-Final',
   'Donaudampfschifffahrtspokalvorrunde',
@@ -22,7 +22,7 @@ const CATEGORIES = [
   ['Studierende', 900],
   ['طفل', 500],
 ] as const;
-const EVENTS = 12;
+const EVENT_COUNT = 12;
 
 function findOverflows(page: Page): Promise<string[]> {
   return page.evaluate(() => {
@@ -49,9 +49,9 @@ function findOverflows(page: Page): Promise<string[]> {
 
 test('many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible', async ({ soloSite }, info) => {
   const categories = CATEGORIES.map(([name, price], index) => ({ id: `c${index}`, name, price }));
-  const events = Array.from({ length: EVENTS }, (_, index) => ({
+  const events = Array.from({ length: EVENT_COUNT }, (_, index) => ({
     id: `e${index}`,
-    name: NAMES[index] ?? `Spieltag ${index}`,
+    name: EVENT_NAMES[index] ?? `Spieltag ${index}`,
     capacity: 1_000_000,
     categories: index === 0 ? categories : categories.slice(0, 2),
   }));
@@ -60,7 +60,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
   await page.reload();
   await resize(app, page, 1024, 600);
-  const tab = (name: 'Programm' | 'Kasse') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
+  const openTab = (name: 'Programm' | 'Kasse') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
   const checkLayout = async (name: string) => {
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
     expect.soft(await findOverflows(page), name).toEqual([]);
@@ -69,8 +69,8 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
 
   // Wait until an event is selected, which shows that the page is ready to receive keys.
   await expect(page.locator('.event[aria-pressed="true"]')).toBeVisible();
-  for (let event = 1; event < EVENTS; event += 1) await page.keyboard.press('ArrowDown');
-  await expect(page.locator('.event[aria-pressed="true"]')).toContainText(`Spieltag ${EVENTS - 1}`);
+  for (let event = 1; event < EVENT_COUNT; event += 1) await page.keyboard.press('ArrowDown');
+  await expect(page.locator('.event[aria-pressed="true"]')).toContainText(`Spieltag ${EVENT_COUNT - 1}`);
   await expect(page.locator('.event[aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
   await checkLayout('last event');
   await page.locator('.event').first().click();
@@ -98,7 +98,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
   await expect(page.locator('.till-change')).toHaveCount(0);
 
-  await tab('Programm');
+  await openTab('Programm');
   await checkLayout('events');
   await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
   await expect(page.getByRole('textbox', { name: 'Preis der Kategorie 1' })).toHaveValue('12,500');

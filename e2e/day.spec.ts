@@ -46,9 +46,9 @@ import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
  * the end, cash, tickets, log, reports and printed pages must match that record. `docs/clerks.md` uses this test's screenshots.
  */
 
-const SALES = 40;
-/** How many of the `SALES` are made in the manager's console and then printed from the list of unfinished sales. */
-const CONSOLE_SALES = 4;
+const SALE_COUNT = 40;
+/** How many of the sales are made in the manager's console and then printed from the list of unfinished sales. */
+const CONSOLE_SALE_COUNT = 4;
 const MANAGER: Clerk = { id: 'mia', name: 'Mia', pin: '471100' };
 const CLERKS = {
   1: MANAGER,
@@ -85,7 +85,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
 }, info) => {
   const day = new Day(cluster);
   const page = (kiosk: KioskId) => cluster.page(kiosk);
-  const picture = (kiosk: KioskId, name: string) => page(kiosk).screenshot({ path: info.outputPath(`${name}.png`) });
+  const screenshot = (kiosk: KioskId, name: string) => page(kiosk).screenshot({ path: info.outputPath(`${name}.png`) });
 
   await test.step('first run: a manager, an event of three prices, two clerks', async () => {
     await cluster.openSite(...KIOSKS);
@@ -117,8 +117,8 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   const saleToVoid = await test.step('the first customers: cash with change, a card, a guest, a cart of three lines', async () => {
-    const cash = { lines: [line(MATCH, 'Adult', 2)], pay: 'cash', given: 3_000 } as const;
-    const sold = day.recordSale(2, cash, await sellAndPrint(page(2), cash));
+    const cashOrder = { lines: [line(MATCH, 'Adult', 2)], pay: 'cash', given: 3_000 } as const;
+    const firstSale = day.recordSale(2, cashOrder, await sellAndPrint(page(2), cashOrder));
     for (const order of [
       { lines: [line(CUP, 'Adult', 2)], pay: 'card' },
       { lines: [line(CUP, 'Guest', 1)], pay: 'free' },
@@ -126,7 +126,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       { lines: [line(CUP, 'Child', 3), line(CUP, 'Adult', 1), line(MATCH, 'Adult', 1)], pay: 'cash', given: 5_725 },
     ] as const)
       day.recordSale(3, order, await sellAndPrint(page(3), order));
-    return sold;
+    return firstSale;
   });
 
   await test.step('the printer jams: nothing is lost, and nothing comes out twice', async () => {
@@ -136,7 +136,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     day.recordSale(2, order, await sellCart(page(2)));
     const dialog = printDialog(page(2));
     await expect(dialog.getByRole('button', { name: 'Print', exact: true })).toBeFocused();
-    await picture(2, 'print');
+    await screenshot(2, 'print');
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Stopped. Check the printer');
     await go(page(1), 'Kiosks');
@@ -168,15 +168,15 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const dialog = printDialog(page(2));
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Out of paper');
-    const before = (await cups.pages()).length;
+    const pageCount = (await cups.pages()).length;
     await cluster.close(2);
     await cups.mode('ok');
-    await expect.poll(async () => (await cups.pages()).length).toBe(before + 1);
+    await expect.poll(async () => (await cups.pages()).length).toBe(pageCount + 1);
     await day.reopen(2);
     await go(page(2), 'Printing');
     await expect(page(2).getByTestId('print-row').first()).toHaveAttribute('data-state', 'done');
     await dismissOutcomes(page(2));
-    expect(await cups.pages()).toHaveLength(before + 1);
+    expect(await cups.pages()).toHaveLength(pageCount + 1);
     await go(page(2), 'Sell');
   });
 
@@ -219,7 +219,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   const voidedPdf = await test.step('a void: the clerk asks, the manager allows it with a PIN, and the cash goes back', async () => {
-    const paper = (await readPages(await cups.pages())).find(({ sale }) => sale === saleToVoid.sale)!;
+    const printedTicket = (await readPages(await cups.pages())).find(({ sale }) => sale === saleToVoid.sale)!;
     const details = await findSale(page(2), saleToVoid.sale);
     await refund(page(2), 'Customer changed their mind');
     const approval = page(2).getByRole('dialog', { name: 'Ask a manager' });
@@ -230,7 +230,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await expect(details).toContainText(`approved by ${MANAGER.name}`);
     day.recordRefund(2, saleToVoid);
     await go(page(2), 'Sell');
-    return paper.file;
+    return printedTicket.file;
   });
 
   const reprintedSale = await test.step('a customer lost a ticket: it is printed again, marked COPY 1', async () => {
@@ -248,31 +248,31 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       [1, { lines: [line(CONCERT, 'Adult', 2)], pay: 'cash' }],
       [2, { lines: [line(CONCERT, 'Adult', 1)], pay: 'card' }],
     ] as const;
-    const sold: RecordedSale[] = [];
+    const concertSales: RecordedSale[] = [];
     for (const [kiosk, order] of orders) {
       await go(page(kiosk), 'Sell');
-      sold.push(day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order)));
+      concertSales.push(day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order)));
     }
     await go(page(1), 'Console');
     expect(await runInConsole(page(1), 'event cancel concert')).toContain('concert');
     await go(page(1), 'Sales');
     await page(1).getByTestId('refunds').getByRole('button').click();
     const dueRefunds = page(1).getByTestId('due-refund');
-    await expect(dueRefunds).toHaveCount(sold.length);
-    await picture(1, 'refunds');
-    for (const [index, refundedSale] of sold.entries()) {
+    await expect(dueRefunds).toHaveCount(concertSales.length);
+    await screenshot(1, 'refunds');
+    for (const [index, refundedSale] of concertSales.entries()) {
       await dueRefunds.first().getByRole('button').click();
       await page(1)
         .getByRole('button', { name: /^(Void|Refund) (the sale|\d tickets?)$/ })
         .click();
-      await expect(dueRefunds).toHaveCount(sold.length - index - 1);
+      await expect(dueRefunds).toHaveCount(concertSales.length - index - 1);
       day.recordRefund(1, refundedSale);
     }
     await page(1).getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   });
 
   await test.step('customers queue at all three counters, until all have their tickets', async () => {
-    const queue = Array.from({ length: SALES - day.sold.length - CONSOLE_SALES }, (_, customer) => makeOrder(customer));
+    const queue = Array.from({ length: SALE_COUNT - day.sold.length - CONSOLE_SALE_COUNT }, (_, customer) => makeOrder(customer));
     await Promise.all(
       KIOSKS.map(async (kiosk) => {
         await go(page(kiosk), 'Sell');
@@ -281,15 +281,15 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       }),
     );
     await go(page(1), 'Console');
-    for (let customer = 0; customer < CONSOLE_SALES; customer += 1) {
+    for (let customer = 0; customer < CONSOLE_SALE_COUNT; customer += 1) {
       const order = makeOrder(customer);
       day.recordSale(1, order, await typeSale(page(1), order));
     }
     const messages = await openMessages(page(1));
-    await expect(messages.getByTestId('unprinted-sale')).toHaveCount(CONSOLE_SALES);
-    for (const { sale } of day.sold.slice(-CONSOLE_SALES)) await printUnfinished(page(1), messages, sale);
+    await expect(messages.getByTestId('unprinted-sale')).toHaveCount(CONSOLE_SALE_COUNT);
+    for (const { sale } of day.sold.slice(-CONSOLE_SALE_COUNT)) await printUnfinished(page(1), messages, sale);
     await closeFinished(messages);
-    expect(day.sold).toHaveLength(SALES);
+    expect(day.sold).toHaveLength(SALE_COUNT);
   });
 
   await test.step('the gate: a ticket lets one in, its second scan says where the first was, a voided one nobody', async () => {
@@ -297,17 +297,17 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const code = await scanFirstCode(copy!, `${cluster.folder}/scanner`);
     await go(page(3), 'Gate');
     await expect(await scan(page(3), code)).toContainText('Checked in');
-    await picture(3, 'gate');
+    await screenshot(3, 'gate');
     await go(page(1), 'Gate');
-    const second = await scan(page(1), code);
-    await expect(second).toContainText('Already used');
-    await expect(second).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
+    const secondVerdict = await scan(page(1), code);
+    await expect(secondVerdict).toContainText('Already used');
+    await expect(secondVerdict).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
     await expect(await scan(page(1), await scanFirstCode(voidedPdf, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
   });
 
   await test.step('each drawer is counted and closed with a Z report', async () => {
     for (const kiosk of KIOSKS) day.tills[kiosk].z = await closeShift(page(kiosk), day.tills[kiosk].cash);
-    await picture(1, 'shift');
+    await screenshot(1, 'shift');
   });
 
   await test.step('the log of every kiosk is the same, and says what the clerks were told', async () => {
@@ -338,9 +338,9 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     expect(KIOSKS.map((kiosk) => day.tills[kiosk].z!.title)).toEqual(['Z report 1', 'Z report 2', 'Z report 3']);
     for (const kiosk of KIOSKS) {
       const { z, cash } = day.tills[kiosk];
-      for (const [word, kind] of Object.entries({ Cash: 'cash', Card: 'card', Free: 'free' })) {
+      for (const [label, kind] of Object.entries({ Cash: 'cash', Card: 'card', Free: 'free' })) {
         const { tickets, cents, refunds, refundedTickets } = day.totals((at, { order }) => at === kiosk && order.pay === kind);
-        expect(z!.kinds[word], `kiosk ${kiosk}, ${kind}`).toEqual([String(tickets - refundedTickets), dollars(cents), dollars(refunds)]);
+        expect(z!.kinds[label], `kiosk ${kiosk}, ${kind}`).toEqual([String(tickets - refundedTickets), dollars(cents), dollars(refunds)]);
       }
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
         'Opening float': dollars(FLOATS[kiosk]),
@@ -354,7 +354,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await page(1).getByText('All', { exact: true }).first().click();
     const tiles = page(1).locator('.tile strong');
     // Three sales were refunded completely.
-    await expect(tiles).toHaveText([dollars(cents - refunds), String(tickets - refundedTickets), String(SALES - 3), dollars(refunds)]);
+    await expect(tiles).toHaveText([dollars(cents - refunds), String(tickets - refundedTickets), String(SALE_COUNT - 3), dollars(refunds)]);
   });
 
   await test.step('the paper: each ticket that was sold has one original, and the one copy is marked', async () => {
@@ -390,15 +390,15 @@ class Day {
     const count = order.lines.reduce((sum, { n }) => sum + n, 0);
     expect(shownSale).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });
     expect(shownSale.tickets).toHaveLength(count);
-    const sold = { ...shownSale, kiosk, order };
-    this.sold.push(sold);
+    const sale = { ...shownSale, kiosk, order };
+    this.sold.push(sale);
     if (order.pay === 'cash') this.tills[kiosk].cash += (order.given ?? total) - shownSale.change;
-    return sold;
+    return sale;
   }
 
-  recordRefund(kiosk: KioskId, sold: RecordedSale): void {
-    this.refunds.push({ kiosk, sold });
-    if (sold.order.pay === 'cash') this.tills[kiosk].cash -= sold.total;
+  recordRefund(kiosk: KioskId, sale: RecordedSale): void {
+    this.refunds.push({ kiosk, sold: sale });
+    if (sale.order.pay === 'cash') this.tills[kiosk].cash -= sale.total;
   }
 
   isRefunded(sale: string): boolean {
@@ -407,11 +407,11 @@ class Day {
 
   /** Sums the tickets and cents of the sales and refunds that `filter` accepts. Its `kiosk` is the one that took or paid the money. */
   totals(filter: (kiosk: KioskId, sold: RecordedSale) => boolean) {
-    const sold = this.sold.filter((entry) => filter(entry.kiosk, entry));
+    const sales = this.sold.filter((entry) => filter(entry.kiosk, entry));
     const refunds = this.refunds.filter((entry) => filter(entry.kiosk, entry.sold)).map((entry) => entry.sold);
-    const cents = (entries: readonly RecordedSale[]) => entries.reduce((sum, { total }) => sum + total, 0);
-    const tickets = (entries: readonly RecordedSale[]) => entries.reduce((sum, entry) => sum + entry.tickets.length, 0);
-    return { tickets: tickets(sold), cents: cents(sold), refunds: cents(refunds), refundedTickets: tickets(refunds) };
+    const sumCents = (entries: readonly RecordedSale[]) => entries.reduce((sum, { total }) => sum + total, 0);
+    const countTickets = (entries: readonly RecordedSale[]) => entries.reduce((sum, entry) => sum + entry.tickets.length, 0);
+    return { tickets: countTickets(sales), cents: sumCents(sales), refunds: sumCents(refunds), refundedTickets: countTickets(refunds) };
   }
 
   /** Kills a kiosk as a power cut would, restarts it, and signs its clerk in again. */

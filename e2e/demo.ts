@@ -15,9 +15,9 @@ export class Demo extends Cluster {
   picturesTaken = 0;
   private step = 0;
 
-  /** Pictures are saved in the folder `pictures`. With `isFast`, the pauses are skipped. */
+  /** Pictures are saved in `pictureFolder`. With `isFast`, the pauses are skipped. */
   constructor(
-    private readonly pictures: string,
+    private readonly pictureFolder: string,
     private readonly isFast: boolean,
   ) {
     super();
@@ -51,8 +51,8 @@ export class Demo extends Cluster {
     const failoverTickets = await this.sell(survivor, 2);
     const seconds = ((performance.now() - killedAt - (this.isFast ? 0 : CLICK_PAUSE_MS)) / 1_000).toFixed(1);
     await this.print(survivor);
-    const failover = `Kiosk ${leader} was the leader and was killed, like in a power cut. Kiosk ${survivor} sold ${failoverTickets} ${seconds} s later.`;
-    await this.show(failover, survivor, third);
+    const failoverCaption = `Kiosk ${leader} was the leader and was killed, like in a power cut. Kiosk ${survivor} sold ${failoverTickets} ${seconds} s later.`;
+    await this.show(failoverCaption, survivor, third);
 
     await killApp(this.kiosk(third).child);
     await expect(page.getByText(`Cut off: ${RESERVE_SIZE} tickets left here`)).toBeVisible();
@@ -65,8 +65,8 @@ export class Demo extends Cluster {
     );
 
     await Promise.all([this.openInColumn(leader), this.openInColumn(third), page.getByText('1 sale reported').waitFor({ timeout: 0 })]);
-    const reunion = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
-    await this.show(reunion, survivor, leader);
+    const rejoinCaption = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
+    await this.show(rejoinCaption, survivor, leader);
 
     await this.openInColumn(NEW_KIOSK, 1);
     await go(page, 'Kiosks');
@@ -98,7 +98,7 @@ export class Demo extends Cluster {
     for (const id of ids) {
       this.picturesTaken += 1;
       const name = `${String(this.picturesTaken).padStart(2, '0')}-step-${this.step}-kiosk-${id}.png`;
-      await this.page(id).screenshot({ path: path.join(this.pictures, name) });
+      await this.page(id).screenshot({ path: path.join(this.pictureFolder, name) });
     }
     await this.pause(READING_PAUSE_MS);
   }

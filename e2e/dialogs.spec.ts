@@ -39,7 +39,8 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   };
   const dialog = page.getByRole('dialog').last();
   /** Expects the error code that a clerk would read out to support. */
-  const code = (within: Locator, what: string) => expect(within.getByTestId('fault-code')).toHaveText(`Kiosk 1 · code ${what}`);
+  const expectCode = (within: Locator, faultCode: string) =>
+    expect(within.getByTestId('fault-code')).toHaveText(`Kiosk 1 · code ${faultCode}`);
   const closeWith = async (name: string) => {
     await dialog.getByRole('button', { name, exact: true }).click();
     await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -69,7 +70,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await dialog.getByLabel('Reason').fill('to the safe');
   await dialog.getByRole('button', { name: 'Confirm' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
-  await code(dialog, 'drawer_short');
+  await expectCode(dialog, 'drawer_short');
   await checkLayout('cash-out-refused');
   await closeWith('Cancel');
   await press(page, 'Count and close');
@@ -92,17 +93,17 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await closeWith('Done');
   await checkLayout('sold');
   // Replace the ticket folder with a file, so that printing fails and the clerk is asked what to do.
-  const tickets = path.join(soloSite.data(1), 'tickets');
-  await rename(tickets, `${tickets}-before`);
-  await writeFile(tickets, '');
+  const ticketFolder = path.join(soloSite.data(1), 'tickets');
+  await rename(ticketFolder, `${ticketFolder}-before`);
+  await writeFile(ticketFolder, '');
   await sell(page, 1, 'Cal Poly');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'trouble');
-  await code(dialog.getByTestId('print-job'), 'not_written');
+  await expectCode(dialog.getByTestId('print-job'), 'not_written');
   await checkLayout('not-printed');
   await closeWith('Later');
   await go(page, 'Printing');
-  await code(page.getByTestId('print-row').first(), 'not_written');
+  await expectCode(page.getByTestId('print-row').first(), 'not_written');
   await press(page.getByTestId('print-row').first(), 'Refund');
   await checkLayout('job-void');
   await closeWith('Keep the sale');
@@ -153,7 +154,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
   // The last member can't be removed.
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'refused');
-  await code(page.getByTestId('change-result'), 'change_not_allowed');
+  await expectCode(page.getByTestId('change-result'), 'change_not_allowed');
   await checkLayout('kiosk-refused');
 
   await go(page, 'Log');
@@ -176,7 +177,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('sign-in');
   await signIn(page, 'Tom Fischer', '9999');
   await expect(page.getByTestId('sign-in-failure')).toBeVisible();
-  await code(page.getByTestId('sign-in-failure'), 'wrong_pin');
+  await expectCode(page.getByTestId('sign-in-failure'), 'wrong_pin');
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(chip(page, 'Tom Fischer')).toBeVisible();
@@ -203,9 +204,9 @@ async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Prom
   await go(page, 'Gate');
   const { sales } = await call(page, 'search', { limit: 1 });
   const { code, event } = (await call(page, 'tickets', sales[0]!.sale))[0]!;
-  const events = page.getByLabel('Entry for');
+  const eventSelect = page.getByLabel('Entry for');
   const otherEvent = (
-    await events.locator('option').evaluateAll((options) => options.map((option) => (option as HTMLOptionElement).value))
+    await eventSelect.locator('option').evaluateAll((options) => options.map((option) => (option as HTMLOptionElement).value))
   ).find((id) => id !== '' && id !== event);
   for (const [name, text, tone, gateEvent] of [
     ['gate-other', code, 'bad', otherEvent],
@@ -213,7 +214,7 @@ async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Prom
     ['gate-used', code, 'bad', event],
     ['gate-none', '4006381333931', 'bad', event],
   ] as const) {
-    await events.selectOption(gateEvent!);
+    await eventSelect.selectOption(gateEvent!);
     await page.getByRole('textbox').fill(text);
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', tone);

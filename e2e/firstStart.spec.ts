@@ -77,8 +77,8 @@ class Machine {
   /** Runs the program and waits for it to exit. */
   async run(environment: Readonly<Record<string, string>>, ...args: readonly string[]): Promise<void> {
     const { executablePath, args: baseArgs, sandbox } = unpackedProgram();
-    const words = [...(sandbox ? [] : ['--no-sandbox']), ...baseArgs, '--installed', ...args];
-    await execute(executablePath, words, { env: { ...process.env, ...this.environment, ...environment } });
+    const allArgs = [...(sandbox ? [] : ['--no-sandbox']), ...baseArgs, '--installed', ...args];
+    await execute(executablePath, allArgs, { env: { ...process.env, ...this.environment, ...environment } });
   }
 
   async kill(): Promise<void> {
@@ -104,7 +104,7 @@ async function expectSelling(page: Page): Promise<void> {
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
 }
 
-async function drop(page: Page, text: string): Promise<void> {
+async function dropFile(page: Page, text: string): Promise<void> {
   const data = await page.evaluateHandle((contents) => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([contents], 'kiosk.provision'));
@@ -129,9 +129,9 @@ test('the assistant sets up a machine by file, code and options; the next start 
   );
   expect(foreignResponse).toEqual({ ok: false, error: localized('foreign_page') });
   await inspect(page, 'file');
-  await drop(page, 'a letter to my aunt');
+  await dropFile(page, 'a letter to my aunt');
   await expect(page.getByRole('alert')).toContainText('This is not a provisioning file');
-  await drop(page, await readFile(machine.file, 'utf8'));
+  await dropFile(page, await readFile(machine.file, 'utf8'));
   await expect(page.getByRole('heading', { name: 'Code for kiosk 1, Kiosk 1' })).toBeVisible();
   await page.getByRole('textbox', { name: 'Code' }).fill('AAAAA-AAAAA-AAAAA-AAAA');
   // Type the last letter on the on-screen keyboard, because a new machine may have no physical one.
@@ -151,8 +151,8 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await inspect(page, 'options');
   const kioskWindow = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
   await page.getByRole('button', { name: 'Start selling' }).click();
-  const kiosk = await pageOf(app, await kioskWindow);
-  await expectSelling(kiosk);
+  const kioskPage = await pageOf(app, await kioskWindow);
+  await expectSelling(kioskPage);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
   expect(JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8'))).toEqual({
     version: 1,
@@ -179,24 +179,24 @@ test('the test page is printed completely, and the kiosk then uses that printer'
   try {
     const { app, page } = await machine.start();
     await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_MS });
-    await drop(page, await readFile(machine.file, 'utf8'));
+    await dropFile(page, await readFile(machine.file, 'utf8'));
     await page.getByRole('textbox', { name: 'Code' }).fill(machine.code);
     await page.keyboard.press('Enter');
     const picker = page.getByRole('combobox');
-    const print = page.getByRole('button', { name: 'Print a test page' });
+    const printButton = page.getByRole('button', { name: 'Print a test page' });
     await expect(picker).toHaveValue('front');
     // If the chosen printer has been removed in the meantime, the assistant shows an error.
     await picker.selectOption('The back printer');
     await cups.remove('back');
-    await print.click();
+    await printButton.click();
     await expect(page.getByRole('alert')).toContainText('The printer back refused the page');
     await picker.selectOption('The front printer');
-    await print.click();
+    await printButton.click();
     await expect(page.getByRole('status')).toHaveText('The test page was sent to the printer.');
     await expect.poll(() => cups.pages()).toHaveLength(1);
     const [file] = await cups.pages();
-    const words = await output('pdftotext', '-raw', file!, '-');
-    for (const word of ['TEST', 'e2e', 'kiosk 1', 'nothing is cut off']) expect(words).toContain(word);
+    const pageText = await output('pdftotext', '-raw', file!, '-');
+    for (const word of ['TEST', 'e2e', 'kiosk 1', 'nothing is cut off']) expect(pageText).toContain(word);
     expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test e2e kiosk 1');
     const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await output('pdfinfo', file!))!;
     // 80 x 127 mm in points, give or take the printing system's rounding.
@@ -204,10 +204,10 @@ test('the test page is printed completely, and the kiosk then uses that printer'
     await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
     const kioskWindow = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
     await page.getByRole('button', { name: 'Start selling' }).click();
-    const kiosk = await pageOf(app, await kioskWindow);
-    await expectSelling(kiosk);
+    const kioskPage = await pageOf(app, await kioskWindow);
+    await expectSelling(kioskPage);
     // The ticket goes to the selected printer, without a dialog.
-    await sell(kiosk, 1);
+    await sell(kioskPage, 1);
     await expect.poll(() => cups.pages()).toHaveLength(2);
     expect(await readPages((await cups.pages()).slice(1))).toMatchObject([{ number: 1, kiosk: 1, copy: 0 }]);
   } finally {
@@ -223,7 +223,7 @@ test(
   async ({ machine }) => {
     const { app, page } = await machine.start('--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
     await expectSelling(page);
-    const before = await page.evaluate(() => window.performance.timeOrigin);
+    const firstLoadedAt = await page.evaluate(() => window.performance.timeOrigin);
     const crashed = page.waitForEvent('crash');
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.forcefullyCrashRenderer());
     await crashed;
@@ -238,7 +238,7 @@ test(
       });
     await expect.poll(readWindowState, { timeout: START_MS }).toMatchObject({ connection: 'selling', kiosk: true, menu: null });
     const { began } = (await readWindowState())!;
-    expect(began).toBeGreaterThan(before);
+    expect(began).toBeGreaterThan(firstLoadedAt);
     await app.evaluate(({ BrowserWindow }) => {
       const window = BrowserWindow.getAllWindows()[0]!;
       for (const keyCode of ['F5', 'F11'])
@@ -254,7 +254,7 @@ const KIOSK_MODE_TITLE = 'a machine set up by a file asks nothing, and is locked
 test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refuse'), async ({ machine }) => {
   const { app, page } = await machine.start('--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
   await expectSelling(page);
-  const state = async () => {
+  const readWindowState = async () => {
     const { zoom, size, ...rest } = await app.evaluate(({ BrowserWindow, Menu, powerSaveBlocker }) => {
       const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
       return {
@@ -267,8 +267,8 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
     });
     return { ...rest, extraZoom: zoom / zoomFor(size) };
   };
-  const locked = { kiosk: true, menu: null, awake: true, extraZoom: expect.closeTo(1) };
-  await expect(async () => expect(await state()).toEqual(locked)).toPass({ timeout: START_MS });
+  const lockedState = { kiosk: true, menu: null, awake: true, extraZoom: expect.closeTo(1) };
+  await expect(async () => expect(await readWindowState()).toEqual(lockedState)).toPass({ timeout: START_MS });
   // Send real key events to the window. Playwright's own keys go directly to the page.
   await app.evaluate(({ BrowserWindow }) => {
     const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
@@ -287,21 +287,21 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
     window.minimize();
   });
   await call(page, 'view');
-  expect(await state()).toEqual(locked);
+  expect(await readWindowState()).toEqual(lockedState);
   // The site has no clerks yet, so closing needs no PIN.
   const exitButton = page.getByRole('button', { name: 'Exit', exact: true }).first();
   const dialog = page.getByRole('dialog', { name: 'Exit this kiosk?' });
-  const focus = () => page.evaluate(() => document.activeElement?.className);
+  const readFocusedClass = () => page.evaluate(() => document.activeElement?.className);
   await exitButton.click();
   await expect(dialog.getByText('no PIN is needed')).toBeVisible();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await createManager(page, 'Mia', '1111');
   await exitButton.click();
-  await expect.poll(focus).toBe('pin-input');
+  await expect.poll(readFocusedClass).toBe('pin-input');
   await page.keyboard.type('9999');
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('alert')).toBeVisible();
-  await expect.poll(focus).toBe('pin-input');
+  await expect.poll(readFocusedClass).toBe('pin-input');
   await inspect(page, 'leave');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
@@ -312,7 +312,7 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await inspect(page, 'locked');
   await exitButton.focus();
   await page.keyboard.press('Enter');
-  await expect.poll(focus).toBe('pin-input');
+  await expect.poll(readFocusedClass).toBe('pin-input');
   await page.keyboard.type('1111');
   const exit = once(app.process(), 'exit');
   await page.keyboard.press('Enter');
@@ -323,42 +323,46 @@ test(
   'a kiosk that can’t start says why, can be stopped, and starts once it can',
   onlyInElectron('it ends the program'),
   async ({ machine }) => {
-    const tool = (...words: readonly string[]) => machine.run({}, '--ozone-platform=headless', '--tool', ...words);
-    await tool('provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
-    const site = path.join(machine.quorumHome, 'e2e');
+    const runTool = (...args: readonly string[]) => machine.run({}, '--ozone-platform=headless', '--tool', ...args);
+    await runTool('provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
+    const siteFolder = path.join(machine.quorumHome, 'e2e');
     const readLog = (folder: string) => readFile(path.join(machine.quorumHome, folder, 'logs/kiosk.log'), 'utf8');
 
-    const key = path.join(site, 'certificates/kiosk-1/kiosk.key');
-    await rename(key, `${key}.away`);
+    const keyFile = path.join(siteFolder, 'certificates/kiosk-1/kiosk.key');
+    await rename(keyFile, `${keyFile}.away`);
     const { page } = await machine.start();
     await expect(page.getByRole('status')).toContainText('kiosk.key', { timeout: START_MS });
     await inspect(page, 'failure');
     expect(await readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
-    await rename(`${key}.away`, key);
+    await rename(`${keyFile}.away`, keyFile);
     await expectSelling(page);
     await machine.kill();
 
     const installedFile = path.join(machine.quorumHome, 'installed.json');
-    const startWithDamaged = async (file: string, words: string, folder: string) => {
+    const startWithDamaged = async (file: string, message: string, folder: string) => {
       await writeFile(file, '{');
       const instance = await machine.start();
-      await expect(instance.page.getByRole('status')).toContainText(words, { timeout: START_MS, ignoreCase: true });
-      expect(await readLog(folder)).toContain(words);
+      await expect(instance.page.getByRole('status')).toContainText(message, { timeout: START_MS, ignoreCase: true });
+      expect(await readLog(folder)).toContain(message);
       return { ...instance, ended: once(instance.app.process(), 'exit') };
     };
-    const locked = await startWithDamaged(path.join(site, 'site.json'), 'quorum-kiosk-tool provision FILE --code-file FILE', 'e2e/kiosk-1');
-    locked.app.process().kill('SIGTERM');
-    expect(await locked.ended).toEqual([0, null]);
-    const closed = await startWithDamaged(path.join(site, 'site.json'), 'the site file', 'e2e/kiosk-1');
-    await closed.page.getByRole('button', { name: 'Close' }).click();
-    expect(await closed.ended).toEqual([0, null]);
+    const terminatedRun = await startWithDamaged(
+      path.join(siteFolder, 'site.json'),
+      'quorum-kiosk-tool provision FILE --code-file FILE',
+      'e2e/kiosk-1',
+    );
+    terminatedRun.app.process().kill('SIGTERM');
+    expect(await terminatedRun.ended).toEqual([0, null]);
+    const closedRun = await startWithDamaged(path.join(siteFolder, 'site.json'), 'the site file', 'e2e/kiosk-1');
+    await closedRun.page.getByRole('button', { name: 'Close' }).click();
+    expect(await closedRun.ended).toEqual([0, null]);
     // Provision the machine again, as the error message advises.
-    await tool('provision', machine.file, '--code-file', machine.codeFile);
+    await runTool('provision', machine.file, '--code-file', machine.codeFile);
     await expectSelling((await machine.start()).page);
     await machine.kill();
-    const unconfigured = await startWithDamaged(installedFile, 'is damaged: remove it', 'assistant');
-    unconfigured.app.process().kill('SIGTERM');
-    expect(await unconfigured.ended).toEqual([0, null]);
+    const unconfiguredRun = await startWithDamaged(installedFile, 'is damaged: remove it', 'assistant');
+    unconfiguredRun.app.process().kill('SIGTERM');
+    expect(await unconfiguredRun.ended).toEqual([0, null]);
   },
 );
 
@@ -373,30 +377,30 @@ test(
       // This unit stands in for a kiosk that always fails at startup.
       await systemd.run('wrong.service', unitText(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
       const [port] = await freePorts(1);
-      const words = ['--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];
-      const data = path.join(machine.quorumHome, 'e2e/kiosk-1');
-      await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...words);
+      const args = ['--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];
+      const dataFolder = path.join(machine.quorumHome, 'e2e/kiosk-1');
+      await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...args);
       // One-time arguments are not repeated at each restart.
       expect(await systemd.property(UNIT, 'ExecStart')).not.toMatch(/rejoin|provision/);
       const readStartPids = async () =>
-        [...(await readFile(path.join(data, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(
+        [...(await readFile(path.join(dataFolder, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(
           ([, pid]) => Number(pid),
         );
       await expect.poll(readStartPids, { timeout: START_MS }).toHaveLength(1);
       process.kill((await readStartPids())[0]!, 'SIGKILL');
       await expect.poll(readStartPids, { timeout: START_MS }).toHaveLength(2);
       await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200);
-      await runProgram('client', '1', '--data', data, 'stop');
+      await runProgram('client', '1', '--data', dataFolder, 'stop');
       await expect.poll(() => systemd.property(UNIT, 'SubState'), { timeout: START_MS }).toBe('dead');
       expect(await systemd.property(UNIT, 'Result')).toBe('success');
-      const metrics = async () => JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8')).metrics;
-      expect(await metrics()).toEqual({ host: '127.0.0.1', port });
+      const readMetrics = async () => JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8')).metrics;
+      expect(await readMetrics()).toEqual({ host: '127.0.0.1', port });
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, '--metrics', 'off');
-      expect(await metrics()).toBeNull();
+      expect(await readMetrics()).toBeNull();
       // systemd waits before it restarts the failing unit.
-      const state = async () =>
+      const readUnitState = async () =>
         `${await systemd.property('wrong.service', 'SubState')} ${await systemd.property('wrong.service', 'NRestarts')}`;
-      await expect.poll(state, { timeout: START_MS }).toMatch(/^start-pre [1-9]/);
+      await expect.poll(readUnitState, { timeout: START_MS }).toMatch(/^start-pre [1-9]/);
     } finally {
       await systemd.stop();
     }

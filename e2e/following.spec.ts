@@ -12,18 +12,18 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await writeSeason(soloSite, 1, 200);
   const { page } = await openSoloKiosk(soloSite);
   const buy = async (n: number) => (await soloSite.ask(1, { op: 'buy', items: [{ n }] })) as BuyResponse;
-  const change = (fields: object) => soloSite.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
+  const changeEvent = (fields: object) => soloSite.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
   await go(page, 'Sales');
   const rows = page.getByTestId('sales').getByRole('listitem');
   await page.getByRole('button', { name: 'Show more' }).click();
   await expect(rows).toHaveCount(120);
   const anchorRow = rows.filter({ hasText: 'Sale 100.1' });
   await anchorRow.scrollIntoViewIfNeeded();
-  const before = (await anchorRow.boundingBox())!.y;
+  const initialY = (await anchorRow.boundingBox())!.y;
   const { sale, tickets } = await buy(60);
   await buy(1);
   await expect(rows).toHaveCount(122);
-  expect(Math.abs((await anchorRow.boundingBox())!.y - before)).toBeLessThan(2);
+  expect(Math.abs((await anchorRow.boundingBox())!.y - initialY)).toBeLessThan(2);
 
   await rows.nth(1).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
@@ -40,14 +40,14 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
-  await change({ capacity: 900 });
+  await changeEvent({ capacity: 900 });
   await expect(page.getByLabel('Total tickets')).toHaveValue('900');
   await page.locator('dialog input[value="12.00"]').fill('15');
   const categories = [
     { id: 'adult', name: 'Adult', price: 1_200 },
     { id: 'child', name: 'Child', price: 500 },
   ];
-  await change({ categories });
+  await changeEvent({ categories });
   await expect(page.getByTestId('event-match')).toContainText('Child');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
@@ -69,20 +69,20 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await page.keyboard.press('Escape');
 
   // A colleague refunds the whole sale first.
-  const last = await buy(1);
+  const lastSale = await buy(1);
   await go(page, 'Sales');
-  await rows.filter({ hasText: `Sale ${last.sale}` }).click();
+  await rows.filter({ hasText: `Sale ${lastSale.sale}` }).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
-  await soloSite.ask(1, { op: 'void', sale: last.sale });
+  await soloSite.ask(1, { op: 'void', sale: lastSale.sale });
   await expect(page.getByRole('dialog')).toContainText('already refunded');
   await page.keyboard.press('Escape');
 
   // Turning re-entry off puts the gate back into check-in mode, and it stays there when re-entry is turned on again.
   await go(page, 'Gate');
-  await change({ reentry: true });
+  await changeEvent({ reentry: true });
   await page.getByText('Check out').click();
   for (const reentry of [false, true]) {
-    await change({ reentry });
+    await changeEvent({ reentry });
     await expect(page.getByText('Check out')).toBeVisible({ visible: reentry });
   }
   await expect(page.getByRole('radio', { name: 'Check in' })).toBeChecked();
@@ -94,7 +94,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await page.getByLabel('Name').fill('Jones');
   await soloSite.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
   await expect(page.getByRole('button', { name: 'Hold', exact: true })).toBeEnabled();
-  await change({ starts: '2090-06-15T12:00:00Z' });
+  await changeEvent({ starts: '2090-06-15T12:00:00Z' });
   await expect(page.getByLabel('Until')).toHaveValue(/2090/);
 });
 

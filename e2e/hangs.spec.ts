@@ -9,7 +9,7 @@ import { readPages } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
 
-const LIMIT_MS = 10_000;
+const RECOVERY_TIMEOUT_MS = 10_000;
 const ELECTRON_ONLY = onlyInElectron("it is about Electron's own processes");
 type App = KioskWindow['app'];
 
@@ -40,19 +40,19 @@ async function pagePid(app: App, visible: boolean): Promise<number> {
 
 async function descendants(pid: number): Promise<number[]> {
   const threads = await readdir(`/proc/${pid}/task`).catch(() => []);
-  const lists = await Promise.all(threads.map((thread) => readFile(`/proc/${pid}/task/${thread}/children`, 'utf8').catch(() => '')));
-  const children = (lists.join(' ').match(/\d+/g) ?? []).map(Number);
+  const childLists = await Promise.all(threads.map((thread) => readFile(`/proc/${pid}/task/${thread}/children`, 'utf8').catch(() => '')));
+  const children = (childLists.join(' ').match(/\d+/g) ?? []).map(Number);
   return [...children, ...(await Promise.all(children.map(descendants))).flat()];
 }
 
 test('each ticket prints once although the print page is killed or hangs', ELECTRON_ONLY, async ({ soloSite, pause }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   const folder = path.join(soloSite.data(1), 'tickets');
-  const files = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
+  const listPdfs = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
   const print = async (total: number) => {
     await sell(page, 1);
     await page.getByRole('dialog').getByRole('button', { name: 'Print', exact: true }).click();
-    await expect.poll(files).toHaveLength(total);
+    await expect.poll(listPdfs).toHaveLength(total);
     await page.keyboard.press('Escape');
   };
   await print(1);
@@ -60,19 +60,19 @@ test('each ticket prints once although the print page is killed or hangs', ELECT
   await print(2);
   pause(await pagePid(app, false));
   await print(3);
-  const pages = await readPages((await files()).map((name) => path.join(folder, name)));
+  const pages = await readPages((await listPdfs()).map((name) => path.join(folder, name)));
   expect(pages.map(({ number, copy }) => `${number} copy ${copy}`).sort()).toEqual(['1 copy 0', '2 copy 0', '3 copy 0']);
 });
 
 test('a page that is stopped or loops is back within 10 s, with its cart', ELECTRON_ONLY, async ({ soloSite, pause }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.getByRole('button', { name: '3', exact: true }).click();
-  const amount = () => runInPage(app, "document.querySelector('.till-amount')?.textContent");
-  await expect.poll(amount).toBe('$36.00');
+  const readAmount = () => runInPage(app, "document.querySelector('.till-amount')?.textContent");
+  await expect.poll(readAmount).toBe('$36.00');
   for (const hang of [pause, () => runInPage(app, 'for (;;);')]) {
     const pid = await pagePid(app, true);
     await hang(pid);
-    await expect.poll(amount, { timeout: LIMIT_MS, intervals: [100] }).toBe('$36.00');
+    await expect.poll(readAmount, { timeout: RECOVERY_TIMEOUT_MS, intervals: [100] }).toBe('$36.00');
     expect(await pagePid(app, true)).not.toBe(pid);
   }
 });
@@ -83,7 +83,7 @@ test('a page whose GPU process is stopped draws again, without a reload', ELECTR
   const stoppedPid = (await gpuPid())!;
   const loadedAt = await page.evaluate('performance.timeOrigin');
   pause(stoppedPid);
-  await expect.poll(gpuPid, { timeout: LIMIT_MS, intervals: [100] }).not.toBe(stoppedPid);
+  await expect.poll(gpuPid, { timeout: RECOVERY_TIMEOUT_MS, intervals: [100] }).not.toBe(stoppedPid);
   await page.evaluate('new Promise(requestAnimationFrame)');
   await sell(page, 1);
   expect(await page.evaluate('performance.timeOrigin')).toBe(loadedAt);
@@ -97,7 +97,7 @@ test('the kiosk ends within 10 s although a print and all its child processes ha
   await expect(page.getByRole('dialog')).toContainText('0 of 1 printed');
   for (const pid of await descendants(child.pid!)) pause(pid);
   child.kill('SIGTERM');
-  const [status, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(LIMIT_MS) });
+  const [status, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(RECOVERY_TIMEOUT_MS) });
   // systemd treats both as a clean exit, and does not restart the kiosk.
   expect([0, 'SIGALRM']).toContain(status ?? signal);
 });

@@ -44,8 +44,8 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.tabTo('English');
   await keys.press('ArrowRight');
   await expect(dialog).toHaveAccessibleName('Sprache und Darstellung');
-  const menu = () => app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label));
-  await expect.poll(menu).toEqual(['Kiosk', 'Bearbeiten', 'Ansicht']);
+  const readMenuLabels = () => app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label));
+  await expect.poll(readMenuLabels).toEqual(['Kiosk', 'Bearbeiten', 'Ansicht']);
   await keys.press('ArrowLeft');
   await keys.use('Done');
   await expectClosed();

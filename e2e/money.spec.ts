@@ -16,11 +16,11 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await go(page, 'Sell');
   await page.keyboard.press('2');
   const cart = page.getByTestId('cart');
-  const sell = page.getByRole('button', { name: 'Sell', exact: true }).last();
+  const sellButton = page.getByRole('button', { name: 'Sell', exact: true }).last();
   await expect(cart).toContainText('CHF\u00a020.00');
   await changePrice(page, 1_400);
   await expect(cart).toContainText('CHF\u00a020.00 CHF\u00a028.00');
-  await expect(sell).toBeDisabled();
+  await expect(sellButton).toBeDisabled();
   await page.keyboard.press('Enter');
   await expect(cart).toBeVisible();
   await inspect(page, 'new price');
@@ -28,7 +28,7 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await expectTidy(page, 'new price, small');
   await resize(app, page, 1280, 800);
   await page.getByRole('button', { name: 'Use the new price: CHF\u00a028.00' }).click();
-  await sell.click();
+  await sellButton.click();
   await expect(result(page)).toContainText('CHF\u00a028.00');
   await page.getByRole('button', { name: 'Later' }).click();
 
@@ -38,7 +38,7 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await expect(page.locator('#sell-why')).toContainText('In cash CHF\u00a012.55');
   await page.getByRole('button', { name: 'CHF\u00a020.00 received' }).click();
   await expect(page.locator('#sell-why')).toContainText('7.45');
-  await sell.click();
+  await sellButton.click();
   await expect(page.getByTestId('change-due')).toContainText('CHF\u00a07.45');
   await page.getByRole('button', { name: 'Later' }).click();
   await go(page, 'Shift');
@@ -61,12 +61,12 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   await expectTidy(page, 'parts, small');
   await resize(app, page, 1280, 800);
   await page.locator('.sell-button').click();
-  const charge = page.getByRole('dialog', { name: 'CHF\u00a015.00 by card' });
+  const cardDialog = page.getByRole('dialog', { name: 'CHF\u00a015.00 by card' });
   await inspect(page, 'charge');
   // Pressing Enter neither completes the sale nor closes the dialog.
   await page.keyboard.press('Enter');
-  await expect(charge).toBeVisible();
-  await charge.getByRole('button', { name: 'Approved: sell' }).click();
+  await expect(cardDialog).toBeVisible();
+  await cardDialog.getByRole('button', { name: 'Approved: sell' }).click();
   await expect(result(page)).toContainText('CHF\u00a05.00 in cash, CHF\u00a015.00 by card');
   await page.getByRole('button', { name: 'Later' }).click();
   await go(page, 'Shift');

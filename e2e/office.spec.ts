@@ -37,8 +37,8 @@ test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 /** Advances the page's fake clock. It also ticks on its own, so this loops until the target time is reached. */
 async function advanceClock(page: Page, seconds: number): Promise<void> {
   const now = () => page.evaluate(() => Date.now());
-  const until = (await now()) + seconds * 1_000;
-  for (let at = await now(); at < until; at = await now()) await page.clock.fastForward(until - at);
+  const targetTime = (await now()) + seconds * 1_000;
+  for (let at = await now(); at < targetTime; at = await now()) await page.clock.fastForward(targetTime - at);
 }
 
 /** Clicks an export button, and returns the file path from the confirmation. */
@@ -234,11 +234,11 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   const details = await selectSale(page);
   await expect(details).toBeVisible();
   // Search for a sale that does not exist. The previous sale must not stay selected, or it could be voided by mistake.
-  const scan = page.locator('.sales-text input');
-  await scan.fill('99.9');
+  const searchField = page.locator('.sales-text input');
+  await searchField.fill('99.9');
   await expect(details).toBeHidden();
   await expect(page.getByTestId('sales').getByRole('heading', { name: 'No sales found' })).toBeVisible();
-  await scan.fill('');
+  await searchField.fill('');
   await page.getByTestId('sales').getByRole('button').first().click();
   await refund(page);
   const approvalDialog = page.getByRole('dialog', { name: 'Ask a manager' });

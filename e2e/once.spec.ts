@@ -24,7 +24,7 @@ import { expectTidy, inspect } from './helpers/looks';
 
 /** Stalls the majority during each action of each screen. The action must take effect once, and show its outcome without another tap. */
 
-const NO_TICKET = 'not a ticket';
+const INVALID_CODE = 'not a ticket';
 const dialog = (page: Page) => page.getByRole('dialog').last();
 const checkingDialog = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
 
@@ -38,9 +38,9 @@ async function stallNextChange(cluster: Cluster): Promise<void> {
   await runInKioskThread(cluster.kiosk(1).app, () => {
     const fs = process.getBuiltinModule('node:fs/promises');
     const { open } = fs;
-    const resumed = new Promise((resolve) => (process as NodeJS.EventEmitter).once('resume-ledger', resolve));
+    const resumeSignal = new Promise((resolve) => (process as NodeJS.EventEmitter).once('resume-ledger', resolve));
     fs.open = async (file, ...rest) => {
-      if (String(file).includes('ledger-')) await resumed;
+      if (String(file).includes('ledger-')) await resumeSignal;
       return open(file, ...rest);
     };
   });
@@ -62,20 +62,25 @@ async function resume(cluster: Cluster): Promise<void> {
 }
 
 /** The number of different requests in the log, apart from those of the print queue and withdrawn ones. */
-async function requestsInLog(cluster: Cluster): Promise<number> {
+async function countLoggedRequests(cluster: Cluster): Promise<number> {
   const { log } = (await cluster.ask(1, { op: 'show' })) as ShowResponse;
   const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
   const withdrawnIds = commands.flatMap((command) => (command.op === 'cancel' ? [command.target] : []));
   return new Set(commands.map(({ requestId, offline }) => offline ?? requestId).filter((id) => !withdrawnIds.includes(id))).size;
 }
 
-/** Taps twice during a stall, expects `waiting`, ends the stall, and expects `outcome` and one new request in the log. */
-async function tapDuringStall(cluster: Cluster, tap: Locator, outcome: Locator, waiting = checkingDialog(cluster.page(1))): Promise<void> {
+/** Taps twice during a stall, expects `pendingIndicator`, ends the stall, and expects `outcome` and one new request in the log. */
+async function tapDuringStall(
+  cluster: Cluster,
+  target: Locator,
+  outcome: Locator,
+  pendingIndicator = checkingDialog(cluster.page(1)),
+): Promise<void> {
   const page = cluster.page(1);
-  const before = await requestsInLog(cluster);
+  const requestCount = await countLoggedRequests(cluster);
   await stallNextChange(cluster);
-  await tap.dblclick();
-  await expect(waiting).toBeVisible();
+  await target.dblclick();
+  await expect(pendingIndicator).toBeVisible();
   await expect.poll(async () => (await call(page, 'actions')).actions).toMatchObject([{ response: null }]);
   await expect(page.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');
   await expect(page.locator('body')).not.toContainText(/[wk]1-[0-9a-f]{8}/);
@@ -85,7 +90,7 @@ async function tapDuringStall(cluster: Cluster, tap: Locator, outcome: Locator, 
   await page.keyboard.press('Shift');
   if ((await outcome.getAttribute('data-testid')) === 'delayed-action') await button(outcome, 'OK').click();
   await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
-  await expect.poll(() => requestsInLog(cluster)).toBe(before + 1);
+  await expect.poll(() => countLoggedRequests(cluster)).toBe(requestCount + 1);
 }
 
 async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: number): Promise<Locator> {
@@ -104,9 +109,9 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
 
 test('the actions of the counter and the gate', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
-  const text = (words: string) => page.getByText(words).first();
+  const text = (content: string) => page.getByText(content).first();
   const refundNotice = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back ${amount}` });
-  const report = (words: string) => page.getByTestId('shift-report').filter({ hasText: words });
+  const report = (content: string) => page.getByTestId('shift-report').filter({ hasText: content });
   await button(page, 'Create a manager').click();
   await page.getByLabel('Name').fill('Maria');
   for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) await page.getByLabel(label).fill('4711');
@@ -144,7 +149,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
     for (const code of codes) {
       await page.getByLabel('Scan a ticket').fill(code);
       await page.keyboard.press('Enter');
-      await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', code === NO_TICKET ? 'bad' : 'wait');
+      await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', code === INVALID_CODE ? 'bad' : 'wait');
     }
     await resume(cluster);
   };
@@ -152,13 +157,13 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await scan(tickets[0]!.code, 'Checked in');
   await tapDuringStall(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
   // The next guest does not wait for a delayed scan, and is not shown its outcome.
-  await scanDuringStall(tickets[1]!.code, NO_TICKET);
+  await scanDuringStall(tickets[1]!.code, INVALID_CODE);
   await expect(page.getByTestId('delayed-scans')).toContainText('Checked in · No. 2');
   await expect(dialog(page)).toBeHidden();
   await expectTidy(page, 'delayed scan');
   await button(page, 'OK').click();
   // A guest who scans again after somebody else gets the outcome of the first scan.
-  await scanDuringStall(tickets[2]!.code, NO_TICKET, tickets[2]!.code);
+  await scanDuringStall(tickets[2]!.code, INVALID_CODE, tickets[2]!.code);
   await expect(verdict('Checked in')).toBeVisible();
   await expect(page.getByTestId('delayed-scans')).toBeHidden();
   await page.locator('.gate-form .segment').nth(1).click();
@@ -177,7 +182,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 
 test('the actions of a manager', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
-  const text = (words: string) => page.getByText(words).first();
+  const text = (content: string) => page.getByText(content).first();
   await createManager(page, 'Maria', '4711');
   await go(page, 'Events');
   await button(page, 'New event').click();
@@ -307,8 +312,8 @@ test('an action that waits for the disk says so, and ends when the disk answers'
   await runInKioskThread(app, () => {
     const { promises } = process.getBuiltinModule('node:fs');
     const { rename } = promises;
-    const repaired = process.getBuiltinModule('node:events').once(process, 'disk-repaired');
-    promises.rename = (from, to) => repaired.then(() => rename(from, to));
+    const repairSignal = process.getBuiltinModule('node:events').once(process, 'disk-repaired');
+    promises.rename = (from, to) => repairSignal.then(() => rename(from, to));
   });
   await sell(page, 1);
   await expect(page.getByTestId('write_stalled')).toContainText('The disk does not answer');

@@ -15,8 +15,8 @@ const printButton = (page: Page) => printDialog(page).getByRole('button', { name
 async function openWithPrinter(soloSite: Cluster): Promise<Page> {
   const { page } = await openSoloKiosk(soloSite);
   await go(page, 'Printing');
-  const front = page.getByTestId('printer').filter({ hasText: 'The front printer' });
-  await expect(front.getByRole('button', { name: 'Selected' })).toBeVisible();
+  const frontPrinter = page.getByTestId('printer').filter({ hasText: 'The front printer' });
+  await expect(frontPrinter.getByRole('button', { name: 'Selected' })).toBeVisible();
   await go(page, 'Sell');
   return page;
 }
@@ -58,21 +58,21 @@ test('a page that was printed although the printer reported an error: "Already p
     return sale;
   };
   // In the print dialog, one answer covers all failed pages.
-  const first = await sellAndJam(2);
+  const firstSale = await sellAndJam(2);
   await printDialog(page).getByRole('button', { name: 'Already printed' }).click();
   await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
   await printDialog(page).getByRole('button', { name: 'Done' }).click();
-  await expect.poll(() => readPrintState(page, first)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
+  await expect.poll(() => readPrintState(page, firstSale)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
 
   // The clerk can also answer on the Printing screen, after closing the dialog.
-  const second = await sellAndJam(1);
+  const secondSale = await sellAndJam(1);
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
   await go(page, 'Printing');
-  const row = page.getByTestId('print-row').filter({ hasText: `Sale ${second}` });
+  const row = page.getByTestId('print-row').filter({ hasText: `Sale ${secondSale}` });
   await expect(row).toHaveAttribute('data-state', 'failed');
   await row.getByRole('button', { name: 'Already printed' }).click();
   await expect(page.getByText('Needs attention')).toBeHidden();
-  await expect.poll(() => readPrintState(page, second)).toEqual([{ printed: [1], confirmed: [true] }]);
+  await expect.poll(() => readPrintState(page, secondSale)).toEqual([{ printed: [1], confirmed: [true] }]);
 
   // When the printer works again and the kiosk restarts, these pages are not printed, and the clerk is not asked about them again.
   await cups.mode('ok');
@@ -90,20 +90,20 @@ test('a page that was printed although the printer reported an error: "Already p
 
 test('the Printing screen lists questions first, then printers, jobs in progress, and finished jobs', async ({ soloSite, cups }) => {
   const page = await openWithPrinter(soloSite);
-  const order = async (n: number, stage: string) => {
+  const sellAndPrint = async (n: number, stage: string) => {
     await sell(page, n);
     await printButton(page).click();
     await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', stage);
     await page.keyboard.press('Escape');
     await expect(printDialog(page)).toBeHidden();
   };
-  await order(1, 'printed');
-  await order(2, 'printed');
+  await sellAndPrint(1, 'printed');
+  await sellAndPrint(2, 'printed');
   await cups.mode('cancel');
-  await order(3, 'trouble');
+  await sellAndPrint(3, 'trouble');
   await waitForFailedJobs(page, 3);
   await cups.mode('paper');
-  await order(4, 'under_way');
+  await sellAndPrint(4, 'under_way');
   await go(page, 'Printing');
   await expect(page.getByTestId('printer').filter({ hasText: 'The front printer' })).toHaveAttribute('data-state', 'out_of_paper');
   const rows = page.locator('[data-testid=print-row], [data-testid=printer]');

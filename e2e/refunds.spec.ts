@@ -77,10 +77,10 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await expect(page.getByTestId('event-match')).toContainText('Cancelled');
 
   await go(page, 'Sales');
-  const line = page.getByTestId('refunds');
-  await expect(line).toContainText('2 sales with 3 tickets left to refund, $36.00.');
+  const refundBanner = page.getByTestId('refunds');
+  await expect(refundBanner).toContainText('2 sales with 3 tickets left to refund, $36.00.');
   await inspect(page, 'refunds');
-  await line.getByRole('button', { name: 'Refund' }).click();
+  await refundBanner.getByRole('button', { name: 'Refund' }).click();
   await expect(page.getByRole('dialog')).toContainText('$24.00 of it in cash.');
   await inspect(page, 'refund-list');
   const dueRefunds = page.getByTestId('due-refund');
@@ -91,7 +91,7 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   }
   await expect(page.getByRole('dialog')).toContainText('Nothing is left to refund.');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await expect(line).toBeHidden();
+  await expect(refundBanner).toBeHidden();
 });
 
 test('a category with a quota sells no more than that', async ({ soloSite }) => {
@@ -106,14 +106,14 @@ test('a category with a quota sells no more than that', async ({ soloSite }) => 
   await expectTidy(page, 'quota');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await go(page, 'Sell');
-  const child = page.getByRole('button', { name: /^Child/ });
-  await expect(child).toContainText('2 left');
-  await child.click();
+  const childButton = page.getByRole('button', { name: /^Child/ });
+  await expect(childButton).toContainText('2 left');
+  await childButton.click();
   await sell(page, 3);
   await expect(page.getByText('Only 2 Child tickets left for match')).toBeVisible();
   await executeOk(page, { op: 'buy', items: [{ event: 'match', category: 'child', n: 2 }] });
-  await expect(child).toBeDisabled();
-  await expect(child).toContainText('0 left');
+  await expect(childButton).toBeDisabled();
+  await expect(childButton).toContainText('0 left');
 });
 
 test('a drawer is counted before it is closed, and a difference asks once more', async ({ soloSite }) => {

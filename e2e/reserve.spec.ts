@@ -7,8 +7,8 @@ import { createManager, go, openMessages, openShift, print, printUnfinished, res
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
-const FLOAT = 500;
-const tickets = (n: number): Order => ({ lines: [{ event: MATCH, category: 'Adult', n }], pay: 'cash' });
+const FLOAT_CENTS = 500;
+const cashOrder = (n: number): Order => ({ lines: [{ event: MATCH, category: 'Adult', n }], pay: 'cash' });
 
 const test = base.extend<{ cable: Cable }>({
   cable: async ({ cluster }, use) => {
@@ -34,19 +34,19 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   const localSales: ShownSale[] = [];
   const remoteSales: BuyResponse[] = [];
   /** Serves a customer here while the other kiosks serve one each. */
-  const serveEverywhere = async (serve: Promise<ShownSale>) => {
-    const others = [2, 3].map((kiosk) => {
+  const serveEverywhere = async (localSale: Promise<ShownSale>) => {
+    const remoteBuys = [2, 3].map((kiosk) => {
       // The request has a fixed id and is retried, as any client would do during an election.
       const line = `buy 2 --id rush-${kiosk}-${localSales.length}`;
       return expect(async () => remoteSales.push(await ask(cluster, kiosk, line))).toPass();
     });
-    const [shownSale] = await Promise.all([serve, ...others]);
+    const [shownSale] = await Promise.all([localSale, ...remoteBuys]);
     localSales.push(shownSale);
   };
 
   await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
     await createManager(page, ANN.name, ANN.pin);
-    await openShift(page, FLOAT);
+    await openShift(page, FLOAT_CENTS);
     await go(page, 'Events');
     await page.getByRole('button', { name: 'Edit Match' }).click();
     await page.getByLabel('at each kiosk for when the network is down').fill('12');
@@ -54,23 +54,23 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await go(page, 'Kiosks');
     await expect(page.getByText(/Kiosk \d holds 12 tickets/)).toHaveCount(3);
     await go(page, 'Sell');
-    await serveEverywhere(sellAndPrint(page, tickets(1)));
+    await serveEverywhere(sellAndPrint(page, cashOrder(1)));
     await expect(page.locator('.event')).toContainText('995 of 1,000 left');
   });
 
   await test.step('the network fails during a sale, and the queue keeps moving', async () => {
-    await fillCart(page, tickets(2));
+    await fillCart(page, cashOrder(2));
     cable.cut();
     await serveEverywhere(sellCart(page));
     await print(page);
     await expect(bar()).toContainText('Cut off: 10 tickets left here');
-    await serveEverywhere(sellAndPrint(page, tickets(4)));
+    await serveEverywhere(sellAndPrint(page, cashOrder(4)));
     await expect(result(page)).toContainText(/saved here, not yet reported.*Printed/);
     await expect(page.locator('.event')).toContainText('6 left here');
     await go(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toContainText(`${dollars(6 * MATCH.prices.Adult)} more in cash`);
     await go(page, 'Sell');
-    await serveEverywhere(fillCart(page, tickets(3)).then(() => sellCart(page)));
+    await serveEverywhere(fillCart(page, cashOrder(3)).then(() => sellCart(page)));
   });
 
   await test.step('after a power cut it offers the unprinted sale, and sells only what is left', async () => {
@@ -81,11 +81,11 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     const messages = await openMessages(page);
     await printUnfinished(page, messages, localSales.at(-1)!.sale);
     await messages.getByRole('button', { name: 'Close' }).click();
-    await fillCart(page, tickets(4));
+    await fillCart(page, cashOrder(4));
     await expect(page.locator('.sell-button')).toBeDisabled();
     await expect(page.locator('.why')).toContainText('Not that many left here');
     await ask(cluster, 2, 'event change match --price adult=15');
-    await serveEverywhere(sellAndPrint(page, tickets(2)));
+    await serveEverywhere(sellAndPrint(page, cashOrder(2)));
   });
 
   await test.step('connected again, it reports, and the drawer and all logs agree', async () => {
@@ -97,7 +97,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await go(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toBeVisible();
     await expect(page.getByTestId('reported')).toHaveCount(0);
-    const cash = FLOAT + localSales.reduce((sum, { total }) => sum + total, 0);
+    const cash = FLOAT_CENTS + localSales.reduce((sum, { total }) => sum + total, 0);
     expect((await closeShift(page, cash)).sums).toMatchObject({ 'Expected in the drawer': dollars(cash), Difference: dollars(0) });
     const numbers = [...localSales, ...remoteSales].flatMap((sale) => sale.tickets);
     expect(new Set(numbers).size).toBe(numbers.length);

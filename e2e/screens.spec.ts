@@ -53,7 +53,7 @@ async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
   for (const request of requests) expect(await execute(page, request)).toMatchObject({ ok: true });
 }
 
-async function* screens(page: Page): AsyncGenerator<string> {
+async function* visitScreens(page: Page): AsyncGenerator<string> {
   for (const screen of SCREENS) {
     await page.locator('.tab').nth(SCREENS.indexOf(screen)).click();
     if (screen === 'Sell') {
@@ -72,7 +72,7 @@ test('axe finds nothing on any screen of an office, in three themes', async ({ s
   const { page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await fillWithSales(page, true);
-  for await (const name of screens(page)) await inspect(page, name);
+  for await (const name of visitScreens(page)) await inspect(page, name);
 });
 
 test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothing is cut off, at all sizes, in German`, async ({
@@ -83,7 +83,7 @@ test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothin
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 5, printsAtOnce: false });
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
-  for await (const name of screens(page)) {
+  for await (const name of visitScreens(page)) {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
       await expectTidy(page, `${name}, ${width}x${height}`);
@@ -92,19 +92,19 @@ test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothin
 });
 
 test.describe(() => {
-  const ENTRIES = 100_000;
-  test.use({ site: ['--event', `match=${ENTRIES}:1200`] });
+  const ENTRY_COUNT = 100_000;
+  test.use({ site: ['--event', `match=${ENTRY_COUNT}:1200`] });
 
   test('a log of 100,000 entries draws only the visible rows, and does not load those that fly past', async ({ soloSite }) => {
-    const FRAMES = 100;
+    const FRAME_COUNT = 100;
     /** How far each frame scrolls: far enough to land on another page of the log. */
     const ROWS_PER_FRAME = 150;
     /** Rows that are drawn above and below the visible ones. */
     const SPARE_ROWS = 10;
-    await writeSeason(soloSite, 1, ENTRIES);
+    await writeSeason(soloSite, 1, ENTRY_COUNT);
     const { app, page } = await openSoloKiosk(soloSite);
     await go(page, 'Log');
-    await expect(page.locator('.log-row').first()).toContainText(String(ENTRIES));
+    await expect(page.locator('.log-row').first()).toContainText(String(ENTRY_COUNT));
     const loadCounter = await app.evaluateHandle(({ ipcMain }, channel) => {
       type Handler = (event: unknown, route: string, argument: { limit: number }) => unknown;
       const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
@@ -131,23 +131,23 @@ test.describe(() => {
         }
         return stats;
       },
-      { frames: FRAMES, rowsPerFrame: ROWS_PER_FRAME },
+      { frames: FRAME_COUNT, rowsPerFrame: ROWS_PER_FRAME },
     );
     expect(mostRows).toBeLessThanOrEqual(visibleRows + SPARE_ROWS);
-    await expect(page.locator('.log-row', { hasText: `${ENTRIES - FRAMES * ROWS_PER_FRAME}.1` })).toBeVisible();
-    const entries = await loadCounter.evaluate((counter) => counter.entries);
-    expect(entries).toBeGreaterThan(0);
+    await expect(page.locator('.log-row', { hasText: `${ENTRY_COUNT - FRAME_COUNT * ROWS_PER_FRAME}.1` })).toBeVisible();
+    const loadedCount = await loadCounter.evaluate((counter) => counter.entries);
+    expect(loadedCount).toBeGreaterThan(0);
     // At the start and at each rest, the list loads the visible rows, which span at most two pages of 25 entries.
-    expect(entries).toBeLessThanOrEqual((1 + rests) * 50);
+    expect(loadedCount).toBeLessThanOrEqual((1 + rests) * 50);
     await page.getByLabel('Go to slot').fill('50000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();
     await expect(page.locator('.log-row', { hasText: '50000.1' })).toContainText('49999');
     await page.getByRole('button', { name: 'Oldest' }).click();
     await expect(page.locator('.log-row').last()).toContainText('match');
-    await page.getByLabel('Go to slot').fill(String(ENTRIES + 1));
+    await page.getByLabel('Go to slot').fill(String(ENTRY_COUNT + 1));
     await page.getByRole('button', { name: 'Go', exact: true }).click();
-    await expect(page.getByTestId('slot-missed')).toHaveText(`There is no slot ${ENTRIES + 1}: this log has 1 to ${ENTRIES}.`);
-    await expect(page.locator('.log-row').first()).toContainText(String(ENTRIES));
+    await expect(page.getByTestId('slot-missed')).toHaveText(`There is no slot ${ENTRY_COUNT + 1}: this log has 1 to ${ENTRY_COUNT}.`);
+    await expect(page.locator('.log-row').first()).toContainText(String(ENTRY_COUNT));
     await page.getByLabel('Go to slot').fill('7');
     await page.getByRole('button', { name: 'Go', exact: true }).click();
     await expect(page.getByTestId('slot-missed')).toHaveCount(0);

@@ -124,10 +124,10 @@ test('one kiosk of three refuses to sell and says why, until a second one return
 
 test('two kiosks ask for the last ticket: one sells it, and the other says sold out', async ({ cluster }) => {
   await cluster.openSite(1, 2);
-  const first = cluster.page(1);
-  const second = cluster.page(2);
-  const pages = [first, second];
-  await executeOk(first, { op: 'buy', items: [{ event: 'final', n: 9 }] });
+  const firstPage = cluster.page(1);
+  const secondPage = cluster.page(2);
+  const pages = [firstPage, secondPage];
+  await executeOk(firstPage, { op: 'buy', items: [{ event: 'final', n: 9 }] });
   for (const page of pages) {
     await eventTile(page, 'final').click();
     await expect(eventTile(page, 'final')).toContainText('Only 1 left');
@@ -135,7 +135,7 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
     await expect(page.locator('.sell-button')).toBeEnabled();
   }
   // Click in both windows at the same moment, so that neither screen can know of the other's sale.
-  const at = Date.now() + 1_000;
+  const clickAt = Date.now() + 1_000;
   await Promise.all(
     pages.map((page) =>
       page.locator('.sell-button').evaluate(
@@ -148,7 +148,7 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
             };
             setTimeout(touch, moment - Date.now() - 50);
           }),
-        at,
+        clickAt,
       ),
     ),
   );
@@ -156,7 +156,7 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
     const states = await Promise.all(pages.map((page) => result(page).getAttribute('data-state')));
     expect(states.sort()).toEqual(['refused', 'sold']);
   }).toPass();
-  const loser = (await result(first).getAttribute('data-state')) === 'refused' ? first : second;
+  const loser = (await result(firstPage).getAttribute('data-state')) === 'refused' ? firstPage : secondPage;
   await expect(result(loser)).toContainText('sold out');
   await expect(eventTile(loser, 'final')).toContainText('Sold out');
   await expect(eventTile(loser, 'final')).toBeDisabled();
@@ -165,8 +165,11 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
 test('the next event is sold first, and a past one only after a manager has reopened it', async ({ soloSite }) => {
   const inHours = (hours: number) => `${new Date(Date.now() + hours * 3_600_000).toISOString().slice(0, 19)}Z`;
   await soloSite.editSite((site) => {
-    const match = (id: string, name: string, hours: number) => ({ ...site.events[0]!, id, name, starts: inHours(hours) });
-    return { ...site, events: [match('last', 'Last match', -7 * 24), match('next', 'Next match', 50), match('tonight', 'Tonight', -0.5)] };
+    const makeEvent = (id: string, name: string, hours: number) => ({ ...site.events[0]!, id, name, starts: inHours(hours) });
+    return {
+      ...site,
+      events: [makeEvent('last', 'Last match', -7 * 24), makeEvent('next', 'Next match', 50), makeEvent('tonight', 'Tonight', -0.5)],
+    };
   });
   const { page } = await openSoloKiosk(soloSite);
   const names = page.locator('.event .event-name');
@@ -247,24 +250,24 @@ test('printed tickets are readable, and their code is signed by the site', async
   const folder = path.join(soloSite.data(1), 'tickets');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
-  const [tickets = ''] = await readdir(folder);
-  const ticketText = await readText(path.join(folder, tickets));
+  const [ticketFile = ''] = await readdir(folder);
+  const ticketText = await readText(path.join(folder, ticketFile));
   for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'operator']) expect(ticketText).toContain(part);
   // The dialog still shows what was printed, not the next copy.
-  const picture = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
+  const readPreview = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
   await expect(dialog.getByText('Printed', { exact: true })).toHaveCount(3);
-  expect(await picture()).not.toContain('COPY');
+  expect(await readPreview()).not.toContain('COPY');
   const saleFields = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number) };
   const expected = [1, 2, 3].map((number) => ({ ...saleFields, number }));
-  const codes = await scanCodes(path.join(folder, tickets));
+  const codes = await scanCodes(path.join(folder, ticketFile));
   expect(await Promise.all([...codes].map((code) => verifyCode(code, soloSite.siteFile)))).toEqual(expect.arrayContaining(expected));
   // An A4 sheet has the same codes, and says that these are copies.
   await dialog.getByLabel('Paper').selectOption({ label: 'A4' });
   await dialog.getByRole('button', { name: 'Print copies' }).click();
   await expect.poll(async () => (await readdir(folder)).filter((name) => name.endsWith('.pdf')).length).toBe(2);
-  const sheet = (await readdir(folder)).find((name) => name.endsWith('.pdf') && name !== tickets)!;
+  const sheet = (await readdir(folder)).find((name) => name.endsWith('.pdf') && name !== ticketFile)!;
   expect(await readText(path.join(folder, sheet))).toContain('COPY 1');
-  expect(await picture()).toContain('COPY 1');
+  expect(await readPreview()).toContain('COPY 1');
   await dialog.getByLabel('Paper').selectOption({ label: 'Tickets' });
   const receipts: string[] = [];
   for (const button of ['Receipt', 'Receipt, copy 1', 'Receipt, copy 2']) {

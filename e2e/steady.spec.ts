@@ -23,8 +23,8 @@ test.use({ site: SEASON });
 /** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
 function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const parts = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .till-amount, .sell-button';
-    return [...document.querySelectorAll(parts)].map((part) => {
+    const selectors = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .till-amount, .sell-button';
+    return [...document.querySelectorAll(selectors)].map((part) => {
       // The amount's width depends on its digits, so its right edge is recorded instead of its left edge and width.
       const { x, y, right, width, height } = part.getBoundingClientRect();
       const name = part.matches('.cart, .result') ? 'panel' : part.matches('.key') ? `key ${part.textContent}` : part.classList[0];
@@ -48,7 +48,7 @@ function findHidden(page: Page): Promise<readonly string[]> {
         (part.contains(topElement) || topElement.contains(part))
       );
     };
-    const parts = [
+    const selectors = [
       '.event[aria-pressed="true"]',
       '.categories .choice',
       '.key',
@@ -60,7 +60,7 @@ function findHidden(page: Page): Promise<readonly string[]> {
     ];
     const lines = [...document.querySelectorAll('.cart-text')];
     const hiddenLines = lines.filter(isVisible).length < Math.min(4, lines.length) ? ['cart lines'] : [];
-    return [...parts.filter((name) => ![...document.querySelectorAll(name)].every(isVisible)), ...hiddenLines];
+    return [...selectors.filter((name) => ![...document.querySelectorAll(name)].every(isVisible)), ...hiddenLines];
   });
 }
 
@@ -140,13 +140,13 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
 /** Reports whether the change due has the largest font on screen, is fully visible, and is covered by a dialog. */
 function measureChangeDue(page: Page) {
   return page.evaluate(() => {
-    const size = (part: Element) => Number.parseFloat(getComputedStyle(part).fontSize);
+    const fontSize = (part: Element) => Number.parseFloat(getComputedStyle(part).fontSize);
     const amount = document.querySelector('.result-change strong')!;
     const others = [...document.querySelectorAll('.frame > :not(dialog) *')].filter((part) => part !== amount && part.textContent !== '');
     const { left, right, top, bottom } = amount.getBoundingClientRect();
     const dialog = document.querySelector('dialog[open]')?.getBoundingClientRect();
     return {
-      largest: others.every((part) => size(part) < size(amount)),
+      largest: others.every((part) => fontSize(part) < fontSize(amount)),
       whole: left >= 0 && right <= innerWidth && top >= 0 && bottom <= innerHeight,
       covered: dialog !== undefined && dialog.left < right && dialog.right > left && dialog.top < bottom && dialog.bottom > top,
     };
@@ -166,12 +166,12 @@ test('three touches sell and print a ticket, the change is the largest on screen
   // If the first tap of a double tap closes a dialog, the second must not press the button that was behind it.
   await page.getByRole('button', { name: '8', exact: true }).dispatchEvent('click', { detail: 2 });
   await expect(page.getByTestId('quantity')).toHaveText('0');
-  const touch = async () => {
+  const sellOneTicket = async () => {
     await page.getByRole('button', { name: '1', exact: true }).click();
     await page.getByRole('button', { name: '$20.00 received' }).click();
     await page.locator('.sell-button').click();
   };
-  await touch();
+  await sellOneTicket();
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
   for (const [width, height] of SIZES) {
     await resize(app, page, width, height);
@@ -184,7 +184,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await saveSettings(page, { printsAtOnce: true });
   await page.reload();
   for (const ticket of ['Ticket 2', 'Ticket 3']) {
-    await touch();
+    await sellOneTicket();
     await expect(result(page)).toContainText(ticket);
     await expect(result(page)).toContainText('Printed');
     await expect(page.getByRole('dialog')).toHaveCount(0);

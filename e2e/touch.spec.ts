@@ -6,10 +6,10 @@ import { checkThemes, SIZES } from './helpers/looks';
 
 async function tap(target: Locator): Promise<void> {
   const { x, y, width, height } = (await target.boundingBox())!;
-  const screen = await target.page().context().newCDPSession(target.page());
-  await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
-  await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await screen.detach();
+  const devtools = await target.page().context().newCDPSession(target.page());
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await devtools.detach();
 }
 
 function keyboard(page: Page): Locator {
@@ -24,16 +24,16 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   const { app, page } = await openSoloKiosk(soloSite);
   await go(page, 'Holds');
   await tap(page.getByRole('button', { name: 'Hold tickets' }));
-  const name = page.getByLabel('Name');
-  const hold = page.getByRole('button', { name: 'Hold', exact: true });
+  const nameField = page.getByLabel('Name');
+  const holdButton = page.getByRole('button', { name: 'Hold', exact: true });
   await press(page, ...'Zox', 'Delete', 'àé', 'ë', 'Space', ...'Mc', 'Shift key', ...'Coy');
-  await expect(name).toHaveValue('Zoë McCoy');
+  await expect(nameField).toHaveValue('Zoë McCoy');
   await page.screenshot({ path: info.outputPath('keyboard.png') });
   await checkThemes(page, 'keyboard');
   for (const [width, height] of SIZES) {
     await resize(app, page, width, height);
     const { y: top } = (await keyboard(page).boundingBox())!;
-    for (const part of [name, hold]) {
+    for (const part of [nameField, holdButton]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });
       const box = (await part.boundingBox())!;
       expect(box.y + box.height, `${width}x${height}`).toBeLessThanOrEqual(top);
@@ -44,22 +44,22 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(page.getByLabel('Quantity')).toHaveValue('4');
   await expect(page.getByLabel('Until')).toHaveValue(/T18:05$/);
   await checkThemes(page, 'date keys');
-  await tap(hold);
+  await tap(holdButton);
   await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy' })).toBeVisible();
   await expect(keyboard(page)).toBeHidden();
 
   // A mouse click also opens the on-screen keyboard, because some touchscreens report themselves as a mouse.
   await go(page, 'Console');
-  const command = page.getByRole('textbox', { name: 'Command' });
-  await command.click();
+  const commandField = page.getByRole('textbox', { name: 'Command' });
+  await commandField.click();
   await press(page, ...'buy', 'Space', '123', '2', 'Enter');
   await expect(page.getByRole('log')).toContainText('sold tickets');
-  await command.click();
+  await commandField.click();
   await expect(keyboard(page)).toBeVisible();
   await page.keyboard.type('show', { delay: 2 * HUMAN_PACE.delay });
-  await command.click();
+  await commandField.click();
   await expect(keyboard(page)).toBeHidden();
-  await tap(command);
+  await tap(commandField);
   await expect(keyboard(page)).toBeVisible();
 });
 

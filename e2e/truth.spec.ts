@@ -28,7 +28,7 @@ import { pdfsIn } from './helpers/paper';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
-const OTHERS = [2, 3];
+const OTHER_KIOSKS = [2, 3];
 
 function statusStrip(page: Page) {
   return page.getByTestId('open-sales');
@@ -47,18 +47,18 @@ async function makeEarlierSales(page: Page): Promise<void> {
 }
 
 /** Kiosk 1 sells four tickets while the others are paused, so the outcome is unknown. Returns its page. */
-async function sellDuringStall(cluster: Cluster, role: 'follower' | 'leader', before?: (page: Page) => Promise<void>): Promise<Page> {
+async function sellDuringStall(cluster: Cluster, role: 'follower' | 'leader', beforeStall?: (page: Page) => Promise<void>): Promise<Page> {
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(role === 'leader' ? 1 : 2);
-  await before?.(page);
-  await cluster.stallAtNextAction(1, OTHERS);
+  await beforeStall?.(page);
+  await cluster.stallAtNextAction(1, OTHER_KIOSKS);
   await sell(page, 4);
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   return page;
 }
 
 function resume(cluster: Cluster): void {
-  for (const id of OTHERS) cluster.signal(id, 'SIGCONT');
+  for (const id of OTHER_KIOSKS) cluster.signal(id, 'SIGCONT');
 }
 
 /** Sells two tickets at kiosk 1, and fails to print them, because a file is in the place of the ticket folder. */
@@ -85,11 +85,11 @@ async function printOriginals(page: Page): Promise<void> {
   await expect(statusStrip(page)).toBeHidden();
 }
 
-for (const seller of ['follower', 'leader'] as const) {
-  test(`S19: a sale in progress survives a crash of its kiosk, a ${seller}: checking after the restart, then sold, and printed once`, async ({
+for (const role of ['follower', 'leader'] as const) {
+  test(`S19: a sale in progress survives a crash of its kiosk, a ${role}: checking after the restart, then sold, and printed once`, async ({
     cluster,
   }) => {
-    await sellDuringStall(cluster, seller, makeEarlierSales);
+    await sellDuringStall(cluster, role, makeEarlierSales);
     const { page } = await cluster.restart(1);
     await expect(statusStrip(page)).toContainText('1 action is being checked');
     const dialog = await openMessages(page);
@@ -154,23 +154,23 @@ test('S22: the leader cancels its own sale while it is cut off', async ({ cluste
 
 test('S23: unprinted tickets are offered again after a power cut, and the log of another kiosk prints copies', async ({ cluster }) => {
   await cluster.openSite(1, 2);
-  const other = cluster.page(2);
+  const otherPage = cluster.page(2);
   await sellAndDismiss(cluster.page(1), 2);
-  await sellAndDismiss(other, 1);
+  await sellAndDismiss(otherPage, 1);
   const { page } = await cluster.restart(1);
   await expect(statusStrip(page)).toContainText('1 sale is not printed');
   await cluster.selling(1);
-  await go(other, 'Log');
-  const rows = other.locator('.log-row');
-  await expect(other.locator('.log-state')).toContainText('match 97 of 100 left');
+  await go(otherPage, 'Log');
+  const rows = otherPage.locator('.log-row');
+  await expect(otherPage.locator('.log-state')).toContainText('match 97 of 100 left');
   await expect(rows.first()).toContainText('Buy 1 × match, Adult → sale');
   await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
   await printOriginals(page);
   await expect(rows.first()).toContainText('printed');
   await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
-  await expect(printDialog(other).getByRole('img')).toHaveCount(2);
-  await expect(printDialog(other)).toContainText('They will be marked COPY 1');
-  await print(other);
+  await expect(printDialog(otherPage).getByRole('img')).toHaveCount(2);
+  await expect(printDialog(otherPage)).toContainText('They will be marked COPY 1');
+  await print(otherPage);
   for (const copies of ['originals', 'copies'])
     await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
   // The log confirms the print only once: printing copies adds no second confirmation.
@@ -178,10 +178,10 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
 });
 
 test('S23: a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
-  const first = (await cluster.openSite(1)).page;
+  const firstPage = (await cluster.openSite(1)).page;
   await sellAndFailToPrint(cluster);
-  await press(first, 'Later');
-  await expect(statusStrip(first)).toContainText('1 sale is not printed');
+  await press(firstPage, 'Later');
+  await expect(statusStrip(firstPage)).toContainText('1 sale is not printed');
   await cluster.close(1);
   await rm(path.join(cluster.data(1), 'tickets'));
   const { page } = await cluster.open(1);
@@ -228,23 +228,23 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
 });
 
 test('S31, S32: the leader is changed, and a kiosk is removed after a confirmation and says so', async ({ cluster }) => {
-  const [leader, next] = [2, 3];
+  const [leader, nextLeader] = [2, 3];
   const { page } = await cluster.openSite(1, leader);
   await cluster.makeLeader(leader);
   await go(page, 'Kiosks');
-  await new Keys(page).use(`Make kiosk ${next} the leader`);
-  await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${next} is now the leader`);
-  await expect(page.getByTestId(`kiosk-${next}`).locator('.chip-leader')).toHaveText('Leader');
+  await new Keys(page).use(`Make kiosk ${nextLeader} the leader`);
+  await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
+  await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-leader')).toHaveText('Leader');
   await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
-  const question = page.getByRole('dialog', { name: `Remove kiosk ${leader} from the site?` });
-  await question.getByRole('button', { name: 'Cancel' }).click();
-  await expect(question).toBeHidden();
+  const confirmDialog = page.getByRole('dialog', { name: `Remove kiosk ${leader} from the site?` });
+  await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(confirmDialog).toBeHidden();
   await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-standing', 'member');
   await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
-  await question.getByRole('button', { name: 'Remove' }).click();
+  await confirmDialog.getByRole('button', { name: 'Remove' }).click();
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${leader} is no longer a member`);
   const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
-  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members 1 ${next}`);
+  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members 1 ${nextLeader}`);
   await expect(history.last()).toContainText('The site was opened');
   const removedPage = cluster.page(leader);
   await expect(removedPage.getByRole('alert')).toContainText('This kiosk was removed from the site');
@@ -259,18 +259,18 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(2);
   await go(page, 'Kiosks');
-  const line = page.getByTestId('change-result');
+  const changeResult = page.getByTestId('change-result');
   await page.getByRole('button', { name: 'Add kiosk 4' }).click();
-  await expect(line).toContainText('Contacting');
-  await line.getByRole('button', { name: 'Withdraw' }).click();
-  await expect(line).toHaveAttribute('data-state', 'taken_back');
+  await expect(changeResult).toContainText('Contacting');
+  await changeResult.getByRole('button', { name: 'Withdraw' }).click();
+  await expect(changeResult).toHaveAttribute('data-state', 'taken_back');
   await page.getByRole('button', { name: 'Add kiosk 5' }).click();
-  await expect(line).toContainText('Adding kiosk 5');
+  await expect(changeResult).toContainText('Adding kiosk 5');
   await page.reload();
   await go(page, 'Kiosks');
-  const other = page.getByTestId('other-change');
-  await other.getByRole('button', { name: 'Withdraw' }).click();
-  await expect(other).toBeHidden();
+  const otherChange = page.getByTestId('other-change');
+  await otherChange.getByRole('button', { name: 'Withdraw' }).click();
+  await expect(otherChange).toBeHidden();
   await go(page, 'Log');
   await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Add kiosk 5 → refused: withdrawn/);
 });

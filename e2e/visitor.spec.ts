@@ -13,10 +13,10 @@ import { checkThemes, expectTidy } from './helpers/looks';
 
 /** Runs the real `npm start`, as a first-time visitor would. */
 
-const REAL_WINDOWS = onlyInElectron('it is about the windows of npm start');
+const ELECTRON_ONLY = onlyInElectron('it is about the windows of npm start');
 
 /** A script that is preloaded into the start script. It gives each window a debugging port, through which the test controls it. */
-const REMOTE_CONTROL = `const processes = require('node:child_process');
+const PRELOAD_SCRIPT = `const processes = require('node:child_process');
 const { spawn } = processes;
 processes.spawn = (command, args, options) =>
   spawn(command, args.includes('--demo') ? ['--remote-debugging-port=0', ...args] : args, options);
@@ -30,23 +30,23 @@ const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise
     const site = path.join(home, 'demo');
     await rename(files.siteFolder, site);
     const hook = path.join(home, 'control.cjs');
-    await writeFile(hook, REMOTE_CONTROL);
+    await writeFile(hook, PRELOAD_SCRIPT);
     const display = await startDisplay({ size: desktop });
     const env = { ...windowEnvironment(display), QUORUM_HOME: home, TMPDIR: home, LANGUAGE: 'en' };
-    const start = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/start.mjs')], { env, stdio: 'ignore' });
-    const ended = once(start, 'exit');
+    const startProcess = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/start.mjs')], { env, stdio: 'ignore' });
+    const ended = once(startProcess, 'exit');
     await use(async (kiosk) => {
       let page!: Page;
       await expect(async () => {
         const [port] = (await readFile(path.join(site, `kiosk-${kiosk}/window/DevToolsActivePort`), 'utf8')).split('\n');
         const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`);
         page = browser.contexts()[0]!.pages()[0]!;
-        await expect(step(page, 'Buy')).toBeVisible();
+        await expect(demoButton(page, 'Buy')).toBeVisible();
         await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
       }).toPass({ timeout: START_MS });
       return page;
     });
-    start.kill('SIGTERM');
+    startProcess.kill('SIGTERM');
     await ended;
     await display.stop();
     await files.remove();
@@ -54,7 +54,7 @@ const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise
 });
 test.skip(process.platform !== 'linux', 'it needs a virtual display');
 
-function step(page: Page, name: string) {
+function demoButton(page: Page, name: string) {
   return page.getByRole('complementary').getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
@@ -87,81 +87,81 @@ async function savePicture(pages: readonly Page[], file: string): Promise<void> 
 
 test(
   'a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, without a terminal',
-  REAL_WINDOWS,
+  ELECTRON_ONLY,
   async ({ windowOf }, info) => {
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
-    const [buy, show, kiosks] = pages;
+    const [buyPage, logPage, kiosksPage] = pages;
     await expectSideBySide(pages, 455, 0.81);
 
-    await sell(buy, 2);
-    await expect(show.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
-    await expect(show.locator('.log-state')).toContainText('1,198 of 1,200 left');
-    const dialog = buy.getByRole('dialog');
-    const print = dialog.getByRole('button', { name: 'Print', exact: true });
-    const printBox = await print.boundingBox();
-    await print.click();
+    await sell(buyPage, 2);
+    await expect(logPage.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
+    await expect(logPage.locator('.log-state')).toContainText('1,198 of 1,200 left');
+    const dialog = buyPage.getByRole('dialog');
+    const printButton = dialog.getByRole('button', { name: 'Print', exact: true });
+    const printBox = await printButton.boundingBox();
+    await printButton.click();
     await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
     expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(printBox);
     // Once printing has finished, a tap outside the dialog both closes it and presses the button that was tapped.
-    const next = buy.locator('.event').nth(1);
-    await expect(next.getByText('Has an offline reserve')).toBeInViewport({ ratio: 0.99 });
-    await next.click({ force: true });
+    const nextEvent = buyPage.locator('.event').nth(1);
+    await expect(nextEvent.getByText('Has an offline reserve')).toBeInViewport({ ratio: 0.99 });
+    await nextEvent.click({ force: true });
     await expect(dialog).toBeHidden();
-    await expect(next).toHaveAttribute('aria-pressed', 'true');
-    await buy.locator('.event').first().click();
-    await expect(result(buy).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+    await expect(nextEvent).toHaveAttribute('aria-pressed', 'true');
+    await buyPage.locator('.event').first().click();
+    await expect(result(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
     await savePicture(pages, info.outputPath('start.png'));
-    await checkThemes(kiosks, 'the demo');
+    await checkThemes(kiosksPage, 'the demo');
 
-    const activity = kiosks.getByRole('region', { name: 'Latest activity' });
-    await execute(show, { op: 'change', change: 'leader', kiosk: 2 });
+    const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
+    await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(activity).toContainText('Kiosk 2 leads');
-    await step(show, 'Crash').click();
-    await checkThemes(show, 'crash');
+    await demoButton(logPage, 'Crash').click();
+    await checkThemes(logPage, 'crash');
     // The click may throw, because the page dies before it can acknowledge it.
-    await show
+    await logPage
       .getByRole('button', { name: 'Crash', exact: true })
       .click()
       .catch(() => undefined);
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
-    await sell(buy, 1);
-    await expect(result(buy)).toContainText('Ticket 3');
-    const later = dialog.getByRole('button', { name: 'Later' });
-    await later.click();
-    await step(kiosks, 'Restart').click();
+    await sell(buyPage, 1);
+    await expect(result(buyPage)).toContainText('Ticket 3');
+    const laterButton = dialog.getByRole('button', { name: 'Later' });
+    await laterButton.click();
+    await demoButton(kiosksPage, 'Restart').click();
     const restartedPage = await windowOf(2);
     await expect(restartedPage.locator('.log-state')).toContainText('1,197 of 1,200 left');
 
     await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
-    await step(buy, 'Unplug').click();
+    await demoButton(buyPage, 'Unplug').click();
     await expect(restartedPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
-    await expect(buy.locator('.event').first()).toContainText('None left here');
-    await next.click();
-    await sell(buy, 1);
-    await expect(result(buy)).toContainText('not yet reported');
-    await later.click();
-    await savePicture([buy, restartedPage, kiosks], info.outputPath('unplugged.png'));
-    await step(buy, 'Plug in').click();
+    await expect(buyPage.locator('.event').first()).toContainText('None left here');
+    await nextEvent.click();
+    await sell(buyPage, 1);
+    await expect(result(buyPage)).toContainText('not yet reported');
+    await laterButton.click();
+    await savePicture([buyPage, restartedPage, kiosksPage], info.outputPath('unplugged.png'));
+    await demoButton(buyPage, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d.]+ reported/ })).toBeVisible();
 
-    const add = kiosks.getByRole('button', { name: 'Add kiosk 4' });
-    await expect(add).toBeInViewport({ ratio: 0.99 });
-    await add.click();
+    const addButton = kiosksPage.getByRole('button', { name: 'Add kiosk 4' });
+    await expect(addButton).toBeInViewport({ ratio: 0.99 });
+    await addButton.click();
     await expect(activity).toContainText('Kiosk 4 joined', { timeout: START_MS });
-    const fourth = await windowOf(4);
-    await sell(fourth, 1);
-    await expect(result(fourth)).toContainText('Ticket 4');
-    await step(kiosks, 'Show').click();
-    await expect(kiosks.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
+    const fourthPage = await windowOf(4);
+    await sell(fourthPage, 1);
+    await expect(result(fourthPage)).toContainText('Ticket 4');
+    await demoButton(kiosksPage, 'Show').click();
+    await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
   },
 );
 
 test.describe(() => {
   test.use({ desktop: '3840x2160' });
-  test('on a 4K screen the three windows fill it, in larger print', REAL_WINDOWS, async ({ windowOf }) => {
+  test('on a 4K screen the three windows fill it, in larger print', ELECTRON_ONLY, async ({ windowOf }) => {
     const pages = await Promise.all([1, 2, 3].map(windowOf));
     await pages[0]!.reload();
-    await expect(step(pages[0]!, 'Buy')).toBeVisible();
+    await expect(demoButton(pages[0]!, 'Buy')).toBeVisible();
     await expectSideBySide(pages, 1280, 1.6);
   });
 });

@@ -72,10 +72,10 @@ const RESUME_TITLE = 'a leader that slept checks whether it still leads; a data 
 test(RESUME_TITLE, onlyInElectron('it is about the main process and its window'), async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await cluster.makeLeader(1);
-  const ballot = async () => (await call(page, 'view')).ballot;
-  const before = await ballot();
+  const readBallot = async () => (await call(page, 'view')).ballot;
+  const ballotBefore = await readBallot();
   await app.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
-  await expect.poll(ballot).not.toBe(before);
+  await expect.poll(readBallot).not.toBe(ballotBefore);
   await cluster.selling(1);
 
   const windowFocused = app.evaluate(
@@ -85,34 +85,34 @@ test(RESUME_TITLE, onlyInElectron('it is about the main process and its window')
         window.focus = () => resolve();
       }),
   );
-  const second = await cluster.startAgain(1);
-  expect(second).toEqual({ status: 1, stderr: expect.stringContaining('is already open with the data folder') });
+  const secondStart = await cluster.startAgain(1);
+  expect(secondStart).toEqual({ status: 1, stderr: expect.stringContaining('is already open with the data folder') });
   await windowFocused;
   await sellAndDismiss(page, 1);
 
   // By default, Electron would keep running after an uncaught error.
-  const ended = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
+  const exitCode = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await app.evaluate(() => void Promise.reject(new Error('nobody caught this'))).catch(() => undefined);
-  expect(await ended).toBe(70);
+  expect(await exitCode).toBe(70);
 });
 
 const THREADS_TITLE = 'a kiosk sells while the main thread is blocked, and an uncaught error in its own thread ends the process';
 test(THREADS_TITLE, onlyInElectron('it is about the threads of the main process'), async ({ soloSite }, info) => {
   const { app } = await openSoloKiosk(soloSite);
-  const flag = info.outputPath('blocked');
-  const blocked = app.evaluate((_electron, file) => {
+  const flagFile = info.outputPath('blocked');
+  const blockingCall = app.evaluate((_electron, file) => {
     const fs = process.getBuiltinModule('node:fs');
     fs.writeFileSync(file, '');
     while (fs.existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
-  }, flag);
-  await expect.poll(() => existsSync(flag)).toBe(true);
+  }, flagFile);
+  await expect.poll(() => existsSync(flagFile)).toBe(true);
   expect(await soloSite.ask(1, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
-  rmSync(flag);
-  await blocked;
+  rmSync(flagFile);
+  await blockingCall;
 
-  const ended = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
+  const exitCode = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await runInKioskThread(app, () => setImmediate(() => void Promise.reject(new Error('nobody caught this')))).catch(() => undefined);
-  expect(await ended).toBe(70);
+  expect(await exitCode).toBe(70);
 });
 
 test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ soloSite }) => {
@@ -121,11 +121,11 @@ test('exit in the console kills the process; a reloaded page connects to its kio
   await page.reload();
   await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
   const child = app.process();
-  const ended = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
+  const exitSignal = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
   await go(page, 'Console');
   await page.getByRole('textbox', { name: 'Command' }).fill('exit');
   await page.keyboard.press('Enter').catch(() => undefined);
-  expect(await ended).toBe('SIGKILL');
+  expect(await exitSignal).toBe('SIGKILL');
 });
 
 test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {

@@ -10,11 +10,11 @@ import { withTimeout } from './timeout';
  * @throws Error if it can't be started, or if its exit status is not 0
  */
 export async function runCommand(program: string, args: readonly string[], limitMs: number): Promise<string> {
-  const running = promisify(execFile)(program, args, { windowsHide: true });
-  const { child } = running;
+  const execution = promisify(execFile)(program, args, { windowsHide: true });
+  const { child } = execution;
   child.stdin?.destroy();
   try {
-    return (await withTimeout(running, limitMs, program)).stdout;
+    return (await withTimeout(execution, limitMs, program)).stdout;
   } finally {
     // Kill the program without waiting for it. execFile's `timeout` option waits for the exit, which never comes if it is stuck on a disk.
     if (child.pid !== undefined) child.kill('SIGKILL');
@@ -25,7 +25,7 @@ export async function runCommand(program: string, args: readonly string[], limit
 }
 
 /** A shell script that sends signal $3 to process $1 after $2 seconds. If that process ends sooner, the script exits without signalling. */
-const WATCHDOG = 'sleep $2 & while kill -0 $1 && kill -0 $!; do sleep 0.1; done; kill $! || { wait $! && kill -s $3 $1; }';
+const WATCHDOG_SCRIPT = 'sleep $2 & while kill -0 $1 && kill -0 $!; do sleep 0.1; done; kill $! || { wait $! && kill -s $3 $1; }';
 
 /**
  * Kills this process if it is still running after `limitMs` milliseconds.
@@ -35,7 +35,7 @@ const WATCHDOG = 'sleep $2 & while kill -0 $1 && kill -0 $!; do sleep 0.1; done;
  */
 export function killSelfAfter(limitMs: number, signal: 'ALRM' | 'KILL'): void {
   const startTimer = () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), limitMs).unref();
-  const args = ['-c', WATCHDOG, 'watchdog', String(process.pid), String(limitMs / 1_000), signal];
+  const args = ['-c', WATCHDOG_SCRIPT, 'watchdog', String(process.pid), String(limitMs / 1_000), signal];
   try {
     if (process.platform === 'win32') startTimer();
     else spawn('/bin/sh', args, { cwd: '/', detached: true, stdio: 'ignore' }).on('error', startTimer).unref();

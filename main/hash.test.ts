@@ -9,7 +9,7 @@ function reverseKeys(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value)
       .reverse()
-      .map(([key, inner]) => [key, reverseKeys(inner)]),
+      .map(([key, child]) => [key, reverseKeys(child)]),
   );
 }
 

@@ -11,8 +11,8 @@ it('passes on a result or an error, and leaves no timer behind', async () => {
 });
 
 it('fails at the limit; a later error is not an unhandled rejection, which would end the kiosk', async () => {
-  const late = new Promise((_resolve, reject) => setTimeout(reject, 1_001, new Error('late')));
-  const result = withTimeout(late, 1_000, 'work').catch((error: unknown) => error);
+  const lateFailure = new Promise((_resolve, reject) => setTimeout(reject, 1_001, new Error('late')));
+  const result = withTimeout(lateFailure, 1_000, 'work').catch((error: unknown) => error);
   await vi.runAllTimersAsync();
   expect(await result).toMatchObject({ code: 'ETIMEDOUT', message: 'work timed out after 1 s' });
 });

@@ -7,8 +7,8 @@ const LAYERS = ['ui', 'api', 'input', 'features'];
 
 it.each(LAYERS.slice(0, -1))('%s imports no higher layer', (layer) => {
   const folder = path.join(import.meta.dirname, layer);
-  const higher = new RegExp(`from '(\\.\\./)+(${LAYERS.slice(LAYERS.indexOf(layer) + 1).join('|')})/`);
+  const higherLayerImport = new RegExp(`from '(\\.\\./)+(${LAYERS.slice(LAYERS.indexOf(layer) + 1).join('|')})/`);
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.tsx?$/.test(name));
   expect(files).not.toEqual([]);
-  expect(files.filter((name) => higher.test(readFileSync(path.join(folder, name), 'utf8')))).toEqual([]);
+  expect(files.filter((name) => higherLayerImport.test(readFileSync(path.join(folder, name), 'utf8')))).toEqual([]);
 });

@@ -6,18 +6,18 @@ import type { Language } from '../shared/i18n/languages';
 /** The texts of the current language. Read them while rendering and don't keep them, because the language can change. */
 export let messages: Catalogue = CATALOGUES.en;
 
-let current: Language = 'en';
+let currentLanguage: Language = 'en';
 const listeners = new Set<() => void>();
 
 export function setLanguage(language: Language): void {
-  current = language;
+  currentLanguage = language;
   messages = CATALOGUES[language];
   for (const listener of listeners) listener();
 }
 
 /** Returns the current language, and renders the component again when it changes. */
 export function useLanguage(): Language {
-  return useSyncExternalStore(subscribe, () => current);
+  return useSyncExternalStore(subscribe, () => currentLanguage);
 }
 
 function subscribe(listener: () => void): () => void {

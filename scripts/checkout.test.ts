@@ -19,12 +19,12 @@ describe('a clone on Windows or macOS', () => {
     const clone = await mkdtemp(path.join(os.tmpdir(), 'qk-clone-'));
     onTestFinished(() => rm(clone, { recursive: true }));
     git('-c', 'core.autocrlf=true', 'checkout-index', '--all', `--prefix=${clone}/`);
-    const withCrlf: string[] = [];
+    const crlfFiles: string[] = [];
     for (const file of listFiles()) {
       const bytes = await readFile(path.join(clone, file));
-      if (!bytes.includes(0) && bytes.includes('\r\n')) withCrlf.push(file);
+      if (!bytes.includes(0) && bytes.includes('\r\n')) crlfFiles.push(file);
     }
-    expect(withCrlf).toEqual(['exec.cmd']);
+    expect(crlfFiles).toEqual(['exec.cmd']);
   });
 
   // These systems ignore case, so an import of './Cart' would find cart.ts instead of Cart.tsx.
@@ -48,8 +48,8 @@ describe('npm run kiosk', () => {
     const npm = spawn('npm', ['run', '-s', 'kiosk', '--', '1', '--headless', '--site', site.siteFile, '--data', site.data(1)], {
       cwd: ROOT,
     });
-    const [ready] = await once(npm.stdout, 'data');
-    const { pid } = JSON.parse(String(ready).slice('ready '.length));
+    const [readyLine] = await once(npm.stdout, 'data');
+    const { pid } = JSON.parse(String(readyLine).slice('ready '.length));
     onTestFinished(() => {
       if (isAlive(pid)) process.kill(pid, 'SIGKILL');
     });

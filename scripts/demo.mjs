@@ -20,20 +20,20 @@ const DEMO_MAX_MS = 240_000;
 
 async function main() {
   const { values } = parseOptions('npm run demo', HELP, { options: { pictures: { type: 'string' }, fast: { type: 'boolean' } } });
-  const pictures = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : fromCaller(values.pictures);
+  const pictureFolder = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : fromCaller(values.pictures);
   const isHeadless = !hasDisplay();
   await setup({ window: true, virtualDisplay: isHeadless });
-  if (values.pictures === undefined) rmSync(pictures, { recursive: true, force: true });
-  else if (existsSync(pictures) && readdirSync(pictures).length > 0)
-    throw new SetupError(`${pictures} is not empty: choose another folder for the pictures`);
-  mkdirSync(pictures, { recursive: true });
+  if (values.pictures === undefined) rmSync(pictureFolder, { recursive: true, force: true });
+  else if (existsSync(pictureFolder) && readdirSync(pictureFolder).length > 0)
+    throw new SetupError(`${pictureFolder} is not empty: choose another folder for the pictures`);
+  mkdirSync(pictureFolder, { recursive: true });
   // Import Vite only now that the set-up has installed it. It is needed to load the demo, which is written in TypeScript.
   const { runnerImport } = await import('vite');
   /** @type {{ module: typeof import('../e2e/demo') }} */
   const { module } = await runnerImport(path.join(ROOT, 'e2e', 'demo.ts'), { configFile: false });
   const display = isHeadless ? await startDisplay() : null;
   process.env = windowEnvironment(display);
-  const demo = new module.Demo(pictures, values.fast === true);
+  const demo = new module.Demo(pictureFolder, values.fast === true);
   if (isHeadless) log('There is no display, so the windows are on a virtual one. See the pictures.');
   /** @type {Promise<void> | null} */
   let shutdown = null;
@@ -59,7 +59,7 @@ async function main() {
   }
   log(`
 The demo is over after ${Math.round((performance.now() - startedAt) / 1_000)} s. All kiosks have stopped, and their site is deleted.
-${demo.picturesTaken} pictures of the windows are in ${pictures}`);
+${demo.picturesTaken} pictures of the windows are in ${pictureFolder}`);
 }
 
 main().catch(exitWithError);

@@ -11,7 +11,7 @@ const SHIPPED_LICENCES = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-
 const TOOL_LICENCES = [...SHIPPED_LICENCES, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
 /** Licences of packages without a valid licence field, taken by hand from their LICENSE files. @type {Record<string, string>} */
 const LICENCE_OVERRIDES = { '@seald-io/binary-search-tree': 'MIT', 'xmlhttprequest-ssl': 'MIT' };
-const AUDIT_MS = 30_000;
+const AUDIT_TIMEOUT_MS = 30_000;
 const AUDIT_BYTES_MAX = 64 * 1024 * 1024;
 const execute = promisify(execFile);
 
@@ -66,7 +66,7 @@ export function installedLicence(folder) {
 }
 
 /** Electron ships with the app, although package.json lists it as a development dependency. */
-const RUNTIME = 'electron';
+const RUNTIME_PACKAGE = 'electron';
 const FAILING_SEVERITIES = ['high', 'critical'];
 
 /**
@@ -83,19 +83,22 @@ const FAILING_SEVERITIES = ['high', 'critical'];
 export async function findVulnerabilities(lock, registry) {
   const args = ['audit', '--json', ...(registry === undefined ? [] : ['--registry', registry])];
   // npm exits with status 1 if it finds any vulnerability, so take the output from the error in that case.
-  const { stdout } = await execute(...resolveCommand('npm', args), { cwd: ROOT, timeout: AUDIT_MS, maxBuffer: AUDIT_BYTES_MAX }).catch(
-    (error) => error,
-  );
+  const { stdout } = await execute(...resolveCommand('npm', args), {
+    cwd: ROOT,
+    timeout: AUDIT_TIMEOUT_MS,
+    maxBuffer: AUDIT_BYTES_MAX,
+  }).catch((error) => error);
   /** @type {Record<string, Vulnerability> | undefined} */
   const vulnerabilities = parseJson(stdout)?.vulnerabilities;
   if (vulnerabilities === undefined) return null;
   const problems = [];
   for (const { name, severity, range, nodes, via } of Object.values(vulnerabilities)) {
-    const ships = name === RUNTIME || nodes.some((folder) => !lock.packages[folder]?.dev && !lock.packages[folder]?.devOptional);
+    const isShipped =
+      name === RUNTIME_PACKAGE || nodes.some((folder) => !lock.packages[folder]?.dev && !lock.packages[folder]?.devOptional);
     const causes = via.map((cause) => (typeof cause === 'string' ? `by ${cause}` : `${cause.title}, ${cause.url}`)).join('; ');
     const text = `${[name, range].filter(Boolean).join(' ')} has a vulnerability (${severity}: ${causes})`;
-    if (ships && FAILING_SEVERITIES.includes(severity)) problems.push(`${text}: take a version that has none`);
-    else log(`${text}; ${ships ? 'it ships, but is not serious' : 'it does not ship'}`);
+    if (isShipped && FAILING_SEVERITIES.includes(severity)) problems.push(`${text}: take a version that has none`);
+    else log(`${text}; ${isShipped ? 'it ships, but is not serious' : 'it does not ship'}`);
   }
   return problems;
 }

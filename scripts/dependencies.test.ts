@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { allows, findProblems, findVulnerabilities, installedLicence } from './dependencies.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
-const read = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
+const readJson = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
 /** These packages declare a newer Node version but work on 20.19.0. They download Electron or are loaded by the packager. */
 const ENGINE_EXCEPTIONS = {
   'node_modules/electron': '>= 22.12.0',
@@ -22,41 +22,41 @@ const INTEGRITY = `sha512-${'A'.repeat(86)}==`;
 
 describe('what the project installs', () => {
   it('is pinned, has a checksum and an allowed licence, and runs no scripts', () => {
-    expect(findProblems(read('package.json'), read('package-lock.json'), installedLicence)).toEqual([]);
+    expect(findProblems(readJson('package.json'), readJson('package-lock.json'), installedLicence)).toEqual([]);
   });
 
   it('each exception is reported', () => {
-    const lock = (entry: object) => ({
+    const createLock = (entry: object) => ({
       lockfileVersion: 3,
       packages: { '': {}, 'node_modules/a': { version: '1.0.0', integrity: INTEGRITY, license: 'MIT', ...entry } },
     });
-    const problems = (entry: object) => findProblems({ dependencies: { a: '1.0.0' } }, lock(entry), () => undefined);
-    expect(problems({})).toEqual([]);
+    const problemsWith = (entry: object) => findProblems({ dependencies: { a: '1.0.0' } }, createLock(entry), () => undefined);
+    expect(problemsWith({})).toEqual([]);
     for (const kind of ['dependencies', 'devDependencies', 'optionalDependencies'])
-      expect(findProblems({ [kind]: { a: '^1.0.0' } }, lock({}), () => undefined)[0]).toMatch(/has to name one version/);
-    expect(problems({ version: '1.0.1' })[0]).toMatch(/is 1\.0\.0 in package\.json and 1\.0\.1 in the lock file/);
-    expect(problems({ integrity: undefined })[0]).toMatch(/has no SHA-512/);
-    expect(problems({ integrity: 'sha1-x' })[0]).toMatch(/has no SHA-512/);
-    expect(problems({ resolved: 'git+ssh://somewhere/a.git' })[0]).toMatch(/comes from git/);
-    expect(problems({ hasInstallScript: true })[0]).toMatch(/runs a script/);
-    expect(problems({ license: 'GPL-3.0' })[0]).toMatch(/has the licence GPL-3\.0/);
-    expect(problems({ license: undefined })[0]).toMatch(/does not name/);
-    expect(problems({ license: 'MPL-2.0' })).toHaveLength(1);
-    expect(problems({ license: 'MPL-2.0', dev: true })).toEqual([]);
-    expect(problems({ link: true })[0]).toMatch(/link/);
+      expect(findProblems({ [kind]: { a: '^1.0.0' } }, createLock({}), () => undefined)[0]).toMatch(/has to name one version/);
+    expect(problemsWith({ version: '1.0.1' })[0]).toMatch(/is 1\.0\.0 in package\.json and 1\.0\.1 in the lock file/);
+    expect(problemsWith({ integrity: undefined })[0]).toMatch(/has no SHA-512/);
+    expect(problemsWith({ integrity: 'sha1-x' })[0]).toMatch(/has no SHA-512/);
+    expect(problemsWith({ resolved: 'git+ssh://somewhere/a.git' })[0]).toMatch(/comes from git/);
+    expect(problemsWith({ hasInstallScript: true })[0]).toMatch(/runs a script/);
+    expect(problemsWith({ license: 'GPL-3.0' })[0]).toMatch(/has the licence GPL-3\.0/);
+    expect(problemsWith({ license: undefined })[0]).toMatch(/does not name/);
+    expect(problemsWith({ license: 'MPL-2.0' })).toHaveLength(1);
+    expect(problemsWith({ license: 'MPL-2.0', dev: true })).toEqual([]);
+    expect(problemsWith({ link: true })[0]).toMatch(/link/);
   });
 
   it('runs on the oldest Node that package.json allows', () => {
-    const lowest = minVersion(read('package.json').engines.node)!;
-    const packages = Object.entries<{ engines?: { node?: string } }>(read('package-lock.json').packages);
-    const needNewerNode = packages.filter(([, { engines }]) => !satisfies(lowest, engines?.node ?? '*'));
+    const oldestNode = minVersion(readJson('package.json').engines.node)!;
+    const packages = Object.entries<{ engines?: { node?: string } }>(readJson('package-lock.json').packages);
+    const needNewerNode = packages.filter(([, { engines }]) => !satisfies(oldestNode, engines?.node ?? '*'));
     expect(Object.fromEntries(needNewerNode.map(([folder, { engines }]) => [folder, engines?.node]))).toEqual(ENGINE_EXCEPTIONS);
   });
 
   it('docs/security.md gives a reason for each package that ships', () => {
     const docs = readFileSync(path.join(root, 'docs/security.md'), 'utf8');
     const documentedNames = [...docs.slice(docs.indexOf('## Dependencies')).matchAll(/`([^`]+)`/g)].map(([, name]) => name);
-    const { dependencies, optionalDependencies } = read('package.json');
+    const { dependencies, optionalDependencies } = readJson('package.json');
     for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) expect(documentedNames).toContain(name);
   });
 
@@ -68,7 +68,7 @@ describe('what the project installs', () => {
 });
 
 describe('known vulnerabilities', () => {
-  const lock = read('package-lock.json');
+  const lock = readJson('package-lock.json');
   let server: Server;
   let auditResponse: { readonly status: number; readonly body: unknown };
   beforeAll(async () => {

@@ -21,8 +21,8 @@ npm run dist -- --site <folder> [package] ...  make them for one site, in releas
 By default it makes all that are possible here.
 `;
 
-const RELEASE = path.join(ROOT, 'release');
-const GENERATED_FOLDER = path.join(RELEASE, '.made');
+const RELEASE_FOLDER = path.join(ROOT, 'release');
+const GENERATED_FOLDER = path.join(RELEASE_FOLDER, '.made');
 
 /**
  * Returns the names of the targets that can be built here. Any other is skipped with a message, or is an error if requested by name.
@@ -45,7 +45,7 @@ async function main() {
     options: { site: { type: 'string' } },
     allowPositionals: true,
   });
-  const site = values.site === undefined ? null : fromCaller(values.site);
+  const siteFolder = values.site === undefined ? null : fromCaller(values.site);
   const targets = await filterTargets(chooseTargets(requestedNames, process.platform), requestedNames.length > 0);
   await setup({ window: true });
   process.chdir(ROOT);
@@ -62,7 +62,7 @@ async function main() {
   const version = isFallback() ? `${baseVersion}-fallback` : baseVersion;
   if (isFallback()) log(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
   await step('icons and papers', () => makePackageFiles(GENERATED_FOLDER, version));
-  const siteFiles = site === null ? null : await step("the site's own files", () => prepareSite(site, RELEASE));
+  const siteFiles = siteFolder === null ? null : await step("the site's own files", () => prepareSite(siteFolder, RELEASE_FOLDER));
   await build({
     projectDir: ROOT,
     targets: Platform.current().createTarget(targets),
@@ -79,7 +79,7 @@ async function main() {
         : { directories: { output: siteFiles.output }, extraResources: [{ from: siteFiles.publicFiles, to: 'site' }] }),
     },
   });
-  log(`The packages are in ${siteFiles?.output ?? RELEASE}.`);
+  log(`The packages are in ${siteFiles?.output ?? RELEASE_FOLDER}.`);
   if (siteFiles !== null) {
     siteFiles.publish();
     log(`Each kiosk's own file is in ${siteFiles.provisioning}; bring it on a USB stick and open it at the first start.`);

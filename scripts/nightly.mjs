@@ -45,19 +45,19 @@ async function main() {
   await setup({ window: true, virtualDisplay: process.platform === 'linux', faults: true, browser: true });
   const display = process.platform === 'linux' ? await startDisplay() : null;
   const parts = listParts(minutes);
-  const failed = [];
+  const failedParts = [];
   for (const [name, ...command] of parts) {
     log(`\n== ${name}`);
     const startedAt = performance.now();
     const status = await runNode(command, windowEnvironment(display));
     log(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - startedAt) / 60_000).toFixed(1)} min`);
-    if (status !== 0) failed.push(name);
+    if (status !== 0) failedParts.push(name);
   }
   await display?.stop();
   process.stdout.write(
-    `${parts.length - failed.length} passed, ${failed.length} failed${failed.length > 0 ? `: ${failed.join(', ')}` : ''}\n`,
+    `${parts.length - failedParts.length} passed, ${failedParts.length} failed${failedParts.length > 0 ? `: ${failedParts.join(', ')}` : ''}\n`,
   );
-  return failed.length > 0 ? 1 : 0;
+  return failedParts.length > 0 ? 1 : 0;
 }
 
 main().then((status) => process.exit(status), exitWithError);

@@ -7,7 +7,7 @@ import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
 /** `npm run pictures`: updates docs/pictures with screenshots from end-to-end tests. */
-const PICTURES = {
+const PICTURES_BY_TEST = {
   'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
   'an evening with': ['print', 'refunds', 'gate', 'shift'],
   'held tickets are sold': ['holds'],
@@ -18,9 +18,9 @@ const PICTURES = {
 async function main() {
   await setup({ window: true, virtualDisplay: true });
   const display = await startDisplay();
-  const results = path.join(ROOT, 'test-results', 'e2e');
+  const resultsFolder = path.join(ROOT, 'test-results', 'e2e');
   try {
-    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', Object.keys(PICTURES).join('|')], {
+    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', Object.keys(PICTURES_BY_TEST).join('|')], {
       cwd: ROOT,
       stdio: 'inherit',
       env: windowEnvironment(display),
@@ -30,12 +30,12 @@ async function main() {
   }
   const target = path.join(ROOT, 'docs', 'pictures');
   mkdirSync(target, { recursive: true });
-  for (const [test, names] of Object.entries(PICTURES)) {
+  for (const [testTitle, names] of Object.entries(PICTURES_BY_TEST)) {
     // Playwright names each result folder after the spec file, followed by the test's title.
-    const folder = readdirSync(results).find((name) => name.includes(`-${test.replaceAll(' ', '-').slice(0, 12)}`));
-    if (folder === undefined) throw new Error(`no pictures of the test "${test} ..." in ${results}`);
+    const folder = readdirSync(resultsFolder).find((name) => name.includes(`-${testTitle.replaceAll(' ', '-').slice(0, 12)}`));
+    if (folder === undefined) throw new Error(`no pictures of the test "${testTitle} ..." in ${resultsFolder}`);
     for (const name of names) {
-      copyFileSync(path.join(results, folder, `${name}.png`), path.join(target, `${name}.png`));
+      copyFileSync(path.join(resultsFolder, folder, `${name}.png`), path.join(target, `${name}.png`));
       log(path.join('docs', 'pictures', `${name}.png`));
     }
   }

@@ -35,8 +35,8 @@ async function runWithWindow(kiosk, siteFile) {
   if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
   const { command, args: electronArgs } = electronCommand();
   // A restarted kiosk of the demo site gets its old window position beside the others.
-  const column = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
-  const child = spawn(command, [...column, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
+  const columnArgs = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
+  const child = spawn(command, [...columnArgs, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],
     env: windowEnvironment(display),
   });
@@ -68,8 +68,8 @@ async function main() {
   const kiosk = program === 'kiosk' ? findWindowKiosk() : null;
   if (kiosk !== null) return runWithWindow(kiosk.id, kiosk.siteFile);
   // Programs without a window don't need Electron.
-  const window = program === 'bench' && !args.includes('--help');
-  await setup({ window, virtualDisplay: window, faults: program === 'nemesis' });
+  const needsWindow = program === 'bench' && !args.includes('--help');
+  await setup({ window: needsWindow, virtualDisplay: needsWindow, faults: program === 'nemesis' });
   return runInProcess();
 }
 

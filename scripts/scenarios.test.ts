@@ -11,7 +11,7 @@ const LIVE_ONLY_SCENARIOS = [11, 15];
 /** The scenario in which each possible minority is cut off. In `npm test -- all`, the nemesis runs it with three and five real kiosks. */
 const CUTS_SCENARIO = 25;
 
-function titles(folder: string): string {
+function readTestTitles(folder: string): string {
   return readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(test|spec)\.ts$/.test(name))
     .flatMap(
@@ -26,12 +26,14 @@ function filterMentioned(text: string, numbers: readonly number[]): readonly num
 
 describe('each scenario has a test with its number', () => {
   it('in the simulator, or with scripted messages', () => {
-    const simulated = SCENARIOS.filter((number) => !LIVE_ONLY_SCENARIOS.includes(number));
-    expect(filterMentioned(['main/simulator', 'main/paxos'].map(titles).join('\n'), simulated)).toEqual(simulated);
+    const simulatedScenarios = SCENARIOS.filter((number) => !LIVE_ONLY_SCENARIOS.includes(number));
+    expect(filterMentioned(['main/simulator', 'main/paxos'].map(readTestTitles).join('\n'), simulatedScenarios)).toEqual(
+      simulatedScenarios,
+    );
   });
 
   it('and many with real kiosks', () => {
-    const liveTitles = ['main/kiosk', 'main/storage', 'main/mesh', 'main/window', 'e2e'].map(titles).join('\n');
+    const liveTitles = ['main/kiosk', 'main/storage', 'main/mesh', 'main/window', 'e2e'].map(readTestTitles).join('\n');
     const expected = LIVE_SCENARIOS.filter((number) => number !== CUTS_SCENARIO);
     expect(filterMentioned(liveTitles, expected)).toEqual(expected);
     const testScript = readFileSync(path.join(ROOT, 'scripts', 'test.mjs'), 'utf8');

@@ -8,16 +8,16 @@ import { APP_VERSION } from '../main/version';
 import { skipOnWindows } from '../shared/testing/platform';
 import { encodeIcns, encodeIco } from './dist/icons.mjs';
 import { chooseTargets } from './dist/targets.mjs';
-import { nodeIsRecent } from './setup/dependencies.mjs';
+import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
 import { runtimeName } from './setup/runtime.mjs';
 import { lockDemo } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
-import { countNemesis, countPlaywright, countVitest, mayRunAgain, mergeRetry, sum, type TestOutcome } from './test/counts.mjs';
+import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sum, type TestOutcome } from './test/counts.mjs';
 
-const scripts = import.meta.dirname;
+const scriptsFolder = import.meta.dirname;
 
 let folder: string;
 beforeEach(async () => {
@@ -30,18 +30,18 @@ afterEach(async () => {
 
 describe('the set-up', () => {
   it('knows which Node is recent enough', () => {
-    expect(['20.18.9', '18.20.0', '19.9.0'].map(nodeIsRecent)).toEqual([false, false, false]);
-    expect(['20.19.0', '20.20.2', '22.0.0', '26.1.0'].map(nodeIsRecent)).toEqual([true, true, true, true]);
+    expect(['20.18.9', '18.20.0', '19.9.0'].map(isNodeSupported)).toEqual([false, false, false]);
+    expect(['20.19.0', '20.20.2', '22.0.0', '26.1.0'].map(isNodeSupported)).toEqual([true, true, true, true]);
   });
 
   it.each([
     ['Debian 12', 'libssl3', 'libasound2'],
     ['Ubuntu 24.04', 'libssl3t64', 'libasound2t64'],
-  ])('knows the names of packages on %s', async (_, installed, name) => {
-    const status = path.join(folder, 'status');
-    await writeFile(status, `Package: apt\n\nPackage: ${installed}\n`);
-    expect(packageName({ name: 'libasound2', t64: true }, status)).toBe(name);
-    expect(packageName({ name: 'libnss3' }, status)).toBe('libnss3');
+  ])('knows the names of packages on %s', async (_, installedPackage, name) => {
+    const statusFile = path.join(folder, 'status');
+    await writeFile(statusFile, `Package: apt\n\nPackage: ${installedPackage}\n`);
+    expect(packageName({ name: 'libasound2', t64: true }, statusFile)).toBe(name);
+    expect(packageName({ name: 'libnss3' }, statusFile)).toBe('libnss3');
   });
 
   it('only takes the runtime from the fallback package', () => {
@@ -60,17 +60,17 @@ describe('the set-up', () => {
   });
 
   it('runs once at a time, and takes over from a killed one', async () => {
-    let holders = 0;
+    let holderCount = 0;
     let maxHolders = 0;
     let waitCount = 0;
     const work = () =>
       withLock(
         folder,
         async () => {
-          holders += 1;
-          maxHolders = Math.max(maxHolders, holders);
+          holderCount += 1;
+          maxHolders = Math.max(maxHolders, holderCount);
           await new Promise(setImmediate);
-          holders -= 1;
+          holderCount -= 1;
         },
         () => {
           waitCount += 1;
@@ -96,36 +96,36 @@ describe('the set-up', () => {
 it.for([
   ['apt-get', true],
   ['npm', false],
-] as const)('Ctrl-C during %s: may it finish? %s', async ([command, finishes], context) => {
+] as const)('Ctrl-C during %s: may it finish? %s', async ([command, shouldFinish], context) => {
   skipOnWindows(context, 'Windows has no signals');
   const script = `#!/bin/sh\ntrap 'touch finished; exit' INT\ntouch began\nwhile :; do sleep 0.01; done\n`;
   await writeFile(path.join(folder, command), script, { mode: 0o755 });
-  const program = `import { run } from ${JSON.stringify(path.join(scripts, 'setup/command.mjs'))}; await run('${command}', []);`;
+  const program = `import { run } from ${JSON.stringify(path.join(scriptsFolder, 'setup/command.mjs'))}; await run('${command}', []);`;
   const env = { ...process.env, PATH: `${folder}${path.delimiter}${process.env.PATH}` };
   const setup = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: folder, env });
   const ended = once(setup, 'exit');
   await vi.waitFor(async () => expect(await readdir(folder)).toContain('began'), 10_000);
   setup.kill('SIGINT');
   expect(await ended).toEqual([130, null]);
-  expect((await readdir(folder)).includes('finished')).toBe(finishes);
+  expect((await readdir(folder)).includes('finished')).toBe(shouldFinish);
 });
 
 describe('npm start', () => {
   it('runs once per demo folder, and takes over from a killed one', async () => {
     vi.stubEnv('QUORUM_HOME', folder);
-    const pid = path.join(folder, 'demo', 'start.pid');
+    const pidFile = path.join(folder, 'demo', 'start.pid');
     lockDemo()();
     const release = lockDemo();
-    expect(await readFile(pid, 'utf8')).toBe(String(process.pid));
+    expect(await readFile(pidFile, 'utf8')).toBe(String(process.pid));
     // A lock with our own process id is stale: the id was reused.
     lockDemo();
     release();
-    const other = path.join(folder, 'start.mjs');
-    await writeFile(other, 'console.log("up"); setInterval(() => {}, 1000);');
-    const child = spawn(process.execPath, [other]);
+    const fakeScript = path.join(folder, 'start.mjs');
+    await writeFile(fakeScript, 'console.log("up"); setInterval(() => {}, 1000);');
+    const child = spawn(process.execPath, [fakeScript]);
     try {
       await once(child.stdout, 'data');
-      await writeFile(pid, String(child.pid));
+      await writeFile(pidFile, String(child.pid));
       expect(() => lockDemo()).toThrow(`npm start, process ${child.pid}`);
     } finally {
       child.kill('SIGKILL');
@@ -246,36 +246,52 @@ describe('the count of tests', () => {
       failed: [{ name: 'nemesis, seed 2', reason: 'sold twice: 7' }],
       skipped: [{ name: 'nemesis', reason: 'no tc' }],
     });
-    const all = sum([unit, e2e, nemesis]);
-    expect(all).toMatchObject({ passed: 3, failed: { length: 5 }, skipped: { length: 4 } });
+    const total = sum([unit, e2e, nemesis]);
+    expect(total).toMatchObject({ passed: 3, failed: { length: 5 }, skipped: { length: 4 } });
   });
 
-  const counts = (...failed: TestOutcome[]) => ({ passed: 9, failed, skipped: [] });
-  const timedOut = { name: 'links again', reason: 'not within 20 s', file: 'a.test.ts' };
+  const createCounts = (...failed: TestOutcome[]) => ({ passed: 9, failed, skipped: [] });
+  const timeoutFailure = { name: 'links again', reason: 'not within 20 s', file: 'a.test.ts' };
 
   it.each([
-    ['a few that failed', counts(timedOut, { ...timedOut, name: 'b' }), true],
-    ['nothing that failed', counts(), false],
-    ['many that failed', counts(timedOut, { ...timedOut, name: 'b' }, { ...timedOut, name: 'c' }), false],
-    ['a random seed in the reason', counts({ ...timedOut, reason: 'seed 7: {}' }), false],
-    ['a random seed in the name', counts({ ...timedOut, name: '240 seeds: one of them, seed 9' }), false],
-    ['a runner that fell over', counts(timedOut, { name: 'unit.json', reason: 'exit status 1' }), false],
+    ['a few that failed', createCounts(timeoutFailure, { ...timeoutFailure, name: 'b' }), true],
+    ['nothing that failed', createCounts(), false],
+    ['many that failed', createCounts(timeoutFailure, { ...timeoutFailure, name: 'b' }, { ...timeoutFailure, name: 'c' }), false],
+    ['a random seed in the reason', createCounts({ ...timeoutFailure, reason: 'seed 7: {}' }), false],
+    ['a random seed in the name', createCounts({ ...timeoutFailure, name: '240 seeds: one of them, seed 9' }), false],
+    ['a runner that fell over', createCounts(timeoutFailure, { name: 'unit.json', reason: 'exit status 1' }), false],
   ])('decides what may run again: %s', (_, first, expected) => {
-    expect(mayRunAgain(first)).toBe(expected);
+    expect(canRetry(first)).toBe(expected);
   });
 
   it('reports a test as flaky if it passes the second time, else as failed', () => {
-    const other = { ...timedOut, name: 'b' };
-    expect(mergeRetry(counts(timedOut), counts())).toEqual({ passed: 9, failed: [], flaky: [timedOut], skipped: [] });
-    expect(mergeRetry(counts(timedOut, other), counts(timedOut))).toMatchObject({ failed: [timedOut], flaky: [other] });
-    expect(mergeRetry(counts(timedOut), counts(other))).toMatchObject({ failed: [other], flaky: [timedOut] });
-    expect(sum([mergeRetry(counts(timedOut), counts()), counts()])).toEqual({ passed: 18, failed: [], flaky: [timedOut], skipped: [] });
+    const otherFailure = { ...timeoutFailure, name: 'b' };
+    expect(mergeRetry(createCounts(timeoutFailure), createCounts())).toEqual({
+      passed: 9,
+      failed: [],
+      flaky: [timeoutFailure],
+      skipped: [],
+    });
+    expect(mergeRetry(createCounts(timeoutFailure, otherFailure), createCounts(timeoutFailure))).toMatchObject({
+      failed: [timeoutFailure],
+      flaky: [otherFailure],
+    });
+    expect(mergeRetry(createCounts(timeoutFailure), createCounts(otherFailure))).toMatchObject({
+      failed: [otherFailure],
+      flaky: [timeoutFailure],
+    });
+    expect(sum([mergeRetry(createCounts(timeoutFailure), createCounts()), createCounts()])).toEqual({
+      passed: 18,
+      failed: [],
+      flaky: [timeoutFailure],
+      skipped: [],
+    });
   });
 });
 
 describe('the version', () => {
   it('is one', async () => {
-    expect(JSON.parse(await readFile(path.join(scripts, '../package.json'), 'utf8')).version).toBe(APP_VERSION);
+    expect(JSON.parse(await readFile(path.join(scriptsFolder, '../package.json'), 'utf8')).version).toBe(APP_VERSION);
   });
 });
 

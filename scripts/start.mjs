@@ -34,9 +34,9 @@ npm run bench                 measure the product
 npm run dist                  make installers
 `;
 
-const READY_MS = 60_000;
-const STOP_MS = 6_000;
-const PICTURE_MS = 20_000;
+const READY_TIMEOUT_MS = 60_000;
+const STOP_TIMEOUT_MS = 6_000;
+const PICTURE_TIMEOUT_MS = 20_000;
 /** The column numbers that place a window on top of the left, middle and right window. See main/window/layout.ts. */
 const UPPER_COLUMNS = [4, 5, 6];
 
@@ -68,11 +68,11 @@ async function confirmReset() {
  */
 function launch(id, column, site, display) {
   const { command, args } = electronCommand();
-  const picture = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
+  const pictureArgs = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
   // Each kiosk gets its own process group, so that Ctrl-C only reaches this script, which then shuts down the kiosks.
   const child = spawn(
     command,
-    ['--demo', `--window-column=${column}/${DEMO_KIOSKS.length}`, ...picture, ...args, String(id), '--site', site],
+    ['--demo', `--window-column=${column}/${DEMO_KIOSKS.length}`, ...pictureArgs, ...args, String(id), '--site', site],
     {
       env: windowEnvironment(display),
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -104,7 +104,10 @@ function launch(id, column, site, display) {
 function waitForReady(id, child) {
   return new Promise((resolve, reject) => {
     let stdout = '';
-    const timer = setTimeout(() => reject(new SetupError(`kiosk ${id} was not ready within ${READY_MS / 1000} s`)), READY_MS);
+    const timer = setTimeout(
+      () => reject(new SetupError(`kiosk ${id} was not ready within ${READY_TIMEOUT_MS / 1000} s`)),
+      READY_TIMEOUT_MS,
+    );
     child.stdout.on('data', (data) => {
       stdout += data;
       const line = /^ready (\{.*\})$/m.exec(stdout)?.[1];
@@ -143,10 +146,10 @@ function chooseColumn(id, requester, kiosks) {
  * @param {Exit} exit
  */
 function describeExit(id, { code, signal }) {
-  const what = wasKilled(code, signal)
+  const description = wasKilled(code, signal)
     ? 'was closed. That killed its process like a power cut, but no sale is lost'
     : `has ${code === 0 ? 'shut down cleanly' : `ended (${signal ?? `status ${code}`})`}`;
-  return `\nKiosk ${id} ${what}. Restart it from another window, or with: npm run kiosk -- ${id}`;
+  return `\nKiosk ${id} ${description}. Restart it from another window, or with: npm run kiosk -- ${id}`;
 }
 
 /** @param {Kiosk[]} kiosks */
@@ -154,13 +157,13 @@ async function stopKiosks(kiosks) {
   for (const { child } of filterRunning(kiosks)) child.kill('SIGTERM');
   const killTimer = setTimeout(() => {
     for (const { child } of filterRunning(kiosks)) child.kill('SIGKILL');
-  }, STOP_MS);
+  }, STOP_TIMEOUT_MS);
   await Promise.all(kiosks.map(({ exited }) => exited));
   clearTimeout(killTimer);
 }
 
 /** @param {readonly number[]} members */
-function majority(members) {
+function majoritySize(members) {
   return Math.floor(members.length / 2) + 1;
 }
 
@@ -169,21 +172,21 @@ function majority(members) {
  * @param {readonly number[]} members
  */
 function describeQuorum(members) {
-  const others = members.filter((id) => !DEMO_KIOSKS.includes(id));
-  if (others.length === 0) return 'They can sell as long as two of them are running.';
-  return `They can sell as long as ${majority(members)} of the site's ${members.length} kiosks are running.
-You have added more, and can open them too:   ${others.map((id) => `npm run kiosk -- ${id}`).join('   ')}`;
+  const addedKiosks = members.filter((id) => !DEMO_KIOSKS.includes(id));
+  if (addedKiosks.length === 0) return 'They can sell as long as two of them are running.';
+  return `They can sell as long as ${majoritySize(members)} of the site's ${members.length} kiosks are running.
+You have added more, and can open them too:   ${addedKiosks.map((id) => `npm run kiosk -- ${id}`).join('   ')}`;
 }
 
 /**
- * @param {Ready[]} ready
+ * @param {Ready[]} readyMessages
  * @param {string[]} pictures
  * @param {readonly number[]} members
  */
-function printWelcome(ready, pictures, members) {
+function printWelcome(readyMessages, pictures, members) {
   const afterCrash =
-    majority(members) < DEMO_KIOSKS.length ? 'the other two continue to sell' : `${majority(members)} must be running to sell`;
-  const pids = ready.map(({ kiosk, pid }) => `kiosk ${kiosk}: process ${pid}`).join(', ');
+    majoritySize(members) < DEMO_KIOSKS.length ? 'the other two continue to sell' : `${majoritySize(members)} must be running to sell`;
+  const pids = readyMessages.map(({ kiosk, pid }) => `kiosk ${kiosk}: process ${pid}`).join(', ');
   log(`
 Three kiosks of one site are open (${pids}).
 ${describeQuorum(members)}
@@ -208,17 +211,17 @@ Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
 
 /** @param {string[]} pictures */
 async function waitForPictures(pictures) {
-  const deadline = Date.now() + PICTURE_MS;
+  const deadline = Date.now() + PICTURE_TIMEOUT_MS;
   while (Date.now() < deadline && pictures.some((file) => !existsSync(file))) await new Promise((resolve) => setTimeout(resolve, 100));
 }
 
 /** @param {string} site */
 async function assertPortsFree(site, kiosks = DEMO_KIOSKS) {
-  const busy = await busyKiosks(site, kiosks);
-  if (busy.length === 0) return;
-  const portList = busy.map(({ id, host, port }) => `port ${port} on ${host}, of kiosk ${id}`).join('; ');
+  const busyPorts = await busyKiosks(site, kiosks);
+  if (busyPorts.length === 0) return;
+  const portList = busyPorts.map(({ id, host, port }) => `port ${port} on ${host}, of kiosk ${id}`).join('; ');
   throw new SetupError(
-    `In use by another process: ${portList}. If it is a kiosk of this site, stop it: npm run -s client -- ${busy[0]?.id} stop. If it is another program, change the port in ${site}.`,
+    `In use by another process: ${portList}. If it is a kiosk of this site, stop it: npm run -s client -- ${busyPorts[0]?.id} stop. If it is another program, change the port in ${site}.`,
   );
 }
 
@@ -226,8 +229,8 @@ async function main() {
   const { values: options } = parseOptions('npm start', HELP, { options: { reset: { type: 'boolean' }, yes: { type: 'boolean' } } });
   const isHeadless = !hasDisplay();
   await setup({ window: true, virtualDisplay: isHeadless });
-  let release = lockDemo();
-  process.on('exit', () => release());
+  let releaseLock = lockDemo();
+  process.on('exit', () => releaseLock());
   if (options.reset) {
     if (!options.yes && !(await confirmReset())) {
       log('Nothing was changed.');
@@ -236,7 +239,7 @@ async function main() {
     if (existsSync(path.join(demoFolder(), 'site.json'))) await assertPortsFree(path.join(demoFolder(), 'site.json'), ALL_KIOSKS);
     rmSync(demoFolder(), { recursive: true, force: true });
     log('The demo site was deleted.');
-    release = lockDemo();
+    releaseLock = lockDemo();
   }
   const { site, isNew } = makeDemoSite();
   if (isNew) log(`Made the demo site in ${demoFolder()}.`);
@@ -280,19 +283,19 @@ async function main() {
       await stopKiosks(kiosks);
       await display?.stop();
       log('Stopped. Their data is kept; npm start opens them again.');
-      const busy = await busyKiosks(site, ALL_KIOSKS);
-      if (busy.length > 0)
-        log(`Still running in other terminals: ${busy.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
+      const busyPorts = await busyKiosks(site, ALL_KIOSKS);
+      if (busyPorts.length > 0)
+        log(`Still running in other terminals: ${busyPorts.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
       process.exit(0);
     })();
     return shutdown;
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll());
   try {
-    const ready = await Promise.all(kiosks.map((kiosk) => kiosk.ready));
+    const readyMessages = await Promise.all(kiosks.map((kiosk) => kiosk.ready));
     if (await renewSeason(site)) log('The last season is over. Its sales are kept, and a new season is on sale.');
     await waitForPictures(pictures);
-    printWelcome(ready, pictures, await fetchMembers(site));
+    printWelcome(readyMessages, pictures, await fetchMembers(site));
   } catch (error) {
     if (shutdown === null) {
       await stopKiosks(kiosks);

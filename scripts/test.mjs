@@ -8,11 +8,11 @@ import { errorMessage, exitWithError, log } from './setup/report.mjs';
 import { isFallback } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
-import { countNemesis, countPlaywright, countVitest, mayRunAgain, mergeRetry, sum } from './test/counts.mjs';
+import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sum } from './test/counts.mjs';
 
 /** @typedef {import('./test/counts.mjs').Counts} Counts */
 
-const RESULTS = path.join(ROOT, 'test-results');
+const RESULTS_FOLDER = path.join(ROOT, 'test-results');
 
 const HELP = `npm test                      install everything and run the quick tests: lint, types, unit, selling
 npm test -- all               run all tests: lint, types, unit, live, platforms, e2e, nemesis
@@ -30,7 +30,7 @@ tests fail, and none of them is random, they run again. A test that passes then 
 `;
 
 /** @param {string[]} parts */
-function bin(...parts) {
+function modulePath(...parts) {
   return path.join(ROOT, 'node_modules', ...parts);
 }
 
@@ -50,16 +50,16 @@ async function runCheck(name, args) {
  * Runs a test runner and reads the counts from its report file. A runner that crashes or runs no tests counts as a failure.
  * @param {string[]} args
  * @param {string} file
- * @param {(report: any) => Counts} read
+ * @param {(report: any) => Counts} countResults
  * @param {NodeJS.ProcessEnv} [env]
  * @returns {Promise<Counts>}
  */
-async function runWithReport(args, file, read, env) {
+async function runWithReport(args, file, countResults, env) {
   rmSync(file, { force: true });
   const status = await runNode(args, env);
   let counts;
   try {
-    counts = read(readJson(file));
+    counts = countResults(readJson(file));
   } catch (error) {
     log(`no report in ${path.relative(ROOT, file)}: ${errorMessage(error)}`);
     return { passed: 0, failed: [{ name: path.basename(file), reason: 'no report' }], skipped: [] };
@@ -73,13 +73,13 @@ async function runWithReport(args, file, read, env) {
 
 /**
  * Runs the tests. If only a few fail, they run again: the machine may have been too slow.
- * @param {(files: string[]) => Promise<Counts>} runOn
+ * @param {(files: string[]) => Promise<Counts>} runFiles
  */
-async function runWithRetry(runOn) {
-  const first = await runOn([]);
-  if (!mayRunAgain(first)) return first;
+async function runWithRetry(runFiles) {
+  const first = await runFiles([]);
+  if (!canRetry(first)) return first;
   for (const { name, reason } of first.failed) log(`once more: ${name}: ${reason}`);
-  return mergeRetry(first, await runOn([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
+  return mergeRetry(first, await runFiles([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
 }
 
 /** The arguments of the short nemesis runs, in groups. The runs of a group are concurrent, because they leave the processor mostly idle. */
@@ -96,10 +96,10 @@ const QUICK_RUNNERS = ['lint', 'types', 'unit', 'selling'];
 const ALL_RUNNERS = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
 /** Runs the projects of vitest.config.ts whose names begin with `project`. @param {string} project */
-async function vitest(project) {
-  const file = path.join(RESULTS, `${project}.json`);
+async function runVitest(project) {
+  const file = path.join(RESULTS_FOLDER, `${project}.json`);
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const args = [bin('vitest', 'vitest.mjs'), 'run', '--project', `${project}*`, ...reporters];
+  const args = [modulePath('vitest', 'vitest.mjs'), 'run', '--project', `${project}*`, ...reporters];
   return runWithRetry((files) => runWithReport([...args, ...files], file, countVitest));
 }
 
@@ -107,8 +107,8 @@ async function vitest(project) {
  * Runs tests with windows. On Linux two run at a time, each on a virtual display, so that they don't disturb the user's desktop.
  * @param {string[]} filters
  */
-async function playwright(...filters) {
-  const file = path.join(RESULTS, 'e2e.json');
+async function runPlaywright(...filters) {
+  const file = path.join(RESULTS_FOLDER, 'e2e.json');
   const displays = process.platform === 'linux' ? [await startDisplay(), await startDisplay()] : [];
   try {
     const env = windowEnvironment(displays[0] ?? null);
@@ -126,22 +126,22 @@ async function playwright(...filters) {
 }
 
 /** @param {string[]} args */
-function nemesis(args) {
-  const file = path.join(RESULTS, `nemesis${args.join('')}.json`);
+function runNemesis(args) {
+  const file = path.join(RESULTS_FOLDER, `nemesis${args.join('')}.json`);
   return runWithReport([builtProgram('nemesis'), ...args, '--report', file], file, countNemesis);
 }
 
 const RUNNERS = {
-  lint: () => runCheck('lint', [bin('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']),
-  types: () => runCheck('types', [bin('typescript', 'bin', 'tsc'), '-p', '.']),
-  unit: () => vitest('unit'),
-  live: () => vitest('live'),
-  platforms: () => vitest('platforms'),
-  selling: () => playwright('selling.spec', '--project', isFallback() && findChromium() !== null ? 'chromium' : 'electron'),
-  e2e: () => playwright(),
+  lint: () => runCheck('lint', [modulePath('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']),
+  types: () => runCheck('types', [modulePath('typescript', 'bin', 'tsc'), '-p', '.']),
+  unit: () => runVitest('unit'),
+  live: () => runVitest('live'),
+  platforms: () => runVitest('platforms'),
+  selling: () => runPlaywright('selling.spec', '--project', isFallback() && findChromium() !== null ? 'chromium' : 'electron'),
+  e2e: () => runPlaywright(),
   nemesis: async () => {
     const results = [];
-    for (const group of NEMESIS_RUNS) results.push(...(await Promise.all(group.map(nemesis))));
+    for (const group of NEMESIS_RUNS) results.push(...(await Promise.all(group.map(runNemesis))));
     return sum(results);
   },
 };
@@ -154,16 +154,16 @@ async function main() {
   const unknownName = names.find((word) => !Object.hasOwn(RUNNERS, word));
   if (unknownName !== undefined) exitWithUsage('npm test', `there is no runner "${unknownName}"`);
   /** @param {string[]} runners */
-  const has = (...runners) => runners.some((name) => names.includes(name));
+  const isSelected = (...runners) => runners.some((name) => names.includes(name));
   await setup({
-    window: has('unit', 'selling', 'e2e'),
+    window: isSelected('unit', 'selling', 'e2e'),
     virtualDisplay: process.platform === 'linux' || !hasDisplay(),
-    faults: has('unit', 'live', 'nemesis'),
-    printing: has('unit', 'e2e'),
-    platforms: has('platforms'),
-    browser: has('selling', 'e2e'),
+    faults: isSelected('unit', 'live', 'nemesis'),
+    printing: isSelected('unit', 'e2e'),
+    platforms: isSelected('platforms'),
+    browser: isSelected('selling', 'e2e'),
   });
-  mkdirSync(RESULTS, { recursive: true });
+  mkdirSync(RESULTS_FOLDER, { recursive: true });
   const results = [];
   for (const name of names) {
     log(`\n== ${name}`);

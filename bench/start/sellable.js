@@ -3,17 +3,17 @@
 new Promise((resolve) => {
   const find = (selector) => document.querySelector(selector);
   let step = 'wait';
-  let at = 0;
-  const look = () => {
-    const two = [...document.querySelectorAll('.key')].find(({ textContent }) => textContent === '2');
-    if (step === 'wait' && two !== undefined && find('[data-testid="majority-bar"]')?.dataset.connection === 'selling') {
+  let readyAt = 0;
+  const advance = () => {
+    const keyTwo = [...document.querySelectorAll('.key')].find(({ textContent }) => textContent === '2');
+    if (step === 'wait' && keyTwo !== undefined && find('[data-testid="majority-bar"]')?.dataset.connection === 'selling') {
       step = 'draw';
       requestAnimationFrame(() => {
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = () => {
-          at = performance.timeOrigin + performance.now();
+          readyAt = performance.timeOrigin + performance.now();
           step = 'choose';
-          two.click();
+          keyTwo.click();
         };
         port2.postMessage(null);
       });
@@ -22,11 +22,11 @@ new Promise((resolve) => {
       find('.sell-button').click();
     } else if (step === 'sell' && find('[data-testid="result"]')?.dataset.state === 'sold') {
       step = 'sold';
-      changes.disconnect();
-      resolve(at);
+      observer.disconnect();
+      resolve(readyAt);
     }
   };
-  const changes = new MutationObserver(look);
-  changes.observe(document, { subtree: true, childList: true, attributes: true });
-  look();
+  const observer = new MutationObserver(advance);
+  observer.observe(document, { subtree: true, childList: true, attributes: true });
+  advance();
 });

@@ -53,7 +53,7 @@ async function clientHello(): Promise<Buffer> {
   return hello;
 }
 
-function damage(random: Random, bytes: Buffer): Buffer {
+function corrupt(random: Random, bytes: Buffer): Buffer {
   const copy = Buffer.from(bytes);
   for (let count = random.int(1, 20); count > 0; count -= 1) copy[random.int(0, copy.length - 1)] = random.int(0, 255);
   return random.chance(0.3) ? copy.subarray(0, random.int(1, copy.length)) : copy;
@@ -120,7 +120,7 @@ function badFrame(random: Random): Buffer {
 
 export const ATTACKS: Readonly<Record<string, Attack>> = {
   'noise instead of TLS': (random, target) => sendRaw(target, noise(random, random.int(1, 2_000))),
-  'a spoilt ClientHello': async (random, target) => sendRaw(target, damage(random, await clientHello())),
+  'a spoilt ClientHello': async (random, target) => sendRaw(target, corrupt(random, await clientHello())),
   'a record that never ends': (_random, target) => sendRaw(target, Buffer.from([22, 3, 1, 0x40, 0, 1]), 1_000),
   'HTTP instead of TLS': (random, target) => sendRaw(target, random.pick(BAD_HTTP_REQUESTS)),
   'TLS without a certificate': (random, target) => sendOverTls(target, false, random.pick(BAD_HTTP_REQUESTS)),

@@ -17,12 +17,12 @@ export interface FrameShape {
 
 export function frame(payload: Buffer, shape: Partial<FrameShape> = {}): Buffer {
   const { fin = true, reserved = 0, opcode = OPCODES.text, masked = true, length = payload.length } = shape;
-  const size = length <= LENGTH_7BIT_MAX ? 0 : length <= LENGTH_16BIT_MAX ? 2 : 8;
-  const head = Buffer.alloc(2 + size);
+  const extendedLengthBytes = length <= LENGTH_7BIT_MAX ? 0 : length <= LENGTH_16BIT_MAX ? 2 : 8;
+  const head = Buffer.alloc(2 + extendedLengthBytes);
   head[0] = (fin ? 0x80 : 0) | ((reserved & 7) << 4) | (opcode & 15);
-  head[1] = (masked ? 0x80 : 0) | (size === 0 ? length : size === 2 ? 126 : 127);
-  if (size === 2) head.writeUInt16BE(length, 2);
-  if (size === 8) head.writeBigUInt64BE(BigInt(length), 2);
+  head[1] = (masked ? 0x80 : 0) | (extendedLengthBytes === 0 ? length : extendedLengthBytes === 2 ? 126 : 127);
+  if (extendedLengthBytes === 2) head.writeUInt16BE(length, 2);
+  if (extendedLengthBytes === 8) head.writeBigUInt64BE(BigInt(length), 2);
   if (!masked) return Buffer.concat([head, payload]);
   const mask = randomBytes(MASK_BYTES);
   const body = Buffer.from(payload);
@@ -42,12 +42,13 @@ export class FrameReader {
       const { rest } = this;
       if (rest.length < 2) return;
       const lengthByte = rest[1]! & 0x7f;
-      const size = lengthByte === 126 ? 2 : lengthByte === 127 ? 8 : 0;
-      if (rest.length < 2 + size) return;
-      const length = size === 0 ? lengthByte : size === 2 ? rest.readUInt16BE(2) : Number(rest.readBigUInt64BE(2));
-      if (rest.length < 2 + size + length) return;
-      if ((rest[0]! & 15) === OPCODES.text) this.onText(rest.toString('utf8', 2 + size, 2 + size + length));
-      this.rest = rest.subarray(2 + size + length);
+      const extendedLengthBytes = lengthByte === 126 ? 2 : lengthByte === 127 ? 8 : 0;
+      if (rest.length < 2 + extendedLengthBytes) return;
+      const length =
+        extendedLengthBytes === 0 ? lengthByte : extendedLengthBytes === 2 ? rest.readUInt16BE(2) : Number(rest.readBigUInt64BE(2));
+      if (rest.length < 2 + extendedLengthBytes + length) return;
+      if ((rest[0]! & 15) === OPCODES.text) this.onText(rest.toString('utf8', 2 + extendedLengthBytes, 2 + extendedLengthBytes + length));
+      this.rest = rest.subarray(2 + extendedLengthBytes + length);
     }
   }
 }

@@ -4,7 +4,7 @@ import { Random } from '../../main/simulator/random';
 import { randomMalformed, SAMPLES } from './messages';
 import { fuzz, openSite } from './run';
 
-const COUNT = 20_000;
+const ATTACK_COUNT = 20_000;
 const SEED_RANGE = 2 ** 31;
 
 describe('the attacks', () => {
@@ -17,16 +17,16 @@ describe('the attacks', () => {
 });
 
 describe('a running kiosk', () => {
-  it(`survives ${COUNT} malformed frames and messages while the site sells`, { timeout: 300_000 }, async () => {
+  it(`survives ${ATTACK_COUNT} malformed frames and messages while the site sells`, { timeout: 300_000 }, async () => {
     const seed = Math.floor(Math.random() * SEED_RANGE);
     process.stdout.write(`fuzz: seed ${seed}\n`);
     const site = await openSite();
     try {
-      const result = await fuzz(site, COUNT, seed);
+      const result = await fuzz(site, ATTACK_COUNT, seed);
       process.stdout.write(`fuzz: ${JSON.stringify(result)}\n`);
       expect(result.failures).toEqual([]);
-      expect(result.sent).toBe(COUNT);
-      expect(result.handshakes * 100).toBeLessThanOrEqual(COUNT);
+      expect(result.sent).toBe(ATTACK_COUNT);
+      expect(result.handshakes * 100).toBeLessThanOrEqual(ATTACK_COUNT);
       expect(Object.keys(result.attacks).length).toBeGreaterThan(5);
     } finally {
       await site.remove();

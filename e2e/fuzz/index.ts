@@ -2,7 +2,7 @@ import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/comman
 import { wholeNumber } from '../../main/cli/options';
 import { type FuzzResult, fuzz, type Latencies, openSite } from './run';
 
-const COUNT = 1_000_000;
+const DEFAULT_COUNT = 1_000_000;
 const SEED_RANGE = 2 ** 31;
 const REPORT_EVERY = 50_000;
 const MIB = 1024 * 1024;
@@ -49,7 +49,7 @@ const program = createProgram('npm run fuzz --')
     'Starts three kiosks that sell, and sends malformed frames and messages to the leader, both without a certificate and with that ' +
       'of a fourth kiosk. It fails if a kiosk dies, a sale is refused, or a response takes 5 s.',
   )
-  .option('--count <n>', 'how many frames and messages to send', wholeNumber('--count', 1), COUNT)
+  .option('--count <n>', 'how many frames and messages to send', wholeNumber('--count', 1), DEFAULT_COUNT)
   .option('--seed <n>', 'decides what is sent (default: random)', wholeNumber('--seed', 0))
   .option('--json', 'print the result as JSON')
   .action(main);

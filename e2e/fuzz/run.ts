@@ -81,11 +81,11 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   });
   const seconds = (performance.now() - startedAt) / 1_000;
 
-  const after = await site.status(victim);
-  if (after.pid !== pid || after.problem !== null)
-    failures.push(`kiosk ${victim} is not well: process ${pid}, then ${after.pid}, ${after.problem}`);
+  const statusAfter = await site.status(victim);
+  if (statusAfter.pid !== pid || statusAfter.problem !== null)
+    failures.push(`kiosk ${victim} is not well: process ${pid}, then ${statusAfter.pid}, ${statusAfter.problem}`);
   // Check only that no member is missing, because the attacker's last link may still be listed as well.
-  const lostPeers = MEMBERS.filter((kiosk) => kiosk !== victim && !after.connected.includes(kiosk));
+  const lostPeers = MEMBERS.filter((kiosk) => kiosk !== victim && !statusAfter.connected.includes(kiosk));
   if (lostPeers.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lostPeers.join(' ')}`);
   const memoryAfter = await readMemory(pid);
   if (memoryAfter - memoryBefore > GROWTH_BYTES_MAX) failures.push(`its memory grew from ${memoryBefore} to ${memoryAfter} bytes`);
@@ -140,14 +140,14 @@ class Sender {
   ) {}
 
   async batch(count: number): Promise<void> {
-    const until = this.sent + count;
-    while (this.sent < until) {
+    const targetCount = this.sent + count;
+    while (this.sent < targetCount) {
       if ((this.handshakes + 2) * ATTACKS_PER_HANDSHAKE <= this.sent && this.random.chance(0.02)) {
         const [name, attack] = this.random.pick(Object.entries(ATTACKS));
         // Not awaited, so that attacks overlap.
         void attack(this.random, this.target).catch(() => undefined);
         this.handshakes += 1;
-        this.count(name);
+        this.recordAttack(name);
         continue;
       }
       const link = await this.ensureLink();
@@ -155,7 +155,7 @@ class Sender {
       link.text(
         `42${JSON.stringify(this.random.chance(0.9) ? ['m', randomMalformed(this.random)] : [randomMalformed(this.random), randomMalformed(this.random)])}`,
       );
-      this.count('a malformed message');
+      this.recordAttack('a malformed message');
       await link.drained();
     }
     // Time a status request. Its response shows that the kiosk has read all of the batch, or nearly all.
@@ -168,7 +168,7 @@ class Sender {
     this.link?.close();
   }
 
-  private count(name: string): void {
+  private recordAttack(name: string): void {
     this.sent += 1;
     this.attacks.set(name, (this.attacks.get(name) ?? 0) + 1);
   }
@@ -186,7 +186,7 @@ class Sender {
 
 /** Sells one ticket after another at every member while `work` runs. Each refusal is added to `failures`. */
 async function measureSales(site: Site, failures: string[], work: () => Promise<void>): Promise<Latencies> {
-  const times: number[] = [];
+  const durationsMs: number[] = [];
   let isOver = false;
   const sellers = MEMBERS.map(async (kiosk) => {
     const connection = await site.connect(kiosk);
@@ -197,7 +197,7 @@ async function measureSales(site: Site, failures: string[], work: () => Promise<
       // Retry after a transient failure, as a clerk would. The measured time includes all attempts.
       do response = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
       while (isTransient(response) && !isOver);
-      times.push(performance.now() - startedAt);
+      durationsMs.push(performance.now() - startedAt);
       if (response.ok || isOver) continue;
       failures.push(`a sale at kiosk ${kiosk} was refused: ${response.reason}: ${response.message}`);
       break;
@@ -207,7 +207,7 @@ async function measureSales(site: Site, failures: string[], work: () => Promise<
   await work();
   isOver = true;
   await Promise.all(sellers);
-  return latencies(times);
+  return summarizeLatencies(durationsMs);
 }
 
 /** Reports whether a request may succeed if it is repeated. A busy machine's disk can stall for a second, whatever the attacks do. */
@@ -215,10 +215,10 @@ function isTransient(response: Response): boolean {
   return !response.ok && (response.reason === 'no_majority' || response.reason === 'timeout' || response.said?.code === 'disk_silent');
 }
 
-function latencies(times: readonly number[]): Latencies {
-  const sorted = [...times].sort((a, b) => a - b);
-  const at = (share: number) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0;
-  return { sales: sorted.length, medianMs: at(0.5), p99Ms: at(0.99), worstMs: sorted.at(-1) ?? 0 };
+function summarizeLatencies(durationsMs: readonly number[]): Latencies {
+  const sorted = [...durationsMs].sort((a, b) => a - b);
+  const percentile = (share: number) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0;
+  return { sales: sorted.length, medianMs: percentile(0.5), p99Ms: percentile(0.99), worstMs: sorted.at(-1) ?? 0 };
 }
 
 async function readMemory(pid: number): Promise<number> {

@@ -4,7 +4,7 @@ import { type Browser, chromium, type ElectronApplication, expect, type LaunchOp
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, pageFile } from '../../main/window/pages';
 import type { Bridge } from '../../shared/api/ipc';
 
-const FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');
+const RENDERER_FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');
 /** Chromium can't load app://kiosk, so the page has this address there. */
 const ORIGIN = 'https://kiosk';
 
@@ -21,47 +21,47 @@ interface Globals {
 let browser: Promise<Browser> | undefined;
 
 /** Returns the page to test: Electron's own or, if the Playwright project has launch options, the same page in a separate Chromium. */
-export async function pageOf(app: ElectronApplication, electron: Page): Promise<Page> {
+export async function pageOf(app: ElectronApplication, electronPage: Page): Promise<Page> {
   // The demo also calls this, but outside a test, where `test.info()` would throw.
   const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
-  if (launchOptions === undefined) return electron;
+  if (launchOptions === undefined) return electronPage;
   // Wait until the window is visible. It is only shown after its first paint, so emptying it earlier would leave it hidden.
   // The whole call is retried, because V8 may garbage-collect its result before Playwright receives it.
   await expect(async () => {
-    const window = await app.browserWindow(electron);
-    expect(await window.evaluate((it) => it.isVisible())).toBe(true);
+    const window = await app.browserWindow(electronPage);
+    expect(await window.evaluate((browserWindow) => browserWindow.isVisible())).toBe(true);
   }).toPass();
-  return showInChromium(electron, launchOptions);
+  return showInChromium(electronPage, launchOptions);
 }
 
 /**
  * Shows the page in Chromium. Electron's page is emptied, because two live pages would overwrite each other's cart. Its preload script
  * stays, and connects the page in Chromium to the real main process.
  */
-async function showInChromium(electron: Page, options: LaunchOptions): Promise<Page> {
-  await electron.waitForURL((url) => [PAGE_URL, ASSISTANT_URL].includes(url.href));
-  const address = electron.url();
+async function showInChromium(electronPage: Page, options: LaunchOptions): Promise<Page> {
+  await electronPage.waitForURL((url) => [PAGE_URL, ASSISTANT_URL].includes(url.href));
+  const address = electronPage.url();
   // Stop loading at the point where the preload script has run, but the page's own scripts have not.
-  await electron.addInitScript(() => window.stop());
-  await electron.reload({ waitUntil: 'commit' });
+  await electronPage.addInitScript(() => window.stop());
+  await electronPage.reload({ waitUntil: 'commit' });
   browser ??= chromium.launch(options);
   const context = await (await browser).newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
-  electron.once('close', () => void context.close());
+  electronPage.once('close', () => void context.close());
   const page = await context.newPage();
   await page.route(`${ORIGIN}/**`, async (route) => {
-    const asset = pageFile(route.request().url().replace(ORIGIN, 'app://kiosk'), FOLDER);
+    const asset = pageFile(route.request().url().replace(ORIGIN, 'app://kiosk'), RENDERER_FOLDER);
     if (asset === null) return route.abort();
     const headers = { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' };
     await route.fulfill({ body: await readFile(asset.file), contentType: asset.type, headers });
   });
-  await connect(electron, page);
+  await connect(electronPage, page);
   await page.goto(address.replace('app://kiosk', ORIGIN));
   return page;
 }
 
-async function connect(electron: Page, page: Page): Promise<void> {
+async function connect(electronPage: Page, page: Page): Promise<void> {
   await page.exposeFunction('call', (...args: Parameters<Bridge['call']>) =>
-    electron.evaluate(([route, argument]) => window.kiosk.call(route, argument).then(JSON.stringify), args),
+    electronPage.evaluate(([route, argument]) => window.kiosk.call(route, argument).then(JSON.stringify), args),
   );
   await page.addInitScript(() => {
     const globals = globalThis as unknown as Globals;
@@ -73,10 +73,10 @@ async function connect(electron: Page, page: Page): Promise<void> {
     globals.kiosk = { call: (...args) => globals.call(...args).then(JSON.parse), onUpdate: (listener) => void listeners.push(listener) };
   });
   // Updates that arrive while Chromium's page is loading are dropped, as they are in Electron.
-  await electron.exposeFunction('update', (...args: Parameters<Globals['update']>) =>
+  await electronPage.exposeFunction('update', (...args: Parameters<Globals['update']>) =>
     page.evaluate(([route, result]) => (globalThis as unknown as Globals).update(route, result), args).catch(() => undefined),
   );
-  await electron.evaluate(() =>
+  await electronPage.evaluate(() =>
     window.kiosk.onUpdate((route, result) => void (globalThis as unknown as Globals).update(route, JSON.stringify(result))),
   );
 }

@@ -95,8 +95,8 @@ export class Cluster extends Site {
   async startAgain(id: number): Promise<{ readonly status: number | string; readonly stderr: string }> {
     const { executablePath, args, sandbox } = this.electron;
     const command = [executablePath, ...args, ...this.kioskArgs(id), ...(sandbox ? [] : ['--no-sandbox'])];
-    const second = new TestProcess(command, { env: { ...process.env, TMPDIR: this.folder } });
-    return { status: await second.ended, stderr: second.stderr };
+    const secondProcess = new TestProcess(command, { env: { ...process.env, TMPDIR: this.folder } });
+    return { status: await secondProcess.ended, stderr: secondProcess.stderr };
   }
 
   /** Closes a kiosk's window, which kills its process. Resolves with the signal that ended it. */
@@ -104,7 +104,7 @@ export class Cluster extends Site {
     const { app } = this.kiosk(id);
     this.windows.delete(id);
     const child = app.process();
-    const ended = once(child, 'exit') as Promise<[number | null, string | null]>;
+    const exit = once(child, 'exit') as Promise<[number | null, string | null]>;
     // This call may fail, because the process dies before it can reply.
     await app
       .evaluate(({ BrowserWindow }) =>
@@ -113,7 +113,7 @@ export class Cluster extends Site {
           ?.close(),
       )
       .catch(() => undefined);
-    const [status, signal] = await ended;
+    const [status, signal] = await exit;
     return wasKilled(status, signal) ? 'SIGKILL' : signal;
   }
 
@@ -185,9 +185,9 @@ export class Cluster extends Site {
 /** Kills an app that Playwright has started, unless it has ended already. */
 export async function killApp(child: ChildProcess): Promise<void> {
   if (!isRunning(child)) return;
-  const ended = once(child, 'exit');
+  const exit = once(child, 'exit');
   killProcess(child);
-  await ended;
+  await exit;
 }
 
 /** Arguments for `site create` that define a whole season of events, for screenshots and for screens that scroll. */

@@ -9,9 +9,9 @@ interface DiskScripts {
 }
 
 /** Fills the tmpfs, so that every write that needs a new page fails. `!` inverts the status, because dd is meant to run out of space. */
-const FILL = '! dd if=/dev/zero of=$1/filler bs=4k 2>/dev/null';
+const FILL_DISK = '! dd if=/dev/zero of=$1/filler bs=4k 2>/dev/null';
 /** Repairs the image's file system. Exit status 1 is accepted, because it means that e2fsck has corrected errors. */
-const CHECK = 'e2fsck -p $1/image >/dev/null || [ $? = 1 ]';
+const CHECK_IMAGE = 'e2fsck -p $1/image >/dev/null || [ $? = 1 ]';
 /**
  * Creates and mounts a sparse ext4 image of 16 MiB on a tmpfs. A temporary file fills the image once, so that the tmpfs allocates pages for
  * the data blocks but not for ext4's own journal. Once the tmpfs is full, ext4 can't commit, and fdatasync fails with EIO. (If data blocks
@@ -31,19 +31,19 @@ export const CUT_POWER = 'cp --sparse=always $1/image $1/copy; umount $2; mv $1/
 export const DISKS: Readonly<Record<Failure, DiskScripts>> = {
   ENOSPC: {
     make: 'mount -t tmpfs -o size=4M,mode=0700 none $1; mkdir $1/data; mount --bind $1/data $2',
-    fail: FILL,
+    fail: FILL_DISK,
     repair: 'rm $1/filler',
   },
   EIO: {
     make: MAKE_IMAGE,
-    fail: FILL,
+    fail: FILL_DISK,
     // The unmount drops everything that did not reach the device.
-    repair: `umount $2; rm $1/filler; ${CHECK}; mount -o loop,commit=300 $1/image $2`,
+    repair: `umount $2; rm $1/filler; ${CHECK_IMAGE}; mount -o loop,commit=300 $1/image $2`,
   },
   EROFS: {
     make: MAKE_IMAGE,
     // Abort the file system, as ext4 itself does after an error. A plain read-only remount is refused while files are open for writing.
     fail: 'mount -o remount,abort $2',
-    repair: `umount $2; ${CHECK}; mount -o loop,commit=300 $1/image $2`,
+    repair: `umount $2; ${CHECK_IMAGE}; mount -o loop,commit=300 $1/image $2`,
   },
 };

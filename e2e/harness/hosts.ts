@@ -27,8 +27,8 @@ export class Hosts {
       }
       await hosts.run(SWITCH, 'ip link add br0 type bridge; ip link set br0 up');
       for (const id of ids) {
-        const cable = `ip link add port${id} type veth peer name cable${id} netns ${namespaces.get(id)!.pid}`;
-        await hosts.run(SWITCH, `${cable}; ip link set port${id} master br0 up`);
+        const addCable = `ip link add port${id} type veth peer name cable${id} netns ${namespaces.get(id)!.pid}`;
+        await hosts.run(SWITCH, `${addCable}; ip link set port${id} master br0 up`);
         await hosts.run(id, `ip link set lo up; ip link set cable${id} up`);
       }
       await hosts.renumber(hosts.subnet);

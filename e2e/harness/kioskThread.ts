@@ -10,13 +10,13 @@ export async function runInKioskThread<A>(app: ElectronApplication, code: (argum
       const { once } = process.getBuiltinModule('node:events');
       const session = new (process.getBuiltinModule('node:inspector').Session)();
       session.connect();
-      const attached = once(session, 'NodeWorker.attachedToWorker');
+      const attachEvent = once(session, 'NodeWorker.attachedToWorker');
       session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
-      const { sessionId } = (await attached)[0].params;
-      const responded = once(session, 'NodeWorker.receivedMessageFromWorker');
+      const { sessionId } = (await attachEvent)[0].params;
+      const responseEvent = once(session, 'NodeWorker.receivedMessageFromWorker');
       const message = JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression } });
       session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
-      const response: string = (await responded)[0].params.message;
+      const response: string = (await responseEvent)[0].params.message;
       // A session must not be closed while it delivers a message.
       setImmediate(() => session.disconnect());
       if (response.includes('exceptionDetails')) throw new Error(response);

@@ -27,7 +27,7 @@ export class LiveSite extends Site {
   /** The ids of the requests whose outcome is unknown. */
   readonly unknown = new Set<string>();
   private readonly connections = new Connections(this);
-  private counter = 0;
+  private idCounter = 0;
 
   protected constructor() {
     super();
@@ -77,8 +77,8 @@ export class LiveSite extends Site {
   }
 
   newId(): string {
-    this.counter += 1;
-    return `sale-${this.counter}`;
+    this.idCounter += 1;
+    return `sale-${this.idCounter}`;
   }
 
   async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs = BUY_TIMEOUT_MS } = {}): Promise<Response> {
@@ -110,7 +110,7 @@ export class LiveSite extends Site {
       const ids = Array.from({ length: Math.min(total - this.sold.size, concurrency) }, () => this.newId());
       await Promise.all(ids.map((id) => this.buy(kiosk, id)));
       // On a busy machine some requests get no answer. They are repeated with the same ids.
-      for (const id of ids.filter((open) => !this.sold.has(open))) await this.sellsAt(kiosk, id);
+      for (const id of ids.filter((saleId) => !this.sold.has(saleId))) await this.sellsAt(kiosk, id);
     }
   }
 

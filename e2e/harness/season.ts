@@ -20,7 +20,7 @@ const SEASON_START = Date.UTC(2026, 8, 1);
  * Writes the data folder of a single kiosk whose log has this many slots, with one sale in each after the first. It uses the real state
  * machine and store, but skips the fsync for each slot, which would take most of a minute in total.
  */
-export async function writeSeason(files: Site, kiosk: KioskId, slots: number): Promise<void> {
+export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number): Promise<void> {
   const site = await loadSite(files.siteFile);
   if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
@@ -46,22 +46,22 @@ export async function writeSeason(files: Site, kiosk: KioskId, slots: number): P
     const tickets = new Tickets();
     let entries: AppliedEntry[] = [];
     const [{ id: event, categories }] = events as [(typeof events)[number]];
-    for (let slot = 1; slot <= slots; slot += 1) {
-      const value: Value = slot === 1 ? bootstrap : sale(slot, kiosk, event, categories[0]!.id);
+    for (let slot = 1; slot <= slotCount; slot += 1) {
+      const value: Value = slot === 1 ? bootstrap : makeSaleBatch(slot, kiosk, event, categories[0]!.id);
       const results = tickets.apply(slot, value);
       entries.push({ slot, ballot: slot === 1 ? bootstrapBallot : ballot, value, results, hash: tickets.hash });
-      if (entries.length < ARCHIVE_BATCH_SIZE && slot < slots) continue;
+      if (entries.length < ARCHIVE_BATCH_SIZE && slot < slotCount) continue;
       await store.archive.append(entries);
       entries = [];
     }
     await store.saveSnapshot(tickets.snapshot());
-    await store.checkpoint([{ t: 'chosen', slot: slots }]);
+    await store.checkpoint([{ t: 'chosen', slot: slotCount }]);
   } finally {
     await store.close();
   }
 }
 
-function sale(slot: number, kiosk: KioskId, event: string, category: string): Value {
+function makeSaleBatch(slot: number, kiosk: KioskId, event: string, category: string): Value {
   const at = SEASON_START + slot * SALE_INTERVAL_MS;
   const items = [{ event, category, n: 1 }];
   return {

@@ -56,7 +56,7 @@ export class Site {
   /** Returns the command prefix for a kiosk, for example to run it on another host. */
   wrapper: (kiosk: number) => Command = () => [];
   /** Every kiosk process that was launched, oldest first. */
-  private readonly launched: { readonly kiosk: number; readonly process: TestProcess }[] = [];
+  private readonly launches: { readonly kiosk: number; readonly process: TestProcess }[] = [];
 
   constructor(
     readonly folder = mkdtempSync(path.join(os.tmpdir(), 'qk-site-')),
@@ -73,8 +73,8 @@ export class Site {
   async createFiles(options: SiteOptions = {}): Promise<this> {
     const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100:1200'] } = options;
     const { args = events.flatMap((event) => ['--event', event]) } = options;
-    const size = ['--kiosks', String(kiosks), '--members', String(members)];
-    await output(...programCommand('site', this.programs), 'create', this.siteFolder, '--site', name, ...size, ...args);
+    const sizeArgs = ['--kiosks', String(kiosks), '--members', String(members)];
+    await output(...programCommand('site', this.programs), 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args);
     await placeAtFreePorts(this.siteFile);
     return this;
   }
@@ -120,7 +120,7 @@ export class Site {
       cwd: this.folder,
       env: { ...process.env, ...env },
     });
-    this.launched.push({ kiosk, process: child });
+    this.launches.push({ kiosk, process: child });
     return child;
   }
 
@@ -205,7 +205,7 @@ export class Site {
   }
 
   async killAll(): Promise<void> {
-    await Promise.all(this.launched.map(({ process }) => process.end()));
+    await Promise.all(this.launches.map(({ process }) => process.end()));
   }
 
   async remove(): Promise<void> {
@@ -219,7 +219,7 @@ export class Site {
   }
 
   private processesOf(kiosk: number): readonly TestProcess[] {
-    return this.launched.flatMap((entry) => (entry.kiosk === kiosk ? [entry.process] : []));
+    return this.launches.flatMap((entry) => (entry.kiosk === kiosk ? [entry.process] : []));
   }
 }
 

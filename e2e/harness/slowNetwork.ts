@@ -20,7 +20,7 @@ const VXLAN_HEADER_BYTES = 8;
 const RELAY = 99;
 
 /** A script that opens the relay's socket on the relay host and passes it to this process. */
-const LISTEN = `
+const LISTEN_SCRIPT = `
   const socket = require('node:dgram').createSocket('udp4');
   socket.bind(${VXLAN_PORT}, () => process.send('socket', socket));
 `;
@@ -68,7 +68,7 @@ export class SlowNetwork {
           await hosts.run(kiosk, command);
       };
       await Promise.all(kiosks.map(connect));
-      return new SlowNetwork(hosts, kiosks, await hosts.openSocket<Socket>(RELAY, LISTEN));
+      return new SlowNetwork(hosts, kiosks, await hosts.openSocket<Socket>(RELAY, LISTEN_SCRIPT));
     } catch (error) {
       await hosts.close();
       return `can't create slow links between hosts: ${(error as Error).message}`;

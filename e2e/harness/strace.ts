@@ -97,7 +97,7 @@ export async function killAtCall(victim: TestProcess, { call, n }: Pick<Step, 'c
 
 /** Kills a kiosk at the next matching crash point. The caller must keep selling, or the kiosk never reaches it. */
 export async function crash(victim: TestProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
-  const files = on === 'journal' ? [await newestSegment(folder)] : await sockets(victim.pid, on);
+  const files = on === 'journal' ? [await newestSegment(folder)] : await listSockets(victim.pid, on);
   const inject = at === 'enter' ? `delay_enter=${KILL_DELAY_US}:signal=KILL` : `delay_exit=${EXIT_DELAY_US}`;
   const filter = files.flatMap((file) => ['-P', file]);
   await trace(victim, calls, filter, `${inject}:when=1`);
@@ -127,7 +127,7 @@ async function newestSegment(folder: string): Promise<string> {
   return path.join(folder, names.at(-1)!);
 }
 
-async function sockets(pid: number, to: 'peers' | 'clients'): Promise<readonly string[]> {
+async function listSockets(pid: number, to: 'peers' | 'clients'): Promise<readonly string[]> {
   const table = await readFile(`/proc/${pid}/net/${to === 'peers' ? 'tcp' : 'unix'}`, 'utf8');
   const rows = table.split('\n').map((row) => row.trim().split(/\s+/));
   const inodes = rows.filter((row) => row[to === 'peers' ? 3 : 5] === CONNECTED[to]).map((row) => row[to === 'peers' ? 9 : 6]);

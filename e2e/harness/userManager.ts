@@ -6,7 +6,7 @@ import path from 'node:path';
 import { output } from './process';
 
 const SYSTEMD = '/lib/systemd/systemd';
-const START_MS = 20_000;
+const START_TIMEOUT_MS = 20_000;
 
 /** Returns the reason why a user instance of systemd can't run here, or null if it can. */
 export function whyNoUserManager(): string | null {
@@ -29,7 +29,7 @@ export class UserManager {
     const env = { ...process.env, XDG_RUNTIME_DIR: folder, HOME: folder };
     const child = spawn('unshare', ['--mount', 'sh', '-c', script], { env, stdio: 'ignore' });
     const manager = new UserManager(folder, child);
-    const deadline = Date.now() + START_MS;
+    const deadline = Date.now() + START_TIMEOUT_MS;
     while (!existsSync(path.join(folder, 'systemd/private'))) {
       if (child.exitCode !== null || Date.now() > deadline) throw new Error('the systemd of the test did not start');
       await new Promise((resolve) => setTimeout(resolve, 20));
@@ -55,7 +55,7 @@ export class UserManager {
     await ended;
   }
 
-  private systemctl(...words: readonly string[]): Promise<string> {
-    return output('env', `XDG_RUNTIME_DIR=${this.folder}`, 'systemctl', '--user', ...words);
+  private systemctl(...args: readonly string[]): Promise<string> {
+    return output('env', `XDG_RUNTIME_DIR=${this.folder}`, 'systemctl', '--user', ...args);
   }
 }

@@ -5,7 +5,7 @@ import { countAndClose, go, openMessages, press, print, printDialog, runInConsol
 
 /** The number of suggested cash amounts on the Sell screen. */
 
-const CASH_SUGGESTIONS = 3;
+const CASH_SUGGESTION_COUNT = 3;
 
 export interface Clerk {
   readonly id: string;
@@ -70,10 +70,10 @@ export interface ShiftReport {
 }
 
 /** Counts the drawer and closes the shift. Resolves with the Z report. */
-export async function closeShift(page: Page, counted: number): Promise<ShiftReport> {
+export async function closeShift(page: Page, countedCents: number): Promise<ShiftReport> {
   await go(page, 'Shift');
   await page.getByRole('button', { name: 'Count and close' }).click();
-  await countAndClose(page, counted);
+  await countAndClose(page, countedCents);
   const report = page.getByTestId('shift-report');
   await expect(report).toContainText(/Z report \d+/);
   return report.evaluate((element) => {
@@ -114,15 +114,15 @@ export async function fillCart(page: Page, order: Order): Promise<void> {
   if (order.given !== undefined) await enterCash(page, order.given, totalOf(order));
 }
 
-async function enterCash(page: Page, given: number, total: number): Promise<void> {
-  if (suggestCashAmounts(total, 'USD', CASH_SUGGESTIONS).includes(given)) {
-    await page.getByRole('button', { name: `${dollars(given)} received` }).click();
+async function enterCash(page: Page, givenCents: number, total: number): Promise<void> {
+  if (suggestCashAmounts(total, 'USD', CASH_SUGGESTION_COUNT).includes(givenCents)) {
+    await page.getByRole('button', { name: `${dollars(givenCents)} received` }).click();
   } else {
     await page.getByRole('button', { name: 'Other amount' }).click();
-    await typeAmount(page, 'Cash received', given);
+    await typeAmount(page, 'Cash received', givenCents);
     await page.getByRole('button', { name: 'Apply' }).click();
   }
-  await expect(page.locator('.till-change')).toHaveText(`Change ${dollars(given - total)}`);
+  await expect(page.locator('.till-change')).toHaveText(`Change ${dollars(givenCents - total)}`);
 }
 
 /** Sells the cart. The print dialog stays open. */
@@ -207,9 +207,10 @@ export async function findSale(page: Page, sale: string) {
 
 export async function scan(page: Page, code: string) {
   const historyRows = page.locator('.gate-row');
-  const before = (await historyRows.count()) + (await page.getByTestId('verdict').filter({ hasNotText: 'Ready to scan' }).count());
+  const expectedRowCount =
+    (await historyRows.count()) + (await page.getByTestId('verdict').filter({ hasNotText: 'Ready to scan' }).count());
   await page.getByRole('textbox', { name: 'Scan a ticket' }).fill(code);
   await page.keyboard.press('Enter');
-  await expect(historyRows).toHaveCount(before);
+  await expect(historyRows).toHaveCount(expectedRowCount);
   return page.getByTestId('verdict');
 }

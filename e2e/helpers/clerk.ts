@@ -58,10 +58,10 @@ export async function print(page: Page, pause?: () => Promise<void>): Promise<vo
 /** Runs a line in the console. Resolves with its answer. */
 export async function runInConsole(page: Page, line: string): Promise<string> {
   const entries = page.locator('.console-entry');
-  const before = await entries.count();
+  const entryCount = await entries.count();
   await page.getByRole('textbox', { name: 'Command' }).fill(line);
   await page.keyboard.press('Enter');
-  await expect(entries).toHaveCount(before + 1);
+  await expect(entries).toHaveCount(entryCount + 1);
   await expect(entries.last().locator('pre')).not.toHaveText('…');
   return (await entries.last().locator('pre').textContent()) ?? '';
 }

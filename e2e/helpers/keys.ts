@@ -18,7 +18,7 @@ export class Keys {
   constructor(private readonly page: Page) {}
 
   press(...keys: readonly string[]): Promise<void> {
-    return keys.reduce((before, key) => before.then(() => this.page.keyboard.press(key)), Promise.resolve());
+    return keys.reduce((previous, key) => previous.then(() => this.page.keyboard.press(key)), Promise.resolve());
   }
 
   type(text: string): Promise<void> {
@@ -67,9 +67,9 @@ export class Keys {
     const container = this.page.getByRole('dialog', { name: dialog });
     await expect(container).toBeVisible();
     const names = new Set<string>();
-    const stops = await container.locator('button, input, select, [tabindex="0"]').count();
+    const stopCount = await container.locator('button, input, select, [tabindex="0"]').count();
     for (const key of ['Tab', 'Shift+Tab'])
-      for (let stop = 0; stop < 2 * stops; stop += 1) {
+      for (let stop = 0; stop < 2 * stopCount; stop += 1) {
         await this.page.keyboard.press(key);
         const focus = await this.page.evaluate(readFocus);
         if (focus === null) continue;
@@ -89,10 +89,10 @@ function readFocus(): TabStop | null {
   const { outlineStyle, outlineWidth } = getComputedStyle(indicator);
   const box = indicator.getBoundingClientRect();
   const onScreen = box.bottom > 0 && box.top < window.innerHeight && box.right > 0 && box.left < window.innerWidth;
-  const top = [...document.querySelectorAll('dialog[open]')].at(-1);
+  const topDialog = [...document.querySelectorAll('dialog[open]')].at(-1);
   return {
     name: (element.getAttribute('aria-label') ?? label?.textContent ?? element.textContent ?? '').trim(),
     isVisible: outlineStyle !== 'none' && Number.parseFloat(outlineWidth) >= 2 && onScreen,
-    isCovered: top !== undefined && !top.contains(element),
+    isCovered: topDialog !== undefined && !topDialog.contains(element),
   };
 }

@@ -30,7 +30,7 @@ export async function inspect(page: Page, name: string): Promise<void> {
 
 /** Checks the current page in all three themes: axe's rules, and contrast wherever colours differ. */
 export async function checkThemes(page: Page, name: string): Promise<void> {
-  const before = await page.evaluate(() => document.documentElement.dataset.theme ?? 'system');
+  const originalTheme = await page.evaluate(() => document.documentElement.dataset.theme ?? 'system');
   for (const theme of THEMES) {
     await applyTheme(page, theme);
     if (theme === 'light') await expectAccessible(page, name);
@@ -38,7 +38,7 @@ export async function checkThemes(page: Page, name: string): Promise<void> {
     if (theme === 'contrast') expect.soft(await page.evaluate(findMisstyledButtons), `disabled buttons of ${name}`).toEqual([]);
     await expectAccessible(page, `amounts of ${name}, ${theme}`, 'color-contrast-enhanced', AMOUNT_SELECTOR);
   }
-  await applyTheme(page, before);
+  await applyTheme(page, originalTheme);
 }
 
 /** Finds disabled buttons that look like enabled ones. Runs in the page. */
@@ -92,13 +92,13 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
   const controls = [...root.querySelectorAll<HTMLElement>(selector)].filter(
     (element) => element.checkVisibility() && element.offsetWidth > 0,
   );
-  const name = (element: HTMLElement) => element.getAttribute('aria-label') ?? element.textContent?.trim() ?? element.tagName;
+  const nameOf = (element: HTMLElement) => element.getAttribute('aria-label') ?? element.textContent?.trim() ?? element.tagName;
   const boxes = controls.map((element) => ({ element, box: element.getBoundingClientRect() }));
   const problems: string[] = [];
   for (const [index, { element, box }] of boxes.entries()) {
     const isField = element instanceof HTMLInputElement || element instanceof HTMLSelectElement;
     if (Math.round(box.height) < target || (!isField && Math.round(box.width) < target))
-      problems.push(`${name(element)} is ${Math.round(box.width)} x ${Math.round(box.height)}`);
+      problems.push(`${nameOf(element)} is ${Math.round(box.width)} x ${Math.round(box.height)}`);
     for (const inner of element.querySelectorAll(':not(.visually-hidden)')) {
       const { left, right, width } = inner.getBoundingClientRect();
       if (width > 0 && (left < box.left - 0.5 || right > box.right + 0.5)) problems.push(`"${inner.textContent}" is wider than its button`);
@@ -113,7 +113,7 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
       )
         continue;
       if (Math.round(Math.max(gapX, gapY)) < minGap)
-        problems.push(`${name(element)} and ${name(other.element)} are ${Math.round(Math.max(gapX, gapY))} apart`);
+        problems.push(`${nameOf(element)} and ${nameOf(other.element)} are ${Math.round(Math.max(gapX, gapY))} apart`);
     }
   }
   for (const tile of root.querySelectorAll<HTMLElement>('.tile'))
@@ -131,17 +131,17 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
 /** Finds texts of neighbouring boxes that share a line with less than a space between them. Runs in the page. */
 function findTouchingTexts(): string[] {
   const SPACE_PX = 3;
-  const lines = (element: Element): DOMRect[] => {
+  const lineRects = (element: Element): DOMRect[] => {
     if (!element.checkVisibility() || element.matches('.visually-hidden, svg') || getComputedStyle(element).overflowX !== 'visible')
       return [];
     return [...element.childNodes].flatMap((node) => {
-      if (node instanceof Element) return lines(node);
+      if (node instanceof Element) return lineRects(node);
       const range = document.createRange();
       range.selectNode(node);
       return node.textContent?.trim() ? [...range.getClientRects()] : [];
     });
   };
-  const touch = (a: DOMRect, b: DOMRect) =>
+  const areTouching = (a: DOMRect, b: DOMRect) =>
     Math.max(a.left, b.left) - Math.min(a.right, b.right) < SPACE_PX &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, b.height) * 0.6;
   const isBox = (element: Element) => {
@@ -152,7 +152,9 @@ function findTouchingTexts(): string[] {
   return [...root.querySelectorAll('* + *')].flatMap((right) => {
     const left = right.previousElementSibling!;
     if (!isBox(left) || !isBox(right)) return [];
-    const others = lines(right);
-    return lines(left).some((a) => others.some((b) => touch(a, b))) ? [`"${left.textContent}" touches "${right.textContent}"`] : [];
+    const rightRects = lineRects(right);
+    return lineRects(left).some((a) => rightRects.some((b) => areTouching(a, b)))
+      ? [`"${left.textContent}" touches "${right.textContent}"`]
+      : [];
   });
 }

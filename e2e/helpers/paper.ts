@@ -61,8 +61,8 @@ export async function scanFirstCode(file: string, folder: string): Promise<strin
 
 /** Returns the reason why printed pages can't be read here, or null if they can. */
 export function whyNoPdfTools(): string | null {
-  const missing = TOOLS.filter((file) => !existsSync(file));
-  return missing.length === 0 ? null : `not installed here: ${missing.join(', ')} (on Debian: poppler-utils, zbar-tools)`;
+  const missingTools = TOOLS.filter((file) => !existsSync(file));
+  return missingTools.length === 0 ? null : `not installed here: ${missingTools.join(', ')} (on Debian: poppler-utils, zbar-tools)`;
 }
 
 export function readText(pdf: string): Promise<string> {
@@ -78,9 +78,9 @@ export async function readColours(pdf: string): Promise<readonly string[]> {
   });
   const counts = new Map<string, number>();
   // Skip the PPM header: "P6", width, height and depth, separated by white space. Three bytes per pixel follow.
-  const header = /^P6\s+\d+\s+\d+\s+\d+\s/.exec(stdout.toString('latin1', 0, 40))![0].length;
-  for (let at = header; at + 2 < stdout.length; at += 3) {
-    const colour = stdout.toString('hex', at, at + 3);
+  const headerLength = /^P6\s+\d+\s+\d+\s+\d+\s/.exec(stdout.toString('latin1', 0, 40))![0].length;
+  for (let offset = headerLength; offset + 2 < stdout.length; offset += 3) {
+    const colour = stdout.toString('hex', offset, offset + 3);
     counts.set(colour, (counts.get(colour) ?? 0) + 1);
   }
   return [...counts].flatMap(([colour, count]) => (count > MIN_PIXELS ? [colour] : [])).sort();

@@ -80,12 +80,12 @@ export function check({ history, dumps, events }: Evidence, minimums: Minimums) 
 
 /** Checks that each client did only one thing at a time. `attempts` must be sorted by start time. */
 function checkRecording(attempts: readonly Attempt[], findings: Findings): void {
-  const previous = new Map<string, Attempt>();
+  const lastByClient = new Map<string, Attempt>();
   for (const attempt of attempts) {
-    const before = previous.get(attempt.client);
-    if (!(attempt.end >= attempt.start) || (before !== undefined && before.end > attempt.start))
-      findings.add('malformed', `${describe(attempt)} has impossible times`, attempt, before);
-    previous.set(attempt.client, attempt);
+    const previous = lastByClient.get(attempt.client);
+    if (!(attempt.end >= attempt.start) || (previous !== undefined && previous.end > attempt.start))
+      findings.add('malformed', `${describe(attempt)} has impossible times`, attempt, previous);
+    lastByClient.set(attempt.client, attempt);
   }
 }
 

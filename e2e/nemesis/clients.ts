@@ -38,7 +38,7 @@ export async function runClients(kiosks: readonly KioskId[], requester: Requeste
 }
 
 class Client {
-  private counter = 0;
+  private idCounter = 0;
 
   constructor(
     private readonly name: string,
@@ -104,19 +104,19 @@ class Client {
 
   private drawItems(): readonly BuyItem[] {
     const { random } = this;
-    const line = ({ event, category }: { readonly event: string; readonly category: string }): BuyItem => ({
+    const makeItem = ({ event, category }: { readonly event: string; readonly category: string }): BuyItem => ({
       event,
       category,
       n: random.int(1, TICKETS_MAX),
     });
     const roll = random.next();
-    if (roll < 0.1) return [line(SCARCE_EVENT), line(LARGE_EVENT)];
-    return [line(roll < 0.55 ? SCARCE_EVENT : LARGE_EVENT)];
+    if (roll < 0.1) return [makeItem(SCARCE_EVENT), makeItem(LARGE_EVENT)];
+    return [makeItem(roll < 0.55 ? SCARCE_EVENT : LARGE_EVENT)];
   }
 
   private newId(): string {
-    this.counter += 1;
-    return `${this.name}:${this.counter}`;
+    this.idCounter += 1;
+    return `${this.name}:${this.idCounter}`;
   }
 }
 

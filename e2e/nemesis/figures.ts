@@ -10,11 +10,11 @@ export function computeFigures(history: readonly HistoryLine[]) {
   const saleTimes = sales.map(({ end }) => end).sort((a, b) => a - b);
   return {
     attempts: attempts.length,
-    sold: countDone(history, 'buy'),
-    cancelled: countDone(history, 'cancel'),
-    voided: countDone(history, 'void'),
-    printed: countDone(history, 'print'),
-    changed: countDone(history, 'change'),
+    sold: countSucceeded(history, 'buy'),
+    cancelled: countSucceeded(history, 'cancel'),
+    voided: countSucceeded(history, 'void'),
+    printed: countSucceeded(history, 'print'),
+    changed: countSucceeded(history, 'change'),
     refused: countOutcomes('refused'),
     notSent: countOutcomes('not-sent'),
     unknown: countOutcomes('unknown'),
@@ -25,13 +25,13 @@ export function computeFigures(history: readonly HistoryLine[]) {
   };
 }
 
-function countDone(history: readonly HistoryLine[], op: CommandCall['op']): number {
+function countSucceeded(history: readonly HistoryLine[], op: CommandCall['op']): number {
   return new Set(listAttempts(history, op).flatMap(({ call, outcome }) => (outcome.kind === 'ok' ? [call.requestId] : []))).size;
 }
 
 /** Reports whether a kiosk outside `minority` has completed a sale that was first requested after `since`, in ms of the history's clock. */
 export function hasMajoritySold(history: readonly HistoryLine[], minority: readonly KioskId[], since: number): boolean {
   const buys = listAttempts(history, 'buy');
-  const earlier = new Set(buys.filter(({ start }) => start <= since).map(({ call }) => call.requestId));
-  return buys.some(({ call, kiosk, outcome }) => outcome.kind === 'ok' && !minority.includes(kiosk) && !earlier.has(call.requestId));
+  const earlierIds = new Set(buys.filter(({ start }) => start <= since).map(({ call }) => call.requestId));
+  return buys.some(({ call, kiosk, outcome }) => outcome.kind === 'ok' && !minority.includes(kiosk) && !earlierIds.has(call.requestId));
 }

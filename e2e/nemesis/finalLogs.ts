@@ -7,23 +7,23 @@ import { now } from './requester';
 import { type TestSite, until } from './scenario';
 
 /** How long the site may take to agree and sell after the faults, including a restart of all kiosks. */
-const AGREE_MS = 90_000;
+const AGREE_TIMEOUT_MS = 90_000;
 /** How long a kiosk may take to fetch the log entries that precede a snapshot it has installed. */
-const HISTORY_MS = 60_000;
+const HISTORY_TIMEOUT_MS = 60_000;
 const POLL_MS = 150;
 /** The time limit for a status response. It is generous, because no kiosk is paused by now and only a busy machine causes delays. */
-const STATUS_MS = 3_000;
-const BUY_MS = 5_000;
+const STATUS_TIMEOUT_MS = 3_000;
+const BUY_TIMEOUT_MS = 5_000;
 
 /**
  * Reads all logs, restarts all kiosks at once, waits until they agree and sell, and reads all logs again. Call it after all faults are undone.
  * @throws Error if the site does not recover in time
  */
 export async function collectFinalLogs(site: TestSite): Promise<readonly Dump[]> {
-  const before = await readLogs(site, 1, []);
+  const dumpsBeforeRestart = await readLogs(site, 1, []);
   await site.kiosks.killAll();
   await site.kiosks.startAll();
-  return [...before, ...(await readLogs(site, 2, await waitUntilSelling(site)))];
+  return [...dumpsBeforeRestart, ...(await readLogs(site, 2, await waitUntilSelling(site)))];
 }
 
 /**
@@ -33,13 +33,13 @@ export async function collectFinalLogs(site: TestSite): Promise<readonly Dump[]>
 export async function waitUntilSelling(site: TestSite): Promise<readonly KioskId[]> {
   let members: readonly KioskId[] = [];
   const isSelling = async () => {
-    members = findAgreedMembers(await site.operator.statuses(STATUS_MS));
+    members = findAgreedMembers(await site.operator.statuses(STATUS_TIMEOUT_MS));
     if (members.length === 0 || !(await sellEverywhere(site, members))) return false;
-    const statuses = await site.operator.statuses(STATUS_MS);
+    const statuses = await site.operator.statuses(STATUS_TIMEOUT_MS);
     const slots = new Set(statuses.filter(({ kiosk }) => members.includes(kiosk)).map(({ applied }) => applied));
     return findAgreedMembers(statuses).join() === members.join() && slots.size === 1;
   };
-  await until(site, 'the kiosks agree and sell', isSelling, AGREE_MS);
+  await until(site, 'the kiosks agree and sell', isSelling, AGREE_TIMEOUT_MS);
   return members;
 }
 
@@ -54,14 +54,16 @@ function findAgreedMembers(statuses: readonly StatusResponse[]): readonly KioskI
 async function sellEverywhere({ requester }: TestSite, members: readonly KioskId[]): Promise<boolean> {
   const items = [{ event: LARGE_EVENT.event, category: LARGE_EVENT.category, n: 1 }];
   const attempts = await Promise.all(
-    members.map((kiosk) => requester.ask(`site-${kiosk}`, kiosk, { op: 'buy', requestId: `site-${kiosk}:${now()}`, items }, BUY_MS)),
+    members.map((kiosk) =>
+      requester.ask(`site-${kiosk}`, kiosk, { op: 'buy', requestId: `site-${kiosk}:${now()}`, items }, BUY_TIMEOUT_MS),
+    ),
   );
   return attempts.every(({ outcome }) => outcome.kind === 'ok');
 }
 
 /** Reads the log of every kiosk that can show it from slot 1 on. The kiosks in `required` must do so within a time limit. */
 async function readLogs(site: TestSite, sequence: number, required: readonly KioskId[]): Promise<readonly Dump[]> {
-  const deadline = now() + HISTORY_MS;
+  const deadline = now() + HISTORY_TIMEOUT_MS;
   const read = async (kiosk: KioskId): Promise<Dump[]> => {
     const complete = required.includes(kiosk);
     const entries: LogEntryView[] = [];
@@ -72,7 +74,7 @@ async function readLogs(site: TestSite, sequence: number, required: readonly Kio
         from = response.nextSlot;
       } else if (!complete) return [];
       else if (now() < deadline) return pause(POLL_MS).then(() => read(kiosk));
-      else throw new Error(`kiosk ${kiosk} did not show its whole log within ${HISTORY_MS} ms`);
+      else throw new Error(`kiosk ${kiosk} did not show its whole log within ${HISTORY_TIMEOUT_MS} ms`);
     }
     return [{ kiosk, sequence, complete, entries }];
   };

@@ -51,13 +51,13 @@ export class Findings<Extra extends string = never> {
 /** Returns the lines of a report, with a few examples of each kind of violation. */
 export function formatViolations(violations: readonly Violation<string>[]): string[] {
   return [...new Set(violations.map(({ code }) => code))].flatMap((code) => {
-    const matching = violations.filter((violation) => violation.code === code);
-    const examples = matching
+    const sameCodeViolations = violations.filter((violation) => violation.code === code);
+    const examples = sameCodeViolations
       .slice(0, MAX_EXAMPLES)
       .flatMap(({ message, evidence }) => [
         `  ${message}`,
         ...evidence.map((item) => `      ${JSON.stringify(item).slice(0, MAX_EVIDENCE_LENGTH)}`),
       ]);
-    return [`VIOLATION ${code} (${matching.length})`, ...examples];
+    return [`VIOLATION ${code} (${sameCodeViolations.length})`, ...examples];
   });
 }

@@ -10,8 +10,8 @@ import { wholeNumber } from '../../main/cli/options';
 import { type RunMode, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 
-const RUNS = 20;
-const SECONDS = 20;
+const DEFAULT_RUNS = 20;
+const DEFAULT_SECONDS = 20;
 const SECONDS_MAX = 3_600;
 /** The time that a run may take besides its faults: for the bootstrap, the final restart and the check. */
 const OVERHEAD_S = 480;
@@ -41,14 +41,14 @@ async function main(options: Options): Promise<void> {
     : cuts === undefined
       ? { kind: 'random', seconds }
       : { kind: 'cuts', kiosks: cuts, most };
-  const runs = options.runs ?? (mode.kind === 'random' ? RUNS : 1);
+  const runs = options.runs ?? (mode.kind === 'random' ? DEFAULT_RUNS : 1);
   const firstSeed = options.seed ?? Math.floor(Math.random() * SEED_RANGE);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-nemesis-'));
   const sandbox = await findSandbox();
   const results: RunResult[] = [];
   for (let index = 0; index < runs; index += 1) {
     const runFolder = path.join(folder, `run-${firstSeed + index}`);
-    const result = await inSandbox(sandbox, runFolder, { seed: firstSeed + index, mode });
+    const result = await runInSandbox(sandbox, runFolder, { seed: firstSeed + index, mode });
     results.push(result);
     printResult(result, runFolder);
     if (result.ok && !options.keep) await rm(runFolder, { recursive: true, force: true });
@@ -61,7 +61,7 @@ async function main(options: Options): Promise<void> {
 }
 
 /** Starts this program again in its own namespaces, for one run with a time limit. */
-async function inSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<RunOptions, 'seed' | 'mode'>): Promise<RunResult> {
+async function runInSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<RunOptions, 'seed' | 'mode'>): Promise<RunResult> {
   // These modes need the sandbox to cut the network. Without it, skip the run: it passes, but lists the cuts as missing.
   if (!sandbox.ok && mode.kind !== 'random')
     return { seed, ok: true, report: '', missing: [`cuts of the network: ${sandbox.why}`], faults: {}, figures: null };
@@ -90,11 +90,13 @@ async function runInFolder(folder: string): Promise<void> {
 }
 
 function printResult({ seed, ok, report, missing, faults, figures }: RunResult, folder: string): void {
-  const counts = (numbers: object) =>
+  const formatCounts = (numbers: object) =>
     Object.entries(numbers)
       .map(([name, value]) => `${name} ${Math.round(value)}`)
       .join(', ');
-  const lines = [`${ok ? 'ok  ' : 'FAIL'} seed ${seed}: ${figures === null ? 'no verdict' : counts(figures)}; faults: ${counts(faults)}`];
+  const lines = [
+    `${ok ? 'ok  ' : 'FAIL'} seed ${seed}: ${figures === null ? 'no verdict' : formatCounts(figures)}; faults: ${formatCounts(faults)}`,
+  ];
   for (const fault of missing) lines.push(`     not here: ${fault}`);
   if (!ok) lines.push(report, `     see ${folder}: plan.txt, history.jsonl, kiosk-*.log`);
   process.stdout.write(`${lines.join('\n')}\n`);
@@ -107,12 +109,12 @@ const program = createProgram('npm run nemesis --')
       'sold twice, no cancelled sale came back, and all responses fit one order of events (linearizability).\n\n' +
       'Cuts, losses, delays and the full disk need Linux namespaces, iproute2 and iptables. Clock jumps need libfaketime.',
   )
-  .option('--runs <n>', `the number of runs (default: ${RUNS}; 1 with --cuts or --reserves)`, wholeNumber('--runs', 1, SECONDS_MAX))
+  .option('--runs <n>', `the number of runs (default: ${DEFAULT_RUNS}; 1 with --cuts or --reserves)`, wholeNumber('--runs', 1, SECONDS_MAX))
   .option(
     '--seconds <n>',
     'the length of a run; its faults are repeated if too little got done',
     wholeNumber('--seconds', 1, SECONDS_MAX),
-    SECONDS,
+    DEFAULT_SECONDS,
   )
   .option(
     '--seed <n>',

@@ -27,11 +27,16 @@ export function compareDumps(dumps: readonly Dump[], findings: Pick<Findings, 'a
   const signatures = longest.map(signature);
   for (const { kiosk, sequence, complete, entries } of dumps) {
     const name = `dump ${sequence} of kiosk ${kiosk}`;
-    const gap = entries.findIndex(({ slot }, index) => slot !== index + 1);
-    if (gap >= 0) findings.add('log-gap', `${name} lacks slot ${gap + 1}`, entries[gap]);
-    const mismatch = entries.findIndex((entry, index) => signature(entry) !== signatures[index]);
-    if (mismatch >= 0)
-      findings.add('log-diverged', `${name} has another entry in slot ${mismatch + 1}`, entries[mismatch], longest[mismatch]);
+    const gapIndex = entries.findIndex(({ slot }, index) => slot !== index + 1);
+    if (gapIndex >= 0) findings.add('log-gap', `${name} lacks slot ${gapIndex + 1}`, entries[gapIndex]);
+    const mismatchIndex = entries.findIndex((entry, index) => signature(entry) !== signatures[index]);
+    if (mismatchIndex >= 0)
+      findings.add(
+        'log-diverged',
+        `${name} has another entry in slot ${mismatchIndex + 1}`,
+        entries[mismatchIndex],
+        longest[mismatchIndex],
+      );
     if (complete && entries.length < longest.length)
       findings.add('log-behind', `${name} ends at slot ${entries.length} of ${longest.length}`);
     if (dumps.some((earlier) => earlier.kiosk === kiosk && earlier.sequence < sequence && earlier.entries.length > entries.length))
@@ -52,13 +57,13 @@ export function checkMembership(entries: readonly LogEntryView[], findings: Find
   for (const entry of entries.filter(({ kind }) => kind === 'configuration')) {
     // If two leaders each proposed a change, the second one has no effect.
     if (entry.slot < inForce && entry.inForce === undefined) continue;
-    const next = entry.members ?? [];
+    const nextMembers = entry.members ?? [];
     const expected = applyChange(members, entry.commands[0]?.change ?? '');
-    if (expected?.sort().join() !== [...next].sort().join())
-      findings.add('wrong-members', `slot ${entry.slot} changes the members from ${members} to ${next}`, entry);
+    if (expected?.sort().join() !== [...nextMembers].sort().join())
+      findings.add('wrong-members', `slot ${entry.slot} changes the members from ${members} to ${nextMembers}`, entry);
     if (entry.slot < inForce || entry.inForce !== entry.slot + ALPHA)
       findings.add('wrong-members', `the change in slot ${entry.slot} is chosen or takes effect at the wrong time`, entry);
-    members = next;
+    members = nextMembers;
     inForce = entry.inForce ?? entry.slot;
   }
 }

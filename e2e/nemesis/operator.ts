@@ -12,10 +12,10 @@ const TIMEOUT_MS = 3_000;
 const RETRY_MS = 150;
 const TRIES_MAX = 4;
 /** The timeout for a status request. It is short because a kiosk may be paused. */
-const STATUS_MS = 400;
+const STATUS_TIMEOUT_MS = 400;
 
 export class Operator {
-  private counter = 0;
+  private idCounter = 0;
   private pendingChange: Promise<void> = Promise.resolve();
   private isIdle = true;
 
@@ -26,13 +26,13 @@ export class Operator {
     private readonly random: Random,
   ) {}
 
-  async statuses(withinMs = STATUS_MS): Promise<readonly StatusResponse[]> {
-    const responses = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, withinMs)));
+  async statuses(timeoutMs = STATUS_TIMEOUT_MS): Promise<readonly StatusResponse[]> {
+    const responses = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, timeoutMs)));
     return responses.filter((response) => response !== null);
   }
 
-  async status(kiosk: KioskId, withinMs = STATUS_MS): Promise<StatusResponse | null> {
-    const timeout = pause(withinMs, null);
+  async status(kiosk: KioskId, timeoutMs = STATUS_TIMEOUT_MS): Promise<StatusResponse | null> {
+    const timeout = pause(timeoutMs, null);
     const response = await Promise.race([this.connections.ask(kiosk, { op: 'status' }), timeout]);
     return response?.ok && response.op === 'status' ? response : null;
   }
@@ -61,8 +61,8 @@ export class Operator {
     const { random } = this;
     const change = await this.choose();
     if (change === null) return;
-    this.counter += 1;
-    const call = { op: 'change' as const, requestId: `operator:${this.counter}`, change };
+    this.idCounter += 1;
+    const call = { op: 'change' as const, requestId: `operator:${this.idCounter}`, change };
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
       const attempt = await this.requester.ask('operator', random.pick(this.kiosks), call, TIMEOUT_MS);
       if (isSettled(attempt)) return;
@@ -76,9 +76,9 @@ export class Operator {
     const statuses = await this.statuses();
     const status = statuses.find(({ majority, members }) => majority && members.length > 0);
     if (status === undefined) return null;
-    const others = this.kiosks.filter((kiosk) => !status.members.includes(kiosk));
+    const nonMembers = this.kiosks.filter((kiosk) => !status.members.includes(kiosk));
     const candidates = [`leader ${random.pick(status.members)}`];
-    if (others.length > 0) candidates.push(`add ${random.pick(others)}`);
+    if (nonMembers.length > 0) candidates.push(`add ${random.pick(nonMembers)}`);
     if (status.members.length > MIN_MEMBERS) candidates.push(`remove ${random.pick(status.members)}`);
     return random.pick(candidates);
   }

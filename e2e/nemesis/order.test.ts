@@ -3,7 +3,7 @@ import { Random } from '../../main/simulator/random';
 import { misplacedReads, type Read, type Span, type Write, writesOutOfOrder } from './order';
 import { isLinearizable } from './testing/search';
 
-const SEEDS = 4_000;
+const SEED_COUNT = 4_000;
 
 function write(position: number, start: number, end: number): Write<string> {
   return { position, start, end, subject: `write ${position}` };
@@ -15,17 +15,17 @@ function read(spans: readonly Span[], start: number, end: number, mayBeOld = fal
 
 /** Generates a history that is usually linearizable: each operation happens near the time of its position. */
 function randomOrder(random: Random): { readonly reads: readonly Read<string>[]; readonly writes: readonly Write<string>[] } {
-  const count = random.int(1, 5);
+  const writeCount = random.int(1, 5);
   const intervalAround = (time: number) => [time - random.int(0, 12), time + random.int(0, 12)] as const;
   const jitter = () => (random.chance(0.1) ? random.int(-15, 15) : 0);
-  const writes = Array.from({ length: count }, (_, index) => {
+  const writes = Array.from({ length: writeCount }, (_, index) => {
     const [start, end] = intervalAround(10 * (index + 1) + jitter());
     return write(index + 1, start, random.chance(0.2) ? Number.POSITIVE_INFINITY : end);
   });
   const reads = Array.from({ length: random.int(1, 6) }, () => {
-    const position = random.int(0, count);
+    const position = random.int(0, writeCount);
     const [start, end] = intervalAround(10 * position + 5 + jitter());
-    const spans: Span[] = [[position, Math.min(count, position + random.int(0, 1))]];
+    const spans: Span[] = [[position, Math.min(writeCount, position + random.int(0, 1))]];
     if (random.chance(0.3) && position >= 3) spans.unshift([0, random.int(0, position - 2)]);
     return read(random.chance(0.05) ? [] : spans, start, end);
   });
@@ -33,9 +33,9 @@ function randomOrder(random: Random): { readonly reads: readonly Read<string>[];
 }
 
 describe('the order that real time allows', () => {
-  it(`gives the same result as an exhaustive search in ${SEEDS} histories`, () => {
+  it(`gives the same result as an exhaustive search in ${SEED_COUNT} histories`, () => {
     let invalidCount = 0;
-    for (let seed = 0; seed < SEEDS; seed += 1) {
+    for (let seed = 0; seed < SEED_COUNT; seed += 1) {
       const { reads, writes } = randomOrder(new Random(seed));
       const expected = isLinearizable(reads, writes);
       const actual = writesOutOfOrder(writes).length === 0 && misplacedReads(reads, writes).length === 0;
@@ -43,8 +43,8 @@ describe('the order that real time allows', () => {
       if (!expected) invalidCount += 1;
     }
     // There must be examples of both results.
-    expect(invalidCount).toBeGreaterThan(SEEDS / 10);
-    expect(invalidCount).toBeLessThan((9 * SEEDS) / 10);
+    expect(invalidCount).toBeGreaterThan(SEED_COUNT / 10);
+    expect(invalidCount).toBeLessThan((9 * SEED_COUNT) / 10);
   });
 
   it('finds an inversion across another write', () => {

@@ -31,10 +31,10 @@ export interface Read<T> {
 /** Returns the pairs of writes in which `second` is later in the log, but was answered before `first` was requested. */
 export function writesOutOfOrder<T>(writes: readonly Write<T>[]): { readonly first: Write<T>; readonly second: Write<T> }[] {
   const violations = [];
-  let latest: Write<T> | null = null;
+  let lastStartedWrite: Write<T> | null = null;
   for (const write of [...writes].sort((a, b) => a.position - b.position)) {
-    if (latest !== null && latest.start > write.end) violations.push({ first: latest, second: write });
-    if (latest === null || write.start > latest.start) latest = write;
+    if (lastStartedWrite !== null && lastStartedWrite.start > write.end) violations.push({ first: lastStartedWrite, second: write });
+    if (lastStartedWrite === null || write.start > lastStartedWrite.start) lastStartedWrite = write;
   }
   return violations;
 }
@@ -54,13 +54,13 @@ export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Wr
   // For each read, find the first write in the log that was requested after the read had ended.
   const firstUnseen = new Map<Read<T>, Write<T> | undefined>();
   const byStart = [...writes].sort((a, b) => a.start - b.start);
-  let unseen: Write<T> | undefined;
+  let unseenWrite: Write<T> | undefined;
   for (const read of [...reads].sort((a, b) => b.end - a.end)) {
     while (byStart.length > 0 && byStart.at(-1)!.start > read.end) {
       const write = byStart.pop()!;
-      if (unseen === undefined || write.position < unseen.position) unseen = write;
+      if (unseenWrite === undefined || write.position < unseenWrite.position) unseenWrite = write;
     }
-    firstUnseen.set(read, unseen);
+    firstUnseen.set(read, unseenWrite);
   }
 
   // Give each read the lowest possible position. Of the operations that ended before it began, `newest` is the latest in the log.
@@ -72,9 +72,9 @@ export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Wr
   const violations: MisplacedRead<T>[] = [];
   for (const read of [...reads].sort((a, b) => a.start - b.start)) {
     while (byEnd.at(-1)!.end < read.start) {
-      const ended = byEnd.pop()!;
-      if (positionOf(ended) > positionOf(newest)) newest = ended;
-      if ('position' in ended && ended.position > positionOf(newestWrite)) newestWrite = ended;
+      const operation = byEnd.pop()!;
+      if (positionOf(operation) > positionOf(newest)) newest = operation;
+      if ('position' in operation && operation.position > positionOf(newestWrite)) newestWrite = operation;
     }
     const floor = read.mayBeOld ? 0 : positionOf(newest);
     const span = read.spans.find(([, last]) => last >= floor);

@@ -6,7 +6,7 @@ const KIOSKS = [1, 2, 3, 4, 5];
 const ALL_CAPABILITIES: Capabilities = { network: true, clock: true, smallDisk: 2 };
 const LENGTH_MS = 20_000;
 
-function kinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
+function drawFaultKinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
   const plans = Array.from({ length: 40 }, (_, seed) => drawPlan(new Random(seed), KIOSKS, capabilities, LENGTH_MS));
   return new Set(plans.flat().map(({ fault }) => fault.kind));
 }
@@ -19,13 +19,13 @@ describe('the plan of a run', () => {
   });
 
   it('has every kind of fault if all are possible', () => {
-    expect([...kinds(ALL_CAPABILITIES)].sort()).toEqual(
+    expect([...drawFaultKinds(ALL_CAPABILITIES)].sort()).toEqual(
       ['blackout', 'clock', 'full-disk', 'isolate', 'kill', 'loss', 'members', 'one-way', 'pause', 'slow', 'split'].sort(),
     );
   });
 
   it('only has possible faults', () => {
-    expect([...kinds({ network: false, clock: false, smallDisk: null })].sort()).toEqual(['blackout', 'kill', 'members', 'pause']);
+    expect([...drawFaultKinds({ network: false, clock: false, smallDisk: null })].sort()).toEqual(['blackout', 'kill', 'members', 'pause']);
   });
 
   it('begins every fault within the run, in order', () => {

@@ -115,14 +115,14 @@ export function drawPlan(
   capabilities: Capabilities,
   lengthMs: number,
 ): readonly PlannedFault[] {
-  const processes = Object.entries(PROCESS_FAULTS)
+  const processGenerators = Object.entries(PROCESS_FAULTS)
     .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk !== null))
     .map(([, generator]) => generator);
-  const changes: FaultGenerator = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
+  const changeGenerator: FaultGenerator = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
   const plan = [
-    ...drawSequence(random, kiosks, processes, GAP_MS, lengthMs),
+    ...drawSequence(random, kiosks, processGenerators, GAP_MS, lengthMs),
     ...(capabilities.network ? drawSequence(random, kiosks, Object.values(NETWORK_FAULTS), GAP_MS, lengthMs) : []),
-    ...drawSequence(random, kiosks, [changes], GAP_BETWEEN_CHANGES_MS, lengthMs),
+    ...drawSequence(random, kiosks, [changeGenerator], GAP_BETWEEN_CHANGES_MS, lengthMs),
   ];
   return plan.sort((a, b) => a.at - b.at);
 }

@@ -24,7 +24,7 @@ export class Replay {
     private readonly findings: Pick<Findings, 'add'>,
   ) {
     this.model = new Model(events);
-    this.count();
+    this.recordCounts();
     // No kiosk loses its data, so a kiosk's id stands for its incarnation.
     for (const { slot, commands, members, inForce } of entries) {
       if (members !== undefined && inForce !== undefined) this.model.members = new Map(members.map((kiosk) => [kiosk, String(kiosk)]));
@@ -33,7 +33,7 @@ export class Replay {
         const fields = { own: 'own' in logged || undefined, incarnation: String(logged.kiosk) };
         if (command !== null) this.execute({ ...command, ...fields } as Command, { slot, index: index + 1 }, logged);
       }
-      this.count();
+      this.recordCounts();
     }
   }
 
@@ -54,7 +54,7 @@ export class Replay {
     }
   }
 
-  private count(): void {
+  private recordCounts(): void {
     const { events } = this.model;
     this.countsAfter.push([...events].map(([id, { capacity, sold, lent }]) => ({ id, capacity, sold: sold.size, lent: lent.size })));
   }
@@ -62,10 +62,10 @@ export class Replay {
 
 /** Returns the command that a kiosk builds from a client's call. */
 export function toCommand(call: CommandCall, kiosk: KioskId): Command {
-  const common = { kiosk, clerk: 'operator', issued: 0, at: 0 };
-  if (call.op !== 'change') return { ...call, ...common } as Command;
+  const commonFields = { kiosk, clerk: 'operator', issued: 0, at: 0 };
+  if (call.op !== 'change') return { ...call, ...commonFields } as Command;
   const [kind, target] = call.change.split(' ');
-  return { ...call, ...common, change: { kind, kiosk: Number(target) } } as Command;
+  return { ...call, ...commonFields, change: { kind, kiosk: Number(target) } } as Command;
 }
 
 /**

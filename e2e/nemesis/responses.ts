@@ -108,12 +108,12 @@ export function checkShows(
   { countsAfter }: Replay,
   findings: Pick<Findings, 'add'>,
 ): Read<Attempt>[] {
-  const firstAt = new Map<number, { readonly hash: string; readonly show: ShowAttempt }>();
+  const firstShowBySlot = new Map<number, { readonly hash: string; readonly show: ShowAttempt }>();
   return shows.flatMap((show) => {
     if (show.outcome.kind !== 'ok') return [];
     const { applied, hash, events, log, confirmed } = show.outcome.answer;
-    const first = firstAt.get(applied) ?? { hash, show };
-    firstAt.set(applied, first);
+    const first = firstShowBySlot.get(applied) ?? { hash, show };
+    firstShowBySlot.set(applied, first);
     if (first.hash !== hash)
       findings.add('state-diverged', `kiosks ${first.show.kiosk} and ${show.kiosk} differ after slot ${applied}`, first.show, show);
     // An election may add slots after the logs were read. Before slot 1, a kiosk knows no events.

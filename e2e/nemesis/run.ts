@@ -80,13 +80,13 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const scenario = mode.kind === 'reserves' ? reservesScenario(random, ids, capabilities) : timedScenario(mode, random, ids, capabilities);
   await writeFile(path.join(folder, 'plan.txt'), `${scenario.plan.join('\n')}\n`);
   const specs = events.map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
-  const files = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
-  await files.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
-  if (hosts !== null) await files.placeOn(hosts);
+  const baseSite = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
+  await baseSite.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
+  if (hosts !== null) await baseSite.placeOn(hosts);
   const clocks = new Map<KioskId, Clock>();
   if (clockLibrary !== null) for (const id of ids) clocks.set(id, await Clock.make(clockLibrary, path.join(folder, `clock-${id}`)));
-  const kiosks = new Kiosks(files, ids, clocks);
-  const connections = new Connections(files);
+  const kiosks = new Kiosks(baseSite, ids, clocks);
+  const connections = new Connections(baseSite);
   const requester = new Requester(connections, path.join(folder, 'history.jsonl'));
   const operator = new Operator(ids, connections, requester, new Random(random.int(0, 2 ** 31)));
   const nemesis = new Nemesis({ kiosks, operator, requester, hosts, disk });
@@ -141,8 +141,8 @@ function timedScenario(
           if (isEnough() || nemesis.problems.length > 0) return;
         }
       };
-      const clients = new AbortController();
-      await Promise.all([runClients(ids, requester, random, clients.signal), injectFaults().finally(() => clients.abort())]);
+      const stopClients = new AbortController();
+      await Promise.all([runClients(ids, requester, random, stopClients.signal), injectFaults().finally(() => stopClients.abort())]);
       const dumps = await collectFinalLogs(site);
       const problems = [...checkFaultCount(plan, nemesis, seconds)];
       const verdict = check({ history, dumps, events: (await kiosks.site.readSite()).events }, minimums);
@@ -198,8 +198,8 @@ async function openHosts(kiosks: readonly KioskId[]): Promise<Hosts> {
 /** Returns a message if too few faults were injected, and otherwise an empty list. */
 function checkFaultCount(plan: readonly PlannedFault[], { done }: Nemesis, seconds: number): readonly string[] {
   const count = [...done.values()].reduce((sum, times) => sum + times, 0);
-  const minimums = Math.min(plan.length / 2, seconds * MIN_FAULTS_PER_S);
-  return count < minimums ? [`TOO LITTLE only ${count} faults were injected, but there must be ${minimums.toFixed(0)}`] : [];
+  const minimum = Math.min(plan.length / 2, seconds * MIN_FAULTS_PER_S);
+  return count < minimum ? [`TOO LITTLE only ${count} faults were injected, but there must be ${minimum.toFixed(0)}`] : [];
 }
 
 /**

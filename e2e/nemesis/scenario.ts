@@ -6,7 +6,7 @@ import type { Nemesis } from './nemesis';
 import type { Operator } from './operator';
 import { now, type Requester } from './requester';
 
-const WAIT_MS = 60_000;
+const DEFAULT_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
 
 /** A running site, with everything that a scenario needs to send it requests and inject faults. */
@@ -36,7 +36,12 @@ export interface Scenario {
  * Waits until a condition holds.
  * @throws Error with `what` and the state of each kiosk, if it does not hold in time
  */
-export async function until(site: TestSite, what: string, condition: () => boolean | Promise<boolean>, withinMs = WAIT_MS): Promise<void> {
+export async function until(
+  site: TestSite,
+  what: string,
+  condition: () => boolean | Promise<boolean>,
+  withinMs = DEFAULT_TIMEOUT_MS,
+): Promise<void> {
   const deadline = now() + withinMs;
   while (!(await condition())) {
     if (now() > deadline)

@@ -17,8 +17,8 @@ const SKIP_REASON =
     ? (whyNoUser() ?? (existsSync('/usr/bin/dpkg-deb') ? null : 'the deb is installed on Debian only'))
     : 'the deb is installed on this machine with CI=true only, or into a debootstrap root with QK_ROOT=<folder>';
 /** The time limit for a kiosk to start. It is long because three windows may start at once on a busy machine. */
-const READY_MS = 90_000;
-const COMMAND_MS = 60_000;
+const READY_TIMEOUT_MS = 90_000;
+const COMMAND_TIMEOUT_MS = 60_000;
 
 type Response = Record<string, unknown> & { readonly ok: boolean };
 
@@ -37,15 +37,15 @@ class Installation {
     const hosts = await Hosts.open([1, 2, 3, 4]);
     if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.make();
-    const installed = new Installation(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
-    await installed.site('create', '--site', SITE, '--kiosks', '3', '--members', '3', '--event', 'match=100:1200');
-    const file = path.join(installed.folder, 'site.json');
+    const installation = new Installation(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
+    await installation.site('create', '--site', SITE, '--kiosks', '3', '--members', '3', '--event', 'match=100:1200');
+    const file = path.join(installation.folder, 'site.json');
     const site = JSON.parse(await readFile(file, 'utf8')) as SiteFile;
     const kiosks = site.kiosks.map((kiosk) => ({ ...kiosk, host: hosts.address(kiosk.id) }));
     await writeFile(file, JSON.stringify({ ...site, kiosks }));
     // The certificates contain the addresses.
-    await installed.site('renew');
-    return installed;
+    await installation.site('renew');
+    return installation;
   }
 
   async site(command: string, ...args: readonly string[]): Promise<string> {
@@ -78,7 +78,7 @@ class Installation {
     const command = this.command(id, '/usr/bin/quorum-kiosk', args, { DISPLAY: this.display });
     const kiosk = new TestProcess(command, { env: { PATH: process.env.PATH } });
     this.running.set(id, kiosk);
-    await withTimeout(kiosk.waitUntilReady(), READY_MS, `the start of kiosk ${id}`);
+    await withTimeout(kiosk.waitUntilReady(), READY_TIMEOUT_MS, `the start of kiosk ${id}`);
   }
 
   /** Runs one of the operator's programs as the kiosk's user, and returns its output. */
@@ -95,8 +95,8 @@ class Installation {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
     const args = [String(id), '--site', path.join(this.folder, 'site.json'), '--data', data, '--json'];
     // `show` is a read, and takes no --timeout option.
-    const timeoutArgs = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_MS)];
-    const deadline = Date.now() + COMMAND_MS;
+    const timeoutArgs = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_TIMEOUT_MS)];
+    const deadline = Date.now() + COMMAND_TIMEOUT_MS;
     for (;;) {
       const stdout = await runProgram('client', ...args, ...command, ...timeoutArgs).catch(({ stdout }: { stdout: string }) => stdout);
       const response = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Response;
@@ -132,15 +132,15 @@ test.describe.configure({ mode: 'serial' });
 test.skip(SKIP_REASON !== null, SKIP_REASON ?? '');
 
 let site: Installation;
-let release: string;
+let releaseFolder: string;
 const codes = new Map<number, string>();
 
 test.beforeAll(async () => {
   if (SKIP_REASON !== null) return;
   test.setTimeout(BUILD_MS);
-  const before = await runAsRoot('sh', '-c', 'dpkg-query -W quorum-kiosk 2>/dev/null || true');
-  if (before !== '') throw new Error('quorum-kiosk is installed there already; purge it first');
-  release = path.join(RELEASE, SITE);
+  const installedVersion = await runAsRoot('sh', '-c', 'dpkg-query -W quorum-kiosk 2>/dev/null || true');
+  if (installedVersion !== '') throw new Error('quorum-kiosk is installed there already; purge it first');
+  releaseFolder = path.join(RELEASE, SITE);
   site = await Installation.make();
   await dist('--site', site.folder, 'deb');
 });
@@ -148,46 +148,53 @@ test.afterAll(async () => {
   if (site === undefined) return;
   await site.remove();
   await runAsRoot('sh', '-c', 'apt-get purge -y -qq quorum-kiosk >/dev/null 2>&1 || true');
-  await rm(release, { recursive: true, force: true });
+  await rm(releaseFolder, { recursive: true, force: true });
 });
 
 test("a site's installer only has public files; each kiosk's provisioning file is next to it, encrypted", async () => {
-  const resources = path.join(release, 'linux-unpacked/resources');
+  const resources = path.join(releaseFolder, 'linux-unpacked/resources');
   expect((await readdir(path.join(resources, 'site'))).sort()).toEqual(['site.json', 'tickets.pub']);
-  const list = await readFile(path.join(release, 'codes.txt'), 'utf8');
-  for (const [, id, code] of list.matchAll(/^kiosk (\d+) .* code (\S+)$/gm)) codes.set(Number(id), code!);
+  const codeList = await readFile(path.join(releaseFolder, 'codes.txt'), 'utf8');
+  for (const [, id, code] of codeList.matchAll(/^kiosk (\d+) .* code (\S+)$/gm)) codes.set(Number(id), code!);
   expect([...codes.keys()]).toEqual([1, 2, 3]);
   for (const file of ['codes.txt', ...[1, 2, 3].map((id) => `provisioning/${SITE}-kiosk-${id}.provision`)])
-    expect((await stat(path.join(release, file))).mode & 0o777, file).toBe(0o600);
+    expect((await stat(path.join(releaseFolder, file))).mode & 0o777, file).toBe(0o600);
   // None of the site's private keys may be in the packages. Search for one line of each key.
   const secrets = ['authority/ca.key', 'authority/tickets.key', ...[1, 2, 3].map((id) => `certificates/kiosk-${id}/kiosk.key`)];
   for (const secret of secrets) {
     const [, line] = (await readFile(path.join(site.folder, secret), 'utf8')).split('\n');
-    const matches = await output('sh', '-c', 'grep -rlF -- "$0" "$1" "$2" || true', line!, resources, path.join(release, 'provisioning'));
+    const matches = await output(
+      'sh',
+      '-c',
+      'grep -rlF -- "$0" "$1" "$2" || true',
+      line!,
+      resources,
+      path.join(releaseFolder, 'provisioning'),
+    );
     expect(matches, secret).toBe('');
   }
 });
 
 test('three installed kiosks of a normal user start, sell, lose one, and add a fourth', async () => {
-  const [deb] = (await readdir(release)).filter((name) => name.endsWith('.deb'));
+  const [deb] = (await readdir(releaseFolder)).filter((name) => name.endsWith('.deb'));
   // Copy the package to a folder that apt's unprivileged user can read.
   const debCopy = path.join(site.user.home, deb!);
-  await copyFile(path.join(release, deb!), debCopy);
+  await copyFile(path.join(releaseFolder, deb!), debCopy);
   await chmod(site.user.home, 0o755);
   await runAsRoot('apt-get', 'install', '-y', '-qq', '--no-install-recommends', debCopy);
   expect(await runAsRoot('dpkg', '--verify', 'quorum-kiosk')).toBe('');
   // On a clean Debian, a missing dependency would show here.
   const lddOutput = await runAsRoot('sh', '-c', 'ldd "/opt/quorum-kiosk/quorum-kiosk" "/opt/quorum-kiosk/"*.so*');
   expect(lddOutput.split('\n').filter((line) => line.includes('not found'))).toEqual([]);
-  const provisioningPath = (id: number) => path.join(release, 'provisioning', `${SITE}-kiosk-${id}.provision`);
+  const provisioningPath = (id: number) => path.join(releaseFolder, 'provisioning', `${SITE}-kiosk-${id}.provision`);
   await Promise.all([1, 2, 3].map((id) => site.provision(id, provisioningPath(id), codes.get(id)!)));
   expect(await site.client(1, 'buy', '2')).toMatchObject({ ok: true, tickets: [1, 2] });
   expect(await site.client(2, 'buy', '1')).toMatchObject({ ok: true, tickets: [3] });
   expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 96 });
 
-  const running = await site.user.processes();
-  expect(running.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
-  const renderers = running.filter(({ command }) => command.includes('--type=renderer'));
+  const processes = await site.user.processes();
+  expect(processes.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
+  const renderers = processes.filter(({ command }) => command.includes('--type=renderer'));
   expect(renderers.length).toBeGreaterThanOrEqual(3);
   for (const renderer of renderers) expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });
 
@@ -196,9 +203,9 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
 
   // Add a kiosk that is not in the package's site file. Its provisioning file carries the newer site file.
   await site.site('add', '--kiosk', '4', '--host', site.hosts.address(4), '--port', '7404');
-  const sticks = path.join(site.folder, 'sticks');
-  const provisionOutput = await site.site('provision', '--kiosk', '4', '--to', sticks);
-  await site.provision(4, path.join(sticks, `${SITE}-kiosk-4.provision`), / code (\S+)/.exec(provisionOutput)![1]!);
+  const provisioningFolder = path.join(site.folder, 'sticks');
+  const provisionOutput = await site.site('provision', '--kiosk', '4', '--to', provisioningFolder);
+  await site.provision(4, path.join(provisioningFolder, `${SITE}-kiosk-4.provision`), / code (\S+)/.exec(provisionOutput)![1]!);
   expect(await site.client(1, 'add_kiosk', '4', `${site.hosts.address(4)}:7404`)).toMatchObject({ ok: true });
   expect(await site.client(4, 'buy', '2')).toMatchObject({ ok: true, remaining: 90 });
 
@@ -215,16 +222,16 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
 
   // A running kiosk takes new certificates from a new provisioning file.
   await site.site('renew', '--kiosk', '1');
-  const renewalOutput = await site.site('provision', '--kiosk', '1', '--to', sticks);
+  const renewalOutput = await site.site('provision', '--kiosk', '1', '--to', provisioningFolder);
   const { provisioningFile, codeFile } = await site.copyToHost(
     1,
-    path.join(sticks, `${SITE}-kiosk-1.provision`),
+    path.join(provisioningFolder, `${SITE}-kiosk-1.provision`),
     / code (\S+)/.exec(renewalOutput)![1]!,
   );
   expect(await site.tool(1, 'provision', provisioningFile, '--code-file', codeFile)).toContain(`this machine is kiosk 1 of site ${SITE}`);
   const log = path.join(site.home(1), 'data', SITE, 'kiosk-1/logs/kiosk.log');
   await expect
-    .poll(() => readFile(log, 'utf8').catch(() => ''), { timeout: COMMAND_MS })
+    .poll(() => readFile(log, 'utf8').catch(() => ''), { timeout: COMMAND_TIMEOUT_MS })
     .toContain('the certificate of kiosk 1 was renewed');
 
   // Start the killed kiosk again without arguments, as the desktop menu would.

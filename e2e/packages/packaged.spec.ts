@@ -67,34 +67,39 @@ test('the packaged program refuses to run without the sandbox, and ignores debug
 
 test('the deb and the tar.gz have the program, icons in all sizes, a man page and a menu entry', async () => {
   const names = await readdir(RELEASE);
-  const list = await output('tar', '-tzf', await findRelease(/\.tar\.gz$/, names));
-  expect(list).toMatch(/\/quorum-kiosk$/m);
-  expect(list).toMatch(/\/resources\/app\.asar$/m);
+  const tarListing = await output('tar', '-tzf', await findRelease(/\.tar\.gz$/, names));
+  expect(tarListing).toMatch(/\/quorum-kiosk$/m);
+  expect(tarListing).toMatch(/\/resources\/app\.asar$/m);
   const licences = await readFile(path.join(UNPACKED, 'licences.md'), 'utf8');
   const deb = await findRelease(/\.deb$/, names);
   const control = await output('dpkg-deb', '--field', deb);
   expect(control).toMatch(/^Package: quorum-kiosk$/m);
   expect(control).toMatch(/^Depends: libgtk-3-0, libnss3, libasound2t64 \| libasound2, libgbm1, libx11-xcb1$/m);
   const contents = (await output('dpkg-deb', '--contents', deb)).split('\n');
-  const mode = (file: string) => contents.find((line) => line.endsWith(` .${file}`))?.split(/\s+/, 2);
+  const modeAndOwner = (file: string) => contents.find((line) => line.endsWith(` .${file}`))?.split(/\s+/, 2);
   for (const size of ICON_SIZES)
-    expect(mode(`/usr/share/icons/hicolor/${size}x${size}/apps/quorum-kiosk.png`), `${size}`).toEqual(['-rw-r--r--', 'root/root']);
+    expect(modeAndOwner(`/usr/share/icons/hicolor/${size}x${size}/apps/quorum-kiosk.png`), `${size}`).toEqual(['-rw-r--r--', 'root/root']);
   for (const file of ['/usr/share/man/man1/quorum-kiosk.1.gz', '/usr/share/doc/quorum-kiosk/copyright'])
-    expect(mode(file), file).toEqual(['-rw-r--r--', 'root/root']);
+    expect(modeAndOwner(file), file).toEqual(['-rw-r--r--', 'root/root']);
   const copyright = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/doc/quorum-kiosk/copyright', deb);
   // The licence lists must cover a library of the main process, one of the page, and an indirect dependency.
   for (const library of ['socket.io', 'react-dom', 'engine.io-parser']) {
     expect(licences).toMatch(new RegExp(`^## ${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
     expect(copyright).toMatch(new RegExp(`^ {2}${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
   }
-  const entry = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/applications/quorum-kiosk.desktop', deb);
-  expect(entry).toMatch(/^Exec=\/opt\/quorum-kiosk\/quorum-kiosk /m);
-  expect(entry).toMatch(/^Name=Quorum Kiosk$/m);
-  expect(entry).toMatch(/^Icon=quorum-kiosk$/m);
+  const desktopEntry = await output(
+    'sh',
+    '-c',
+    'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/applications/quorum-kiosk.desktop',
+    deb,
+  );
+  expect(desktopEntry).toMatch(/^Exec=\/opt\/quorum-kiosk\/quorum-kiosk /m);
+  expect(desktopEntry).toMatch(/^Name=Quorum Kiosk$/m);
+  expect(desktopEntry).toMatch(/^Icon=quorum-kiosk$/m);
   // Only root can replace these files.
   expect(contents.filter((line) => /^.{5}w|^.{8}w/.test(line) && !line.startsWith('l'))).toEqual([]);
-  const page = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/man/man1/quorum-kiosk.1.gz | gzip -d', deb);
-  expect(page).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE, '../package.json'), 'utf8')).version}`);
+  const manPage = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/man/man1/quorum-kiosk.1.gz | gzip -d', deb);
+  expect(manPage).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE, '../package.json'), 'utf8')).version}`);
 });
 
 test("three packaged kiosks of a normal user sell in Chromium's sandbox, and continue without one", async () => {
@@ -112,15 +117,15 @@ test("three packaged kiosks of a normal user sell in Chromium's sandbox, and con
     expect(await cluster.kiosk(1).app.evaluate(({ app }) => app.isPackaged)).toBe(true);
     const leader = await cluster.leader(1);
     expect(await cluster.close(leader)).toBe('SIGKILL');
-    const [other] = [1, 2, 3].filter((id) => id !== leader);
-    await cluster.selling(other!);
-    await sellAndDismiss(cluster.page(other!), 3);
-    await expect(eventTile(cluster.page(other!), 'match')).toContainText('95 of 100 left');
-    const running = await user.processes();
-    const ofType = (type: string) => running.filter(({ command }) => command.includes(`--type=${type}`));
-    const [main] = running.filter(({ command }) => command[0] === copy.executable && !command.some((word) => word.startsWith('--type=')));
+    const [survivor] = [1, 2, 3].filter((id) => id !== leader);
+    await cluster.selling(survivor!);
+    await sellAndDismiss(cluster.page(survivor!), 3);
+    await expect(eventTile(cluster.page(survivor!), 'match')).toContainText('95 of 100 left');
+    const processes = await user.processes();
+    const ofType = (type: string) => processes.filter(({ command }) => command.includes(`--type=${type}`));
+    const [main] = processes.filter(({ command }) => command[0] === copy.executable && !command.some((word) => word.startsWith('--type=')));
     expect(main).toBeDefined();
-    expect(running.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
+    expect(processes.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
     const renderers = ofType('renderer');
     // One renderer is the clerk's page. There may be a second, for the hidden window that renders tickets.
     expect(renderers.length).toBeGreaterThanOrEqual(1);

@@ -10,12 +10,15 @@ export const RELEASE = path.join(ROOT, 'release');
 export const UNPACKED = path.join(RELEASE, 'linux-unpacked');
 /** Time limit for making a package while other tests are still closing their windows. */
 export const BUILD_MS = 600_000;
-const OUTPUT_MAX = 64 * 1024 * 1024;
+const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
 
 export const execute = promisify(execFile);
 
 export async function dist(...args: readonly string[]): Promise<string> {
-  const { stderr } = await execute(process.execPath, [path.join(ROOT, 'scripts/dist.mjs'), ...args], { cwd: ROOT, maxBuffer: OUTPUT_MAX });
+  const { stderr } = await execute(process.execPath, [path.join(ROOT, 'scripts/dist.mjs'), ...args], {
+    cwd: ROOT,
+    maxBuffer: OUTPUT_MAX_BYTES,
+  });
   return stderr;
 }
 
@@ -50,10 +53,10 @@ export class TestedCopy {
 
   /** Number of bytes in which the executable differs from the one that ships. */
   async countChangedBytes(): Promise<number> {
-    const [ours, theirs] = await Promise.all([readFile(this.executable), readFile(path.join(UNPACKED, 'quorum-kiosk'))]);
-    if (ours.length !== theirs.length) return Number.POSITIVE_INFINITY;
+    const [copyBytes, originalBytes] = await Promise.all([readFile(this.executable), readFile(path.join(UNPACKED, 'quorum-kiosk'))]);
+    if (copyBytes.length !== originalBytes.length) return Number.POSITIVE_INFINITY;
     let count = 0;
-    for (let index = 0; index < ours.length; index += 1) if (ours[index] !== theirs[index]) count += 1;
+    for (let index = 0; index < copyBytes.length; index += 1) if (copyBytes[index] !== originalBytes[index]) count += 1;
     return count;
   }
 

@@ -5,7 +5,7 @@
 export const CLEAN_ROOT: string | null = process.env.QK_ROOT || null;
 
 /** A script that runs a command in `CLEAN_ROOT`. It uses pivot_root, as chroot breaks the user namespaces of Chromium's sandbox. */
-const ENTER = `set -e
+const ENTER_SCRIPT = `set -e
 root=$1; shared=$2; shift 2
 mount --rbind "$root" "$root"
 for folder in proc sys dev; do mount --rbind "/$folder" "$root/$folder"; done
@@ -17,22 +17,22 @@ pivot_root . .outside
 umount -l .outside
 exec "$@"`;
 
-const USERS = '/etc/passwd /etc/group';
-const NAME_SERVERS = '/etc/resolv.conf';
+const ACCOUNT_FILES = '/etc/passwd /etc/group';
+const RESOLVER_FILE = '/etc/resolv.conf';
 
-function enterRoot(shared: string, command: readonly string[]): readonly string[] {
+function enterRoot(sharedFiles: string, command: readonly string[]): readonly string[] {
   if (CLEAN_ROOT === null) return command;
-  return ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', ENTER, 'sh', CLEAN_ROOT, shared, ...command];
+  return ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', ENTER_SCRIPT, 'sh', CLEAN_ROOT, sharedFiles, ...command];
 }
 
 /** Wraps a command to run as root in the system where the package is installed. */
 export function asRoot(...command: readonly string[]): readonly string[] {
-  return enterRoot(NAME_SERVERS, command);
+  return enterRoot(RESOLVER_FILE, command);
 }
 
 /** Like `asRoot`, but also shares this machine's user accounts with that system. */
 export function withUsers(command: readonly string[]): readonly string[] {
-  return enterRoot(`${USERS} ${NAME_SERVERS}`, command);
+  return enterRoot(`${ACCOUNT_FILES} ${RESOLVER_FILE}`, command);
 }
 
 /** Translates a path in the system where the package is installed to the path on this machine. */

@@ -26,9 +26,9 @@ export class TemporaryUser {
   }
 
   command(program: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}): readonly string[] {
-    const settings = Object.entries({ HOME: this.home, USER: this.name, LOGNAME: this.name, ...environment });
+    const variables = Object.entries({ HOME: this.home, USER: this.name, LOGNAME: this.name, ...environment });
     const setpriv = ['setpriv', `--reuid=${this.uid}`, `--regid=${this.name}`, '--init-groups'];
-    const env = ['env', '-u', 'XDG_RUNTIME_DIR', ...settings.map(([key, value]) => `${key}=${value}`)];
+    const env = ['env', '-u', 'XDG_RUNTIME_DIR', ...variables.map(([key, value]) => `${key}=${value}`)];
     return [...setpriv, ...env, program, ...args];
   }
 
@@ -74,10 +74,10 @@ export class TemporaryUser {
   }
 
   async processes(): Promise<readonly ProcessInfo[]> {
-    const running = await Promise.all(
+    const processes = await Promise.all(
       (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map((name) => readProcess(Number(name))),
     );
-    return running.filter((info): info is ProcessInfo => info !== null && info.uid === this.uid);
+    return processes.filter((info): info is ProcessInfo => info !== null && info.uid === this.uid);
   }
 }
 

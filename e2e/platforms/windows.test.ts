@@ -42,37 +42,37 @@ it('the other scripts use no more of the shell than these', () => {
 
 it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and add a kiosk', { timeout: 300_000 }, async () => {
   const siteFile = path.join(wine.folder, 'Süd', 'site.json');
-  const data = (id: number) => path.join(wine.folder, `kiosk ${id}`);
-  const options = (id: number) => [String(id), '--site', toWindowsPath(siteFile), '--data', toWindowsPath(data(id))];
-  const running = new Map<number, WindowsProcess>();
-  const start = async (id: number, kiosk = node('out/main/cli.js', 'kiosk', ...options(id))) => {
-    running.set(id, kiosk);
+  const dataFolder = (id: number) => path.join(wine.folder, `kiosk ${id}`);
+  const kioskArgs = (id: number) => [String(id), '--site', toWindowsPath(siteFile), '--data', toWindowsPath(dataFolder(id))];
+  const processes = new Map<number, WindowsProcess>();
+  const start = async (id: number, kiosk = node('out/main/cli.js', 'kiosk', ...kioskArgs(id))) => {
+    processes.set(id, kiosk);
     await waitForReady(kiosk);
   };
   const kill = async (id: number) => {
-    const kiosk = running.get(id)!;
+    const kiosk = processes.get(id)!;
     await wine.start(['taskkill', '/f', '/pid', String(await waitForReady(kiosk))]).exited;
     await kiosk.exited;
   };
   const request = async (id: number, ...command: string[]) => {
-    const { output } = await node('out/main/cli.js', 'client', ...options(id), '--json', ...command).exited;
+    const { output } = await node('out/main/cli.js', 'client', ...kioskArgs(id), '--json', ...command).exited;
     return JSON.parse(output.match(/^\{.*/gm)?.at(-1) ?? JSON.stringify({ output }));
   };
   /** Repeats one request until the kiosks have a leader. */
   const expectSale = (id: number, tickets: number[]) =>
     expect.poll(() => request(id, 'buy', String(tickets.length), '--id', `sale-${tickets[0]}`), POLL_OPTIONS).toMatchObject({ tickets });
 
-  const site = ['--site', 'wine', '--kiosks', '4', '--members', '3', '--event', 'match=100:1200'];
-  expect(await npm('run', 'site', '--', 'create', toWindowsPath(path.dirname(siteFile)), ...site).exited).toMatchObject({ status: 0 });
+  const siteArgs = ['--site', 'wine', '--kiosks', '4', '--members', '3', '--event', 'match=100:1200'];
+  expect(await npm('run', 'site', '--', 'create', toWindowsPath(path.dirname(siteFile)), ...siteArgs).exited).toMatchObject({ status: 0 });
   await placeAtFreePorts(siteFile);
-  await Promise.all([start(1, npm('run', 'kiosk', '--', ...options(1), '--headless')), start(2), start(3)]);
+  await Promise.all([start(1, npm('run', 'kiosk', '--', ...kioskArgs(1), '--headless')), start(2), start(3)]);
   await expectSale(1, [1]);
   await expectSale(3, [2]);
 
   await kill(3);
   await expectSale(2, [3]);
   const copy = path.join(wine.folder, 'copy');
-  await cp(data(3), copy, { recursive: true, preserveTimestamps: true });
+  await cp(dataFolder(3), copy, { recursive: true, preserveTimestamps: true });
   await start(3);
   await kill(2);
   await expectSale(3, [4, 5]);
@@ -80,13 +80,13 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   // Restore kiosk 3 from the copy, which, like kiosk 2, lacks the last sale. Also delete the state outside the data folder, so that, as on
   // another machine, nothing there reveals that the copy is old.
   await Promise.all([kill(1), kill(3)]);
-  await rm(data(3), { recursive: true });
-  await cp(copy, data(3), { recursive: true, preserveTimestamps: true });
+  await rm(dataFolder(3), { recursive: true });
+  await cp(copy, dataFolder(3), { recursive: true, preserveTimestamps: true });
   const deleteState = "fs.rmSync(path.join(process.env.LOCALAPPDATA, 'quorum-kiosk'), { recursive: true })";
   expect(await node('-e', deleteState).exited).toMatchObject({ status: 0 });
   await Promise.all([start(2), start(3)]);
   expect(await request(2, 'buy', '2')).toMatchObject({ ok: false, reason: 'no_majority' });
-  expect(running.get(3)!.output()).toContain('change readmit 3');
+  expect(processes.get(3)!.output()).toContain('change readmit 3');
 
   await Promise.all([start(1), start(4)]);
   await expectSale(2, [6]);
@@ -94,7 +94,7 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   expect(await request(1, 'add_kiosk', '4')).toMatchObject({ ok: true });
   await expectSale(4, [7]);
   expect(await request(3, 'show')).toMatchObject({ confirmed: true, state: { members: [1, 2, 3, 4] } });
-  const inOtherCase = options(4).map((word) => word.replace('kiosk 4', 'KIOSK 4'));
-  expect(await npm('run', 'client', '--', ...inOtherCase, 'stop').exited).toMatchObject({ status: 0 });
-  expect(await running.get(4)!.exited).toMatchObject({ status: 0 });
+  const upperCaseArgs = kioskArgs(4).map((word) => word.replace('kiosk 4', 'KIOSK 4'));
+  expect(await npm('run', 'client', '--', ...upperCaseArgs, 'stop').exited).toMatchObject({ status: 0 });
+  expect(await processes.get(4)!.exited).toMatchObject({ status: 0 });
 });

@@ -56,7 +56,7 @@ async function runClient(kiosk: KioskId, line: string | null, options: Options):
     printProgress: printError,
   });
   try {
-    if (line === null) await prompt(client, kiosk);
+    if (line === null) await runPrompt(client, kiosk);
     else await client.run(1, line);
   } finally {
     // An open connection would keep the process from ending.
@@ -79,19 +79,19 @@ function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string
 }
 
 /** Reads commands from standard input until it ends. Resolves when every command has received its response. */
-async function prompt(client: Client, kiosk: number): Promise<void> {
+async function runPrompt(client: Client, kiosk: number): Promise<void> {
   const interactive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: interactive, prompt: `kiosk ${kiosk}> ` });
   const inFlight = new Set<Promise<void>>();
-  let line = 0;
+  let lineNumber = 0;
   if (interactive) lines.prompt();
   for await (const text of lines) {
-    line += 1;
-    const run = client.run(line, text).finally(() => {
-      inFlight.delete(run);
+    lineNumber += 1;
+    const pendingCommand = client.run(lineNumber, text).finally(() => {
+      inFlight.delete(pendingCommand);
       if (interactive) lines.prompt();
     });
-    inFlight.add(run);
+    inFlight.add(pendingCommand);
     if (inFlight.size >= IN_FLIGHT_MAX) await Promise.race(inFlight);
   }
   await Promise.all(inFlight);

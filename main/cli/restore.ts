@@ -9,6 +9,7 @@ import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } fro
 interface Options extends PathOptions {
   readonly codeFile?: string;
   readonly soldUpTo?: ReadonlyMap<string, number>;
+  /** Set if nothing was sold after the backup. */
   readonly nothingSince?: true;
 }
 
@@ -56,8 +57,8 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   for (const note of notes) print(`note: ${note}`);
   for (const { event, upTo, inReserves } of heldBack) {
-    const reserves = inReserves === 0 ? '' : `, nor the next ${inReserves}, which may be in reserves`;
-    print(`free numbers up to ${upTo} of ${event} are no longer for sale${reserves}`);
+    const reservesNote = inReserves === 0 ? '' : `, nor the next ${inReserves}, which may be in reserves`;
+    print(`free numbers up to ${upTo} of ${event} are no longer for sale${reservesNote}`);
   }
   const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
   const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;

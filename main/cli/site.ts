@@ -4,13 +4,13 @@ import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
 import { plainMoney } from '../../shared/domain/money';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
-import { AUTHORITY_DAYS, KIOSK_DAYS } from '../site/authority';
+import { AUTHORITY_VALIDITY_DAYS, KIOSK_VALIDITY_DAYS } from '../site/authority';
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFileIn } from '../site/load';
 import { writeProvisioning } from '../site/provisioning';
 import { ownCommand } from '../site/remedies';
-import { fenceStolen, renewSite, revokeKiosk } from '../site/renew';
+import { fenceStolenKiosk, renewSite, revokeKiosk } from '../site/renew';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { parseKioskId, parsePath, wholeNumber } from './options';
 
@@ -46,7 +46,7 @@ export function define(site: Command): void {
     .action(add);
   subcommand('renew', 'make new certificates. Copy each new bundle to its kiosk; no restart is needed')
     .option('--kiosk <id>', 'only for this kiosk', parseKioskId)
-    .option('--days <n>', `how long they are valid (default: ${KIOSK_DAYS})`, wholeNumber('--days', 1, AUTHORITY_DAYS))
+    .option('--days <n>', `how long they are valid (default: ${KIOSK_VALIDITY_DAYS})`, wholeNumber('--days', 1, AUTHORITY_VALIDITY_DAYS))
     .action(renew);
   subcommand('stolen', 'shut out a stolen kiosk: revoke its certificates, make a new key for signing tickets, and list the remaining steps')
     .argument('[kiosk_id]', "the stolen kiosk's number", parseKioskId)
@@ -107,17 +107,17 @@ interface CreateOptions {
 
 async function create(folder: string, options: CreateOptions): Promise<void> {
   const { host, basePort, currency = null, timeZone = null } = options;
-  const from = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from));
-  const site = options.site ?? from?.site;
+  const template = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from));
+  const site = options.site ?? template?.site;
   if (site === undefined) throw new UsageError('give the site a name: --site ID');
-  const kiosks = options.kiosks ?? from?.kiosks.length ?? DEFAULT_KIOSKS;
-  const members = options.members ?? Math.min(from?.members.length ?? DEFAULT_MEMBERS, kiosks);
+  const kiosks = options.kiosks ?? template?.kiosks.length ?? DEFAULT_KIOSKS;
+  const members = options.members ?? Math.min(template?.members.length ?? DEFAULT_MEMBERS, kiosks);
   if (members > kiosks) throw new UsageError(`--members ${members} is more than the ${kiosks} kiosks`);
   if (basePort + kiosks - 1 > PORT_MAX)
     throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
-  const events = options.event ?? from?.events ?? [parseEvent(DEFAULT_EVENT)];
+  const events = options.event ?? template?.events ?? [parseEvent(DEFAULT_EVENT)];
   const { site: newSite } = await unwrapFileResult(
-    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from }),
+    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from: template }),
   );
   const eventIds = newSite.events.map(({ id }) => id).join(' ');
   print(
@@ -139,10 +139,10 @@ async function renew(folder: string, options: { kiosk?: KioskId; days?: number }
   );
 }
 
-async function handleStolenKiosk(folder: string, argument: KioskId | undefined, options: { kiosk?: KioskId }): Promise<void> {
-  const kiosk = argument ?? options.kiosk;
+async function handleStolenKiosk(folder: string, positionalId: KioskId | undefined, options: { kiosk?: KioskId }): Promise<void> {
+  const kiosk = positionalId ?? options.kiosk;
   if (kiosk === undefined) throw new UsageError('say which kiosk was stolen');
-  const { certificates, others } = await unwrapFileResult(fenceStolen(folder, kiosk));
+  const { certificates, others } = await unwrapFileResult(fenceStolenKiosk(folder, kiosk));
   print(`site.json revokes every certificate that kiosk ${kiosk} ever had (${certificates}), and there is a new key for signing tickets
 now do this, in this order:
 1. at a running kiosk: change remove ${kiosk}
@@ -160,8 +160,8 @@ async function revoke(folder: string, { kiosk }: { kiosk: KioskId }): Promise<vo
 }
 
 async function rotate(folder: string): Promise<void> {
-  const validKeys = await unwrapFileResult(changeTicketKeys(folder, false));
-  print(`made a new key for signing tickets; ${validKeys} keys are valid now
+  const validKeyCount = await unwrapFileResult(changeTicketKeys(folder, false));
+  print(`made a new key for signing tickets; ${validKeyCount} keys are valid now
 copy tickets.pub to every kiosk first, then each new bundle (certificates/kiosk-N) to its kiosk
 when no tickets signed with the old keys are needed any more: ${ownCommand('site')} drop-old-keys ${folder}`);
 }

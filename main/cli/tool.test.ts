@@ -22,8 +22,8 @@ beforeAll(async () => {
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 
-async function run(...words: string[]): Promise<{ status: number; text: string }> {
-  const { status, out, error } = await capture(() => runTool(words, home));
+async function run(...args: string[]): Promise<{ status: number; text: string }> {
+  const { status, out, error } = await capture(() => runTool(args, home));
   return { status, text: out + error };
 }
 
@@ -49,10 +49,13 @@ describe("the operator's programs of an installed kiosk", () => {
   });
 
   it('use the installed site unless another one is given', async () => {
-    const code = path.join(root, 'code');
-    await writeFile(code, 'x');
+    const invalidSiteFile = path.join(root, 'code');
+    await writeFile(invalidSiteFile, 'x');
     expect(await run('verify', 'QK2NONSENSE')).toMatchObject({ status: 1, text: expect.stringContaining('NOT VALID') });
-    expect(await run('verify', 'QK2NONSENSE', '--site', code)).toMatchObject({ status: 2, text: expect.stringContaining(code) });
+    expect(await run('verify', 'QK2NONSENSE', '--site', invalidSiteFile)).toMatchObject({
+      status: 2,
+      text: expect.stringContaining(invalidSiteFile),
+    });
     // No kiosk has run at the installed site yet, so the client exits with status 3 (kiosk not running).
     expect(await run('client', '1', 'status')).toMatchObject({ status: 3 });
     expect(await run('site', 'check', path.join(home, 'arena'))).toMatchObject({ status: 0 });
@@ -63,11 +66,11 @@ describe("the operator's programs of an installed kiosk", () => {
     const { file, code } = unwrap(await writeProvisioning(siteFolder, path.join(root, 'stick'), 1))[0]!;
     const codeFile = path.join(root, 'stick-code');
     await writeFile(codeFile, `${code}\n`);
-    const certificate = (folder: string) => readFile(path.join(folder, 'certificates/kiosk-1/kiosk.crt'), 'utf8');
+    const readCertificate = (folder: string) => readFile(path.join(folder, 'certificates/kiosk-1/kiosk.crt'), 'utf8');
     const installedFolder = path.join(home, 'arena');
-    expect(await certificate(installedFolder)).not.toBe(await certificate(siteFolder));
+    expect(await readCertificate(installedFolder)).not.toBe(await readCertificate(siteFolder));
     expect(await run('provision', file, '--code-file', codeFile)).toEqual({ status: 0, text: 'this machine is kiosk 1 of site arena\n' });
-    expect(await certificate(installedFolder)).toBe(await certificate(siteFolder));
+    expect(await readCertificate(installedFolder)).toBe(await readCertificate(siteFolder));
     const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
     const installation = await readInstallation(home);
     expect(installation).toMatchObject({ ok: true, value: { kiosk: 1, ...choices } });
@@ -81,7 +84,7 @@ describe("the operator's programs of an installed kiosk", () => {
       status: 1,
       text: expect.stringContaining('does not open'),
     });
-    for (const words of [[], ['--code-file', codeFile], [file]]) expect((await run('provision', ...words)).status).toBe(2);
+    for (const args of [[], ['--code-file', codeFile], [file]]) expect((await run('provision', ...args)).status).toBe(2);
     expect(await run('provision', '--help')).toMatchObject({ status: 0, text: expect.stringContaining('--code-file <file>') });
   });
 });

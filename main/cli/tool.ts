@@ -12,12 +12,12 @@ import { OPERATOR_COMMANDS, runCli } from './program';
  */
 export async function runTool(args: readonly string[], home?: string): Promise<number> {
   const installation = await readInstallation(home);
-  const site = installation.ok && installation.value !== null ? installedSiteFile(installation.value.site, home) : undefined;
+  const siteFile = installation.ok && installation.value !== null ? installedSiteFile(installation.value.site, home) : undefined;
   const provision = {
     summary: 'set this machine up from a provisioning file, or renew its certificates',
     load: async () => ({ define: (command: Command) => defineProvision(command, home) }),
   };
-  return runCli({ ...OPERATOR_COMMANDS, provision }, args, site);
+  return runCli({ ...OPERATOR_COMMANDS, provision }, args, siteFile);
 }
 
 interface ProvisionOptions {

@@ -32,7 +32,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   }
   const { event, number, sale } = result.ticket;
   const name = site.events.find(({ id }) => id === event)?.name;
-  const ticket = `ticket ${number} of ${event}${name === undefined ? '' : ` (${name})`}, sale ${sale}`;
+  const ticketText = `ticket ${number} of ${event}${name === undefined ? '' : ` (${name})`}, sale ${sale}`;
   if (options.json) print(JSON.stringify({ ok: true, ...result.ticket }));
-  else print(`signed by this site: ${ticket}; only a kiosk knows whether it was refunded or used`);
+  else print(`signed by this site: ${ticketText}; only a kiosk knows whether it was refunded or used`);
 }

@@ -8,7 +8,7 @@ import { writeDurably } from '../storage/files';
 const PATH_BYTES_MAX = 100;
 const PRIVATE_FOLDER_MODE = 0o700;
 const GROUP_AND_OTHERS_MODE = 0o077;
-const SOCKET = 'client.sock';
+const SOCKET_FILE = 'client.sock';
 /** The file that records the socket's path when the socket is outside the data folder. */
 const ADDRESS_FILE = 'endpoint';
 const HASH_DIGITS = 24;
@@ -25,12 +25,12 @@ function fitsSocketPath(file: string): boolean {
  * Returns the path for the local clients' socket. If that path is outside the data folder, it is recorded in `<data>/endpoint`.
  * @throws Error with a message for the operator if there is no private folder with a short path
  */
-export async function endpointAddress(data: string): Promise<string> {
-  if (process.platform === 'win32') return pipeName(data);
-  const socketPath = path.join(data, SOCKET);
+export async function endpointAddress(dataFolder: string): Promise<string> {
+  if (process.platform === 'win32') return pipeName(dataFolder);
+  const socketPath = path.join(dataFolder, SOCKET_FILE);
   if (fitsSocketPath(socketPath)) return socketPath;
   const folder = path.join(os.tmpdir(), `quorum-kiosk-${process.getuid?.() ?? 'user'}`);
-  const file = path.join(folder, `${hashFolder(data)}.sock`);
+  const file = path.join(folder, `${hashFolder(dataFolder)}.sock`);
   if (!fitsSocketPath(file))
     throw new Error(
       `the paths ${socketPath} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
@@ -42,18 +42,18 @@ export async function endpointAddress(data: string): Promise<string> {
     throw new Error(
       `the folder ${folder} is open to others or belongs to another user: remove it, or use a data folder with a shorter path`,
     );
-  await writeDurably(path.join(data, ADDRESS_FILE), `${file}\n`);
+  await writeDurably(path.join(dataFolder, ADDRESS_FILE), `${file}\n`);
   return file;
 }
 
 /** Returns the socket path for this data folder. It may throw ENOENT if no kiosk has ever run there. */
-export async function findEndpoint(data: string): Promise<string> {
-  if (process.platform === 'win32') return pipeName(data);
-  const socketPath = path.join(data, SOCKET);
-  return fitsSocketPath(socketPath) ? socketPath : (await readFile(path.join(data, ADDRESS_FILE), 'utf8')).trim();
+export async function findEndpoint(dataFolder: string): Promise<string> {
+  if (process.platform === 'win32') return pipeName(dataFolder);
+  const socketPath = path.join(dataFolder, SOCKET_FILE);
+  return fitsSocketPath(socketPath) ? socketPath : (await readFile(path.join(dataFolder, ADDRESS_FILE), 'utf8')).trim();
 }
 
 /** Returns the Windows named pipe for a data folder. The path is lowercased first, because Windows ignores case in paths. */
-function pipeName(data: string): string {
-  return `\\\\.\\pipe\\quorum-kiosk-client-${hashFolder(path.resolve(data).toLowerCase())}`;
+function pipeName(dataFolder: string): string {
+  return `\\\\.\\pipe\\quorum-kiosk-client-${hashFolder(path.resolve(dataFolder).toLowerCase())}`;
 }

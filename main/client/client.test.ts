@@ -46,12 +46,12 @@ function start(args: readonly string[], environment: Readonly<Record<string, str
   return client;
 }
 
-function prompt(...args: string[]): ProgramClient {
+function startPrompt(...args: string[]): ProgramClient {
   return start(['1', '--data', data, ...args]);
 }
 
 function run(...args: string[]): Promise<ProgramRun> {
-  return prompt(...args).end();
+  return startPrompt(...args).end();
 }
 
 async function startRawServer(onRequest: (message: EndpointRequest, socket: net.Socket) => void): Promise<() => Promise<void>> {
@@ -175,17 +175,17 @@ describe('a single command', () => {
         return { ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, members: [1, 2, 3, 4], inForce: 21 };
       }),
     );
-    const text = await run('add_kiosk', '4', '--id', 'c');
-    expect(text.stderr).toBe('kiosk 4: contacting 0 %\nkiosk 4: catching up 80 %\nkiosk 4: voting 50 %\n');
-    expect(text.stdout).toBe('kiosk 4: done, members 1 2 3 4, in force from slot 21 (c)\n');
-    const json = await run('--json', 'add_kiosk', '4', '--id', 'c');
-    expect(parseResponses(json)).toMatchObject([
+    const textRun = await run('add_kiosk', '4', '--id', 'c');
+    expect(textRun.stderr).toBe('kiosk 4: contacting 0 %\nkiosk 4: catching up 80 %\nkiosk 4: voting 50 %\n');
+    expect(textRun.stdout).toBe('kiosk 4: done, members 1 2 3 4, in force from slot 21 (c)\n');
+    const jsonRun = await run('--json', 'add_kiosk', '4', '--id', 'c');
+    expect(parseResponses(jsonRun)).toMatchObject([
       { ok: true, line: 1, op: 'add_kiosk', progress: 'contacting', percent: 0 },
       { progress: 'catching_up', percent: 80 },
       { progress: 'voting', percent: 50 },
       { ok: true, line: 1, op: 'add_kiosk', members: [1, 2, 3, 4], inForce: 21 },
     ]);
-    expect(json.stderr).toBe('');
+    expect(jsonRun.stderr).toBe('');
   });
 });
 
@@ -243,19 +243,21 @@ describe('no kiosk', () => {
     await writeFile(file, JSON.stringify(site));
     const home = path.join(folder, 'home');
     const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: folder }).end();
-    const message = async (...args: string[]) => {
+    const readErrorMessage = async (...args: string[]) => {
       const result = await runInHome(...args);
       expect(result.status).toBe(3);
       const [response] = parseResponses(result);
       return response !== undefined && !response.ok ? response.message : '';
     };
-    expect(await message('--site', 'site.json', '1', 'status')).toBe(
+    expect(await readErrorMessage('--site', 'site.json', '1', 'status')).toBe(
       `no kiosk is running in ${path.join(home, site.site, 'kiosk-1')}; start it with: npm run kiosk -- 1 --site ${file}`,
     );
-    expect(await message('--site=site.json', '77', 'status')).toMatch(/^kiosk 77 is not in the site file .*; it names kiosks 1, 2, 3/);
-    expect(await message('1', 'status')).toMatch(/^there is no site file .*home[\\/]demo[\\/]site\.json; .*npm start/);
+    expect(await readErrorMessage('--site=site.json', '77', 'status')).toMatch(
+      /^kiosk 77 is not in the site file .*; it names kiosks 1, 2, 3/,
+    );
+    expect(await readErrorMessage('1', 'status')).toMatch(/^there is no site file .*home[\\/]demo[\\/]site\.json; .*npm start/);
     await writeFile(file, '{');
-    expect(await message('--site', 'site.json', '1', 'status')).toMatch(/site\.json is invalid: not valid JSON/);
+    expect(await readErrorMessage('--site', 'site.json', '1', 'status')).toMatch(/site\.json is invalid: not valid JSON/);
     data = path.join(home, site.site, 'kiosk-1');
     await mkdir(data, { recursive: true });
     await serve(createHealthyService());
@@ -272,7 +274,7 @@ describe('a prompt', () => {
         request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : { ok: true, op: 'stop' },
       ),
     );
-    const client = prompt('--json');
+    const client = startPrompt('--json');
     for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
     const earlyLines = await client.lines(2);
     expect(earlyLines.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
@@ -298,20 +300,20 @@ describe('a prompt', () => {
           : soldResponse(request),
       ),
     );
-    const client = prompt();
+    const client = startPrompt();
     for (const n of [1, 2, 1]) client.type(`buy ${n}`);
     const result = await client.end();
     expect(result.status).toBe(4);
     const ids = service.requests.map((request) => ('id' in request ? request.id! : ''));
-    const [name] = ids[0]!.split(':');
-    expect(ids).toEqual([`${name}:1`, `${name}:2`, `${name}:3`]);
+    const [clientId] = ids[0]!.split(':');
+    expect(ids).toEqual([`${clientId}:1`, `${clientId}:2`, `${clientId}:3`]);
     expect(result.stdout.split('\n')).toHaveLength(4);
   });
 
   it('takes thousands of lines', async () => {
     const count = 3_000;
     const service = await serve(createHealthyService());
-    const client = prompt('--json');
+    const client = startPrompt('--json');
     for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n}`);
     const result = await client.end();
     expect(result.status).toBe(0);
@@ -334,7 +336,7 @@ describe('show as text', () => {
     });
   }
 
-  const slots = ({ stdout }: ProgramRun) =>
+  const parseSlots = ({ stdout }: ProgramRun) =>
     stdout
       .trim()
       .split('\n')
@@ -356,7 +358,7 @@ describe('show as text', () => {
     const result = await run(...command.split(' '));
     expect(result.status).toBe(0);
     expect(result.stdout).toMatch(/^match: 97501 of 100000 left \| members 1 2 3, leader 2, applied 2500, confirmed\n/);
-    expect(slots(result)).toEqual(expected);
+    expect(parseSlots(result)).toEqual(expected);
     for (const request of service.requests)
       expect(request).toMatchObject({ op: 'show', last: expect.toSatisfy((last: number) => last >= 1 && last <= 250) });
   });
@@ -372,9 +374,9 @@ describe('show as text', () => {
         return { ...fullResponse, log: log.slice(0, last), ...(next === undefined ? {} : { nextSlot: next.slot }) };
       }),
     );
-    expect(slots(await run('show', 'gala', '--from', '95', '--last', '26'))).toEqual([100, 110, 120]);
-    expect(slots(await run('show', 'gala', '--last', '21'))).toEqual([2_480, 2_490, 2_500]);
-    expect(slots(await run('show', 'gala'))).toHaveLength(250);
+    expect(parseSlots(await run('show', 'gala', '--from', '95', '--last', '26'))).toEqual([100, 110, 120]);
+    expect(parseSlots(await run('show', 'gala', '--last', '21'))).toEqual([2_480, 2_490, 2_500]);
+    expect(parseSlots(await run('show', 'gala'))).toHaveLength(250);
   });
 
   it.each<[string, number[], number | undefined]>([
@@ -400,7 +402,7 @@ describe('show as text', () => {
     const service = await serve(
       new FakeService((request) => (request.op === 'show' ? showResponse(request, 5_000) : soldResponse(request))),
     );
-    const client = prompt();
+    const client = startPrompt();
     client.type('show');
     for (let n = 0; n < 20; n += 1) client.type('buy 1');
     const { stdout } = await client.end();
@@ -425,15 +427,15 @@ describe('show as text', () => {
 
 describe('a kiosk that dies', () => {
   it('leaves buys and changes with an unknown outcome, reads unreachable, and exit done', async () => {
-    const received: Request[] = [];
+    const receivedRequests: Request[] = [];
     await startRawServer(({ request }, socket) => {
-      received.push(request);
+      receivedRequests.push(request);
       if (request.op === 'exit') socket.destroy();
     });
-    const client = prompt('--json');
+    const client = startPrompt('--json');
     for (const line of ['buy 1', 'change remove 2 --id c', 'status', 'show', 'exit']) client.type(line);
     const result = await client.end();
-    expect(received).toHaveLength(5);
+    expect(receivedRequests).toHaveLength(5);
     const [buy, change, status, show, exit] = parseResponses(result).sort((a, b) => a.line - b.line);
     const id = buy !== undefined && 'requestId' in buy ? buy.requestId : undefined;
     expect(id).toMatch(/^c-[0-9a-f]{12}:1$/);
@@ -460,7 +462,7 @@ describe('a kiosk that dies', () => {
 
   it('is found again by the same prompt when it has restarted', async () => {
     const stopServer = await startRawServer((_, socket) => socket.destroy());
-    const client = prompt('--json');
+    const client = startPrompt('--json');
     client.type('buy 1 --id a');
     await client.lines(1);
     await stopServer();

@@ -14,7 +14,7 @@ import { formatResponse, progressText } from './format';
 import { showText, showWhole } from './show';
 
 const CLIENT_ID_BYTES = 6;
-const WATCH_MS = 500;
+const WATCH_INTERVAL_MS = 500;
 
 export type DataFolder = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
 
@@ -31,7 +31,7 @@ export interface ClientOptions {
 /** Sends typed commands to a running kiosk and prints the responses as they arrive. */
 export class Client {
   private status: number = 0;
-  private counter = 0;
+  private idCounter = 0;
   private pendingOpen: Promise<OpenResult> | null = null;
   private currency: Promise<string> | null = null;
   private readonly clientId = `c-${randomBytes(CLIENT_ID_BYTES).toString('hex')}`;
@@ -72,7 +72,7 @@ export class Client {
       const text = JSON.stringify(response);
       if (text !== previousText) await this.printResponse(line, response);
       previousText = text;
-      await new Promise((resolve) => setTimeout(resolve, WATCH_MS));
+      await new Promise((resolve) => setTimeout(resolve, WATCH_INTERVAL_MS));
     }
   }
 
@@ -105,8 +105,8 @@ export class Client {
   }
 
   private newId(): string {
-    this.counter += 1;
-    return `${this.clientId}:${this.counter}`;
+    this.idCounter += 1;
+    return `${this.clientId}:${this.idCounter}`;
   }
 
   /** Returns the connection that all lines share, so that they arrive in order. It reconnects after the kiosk has restarted. */

@@ -10,7 +10,7 @@ import type { EndpointReply } from './protocol';
 import { LineReader } from './protocol';
 
 /** The maximum size of a response, in bytes. Even `show` with 10,000 full log entries stays far below this limit. */
-const REPLY_LINE_MAX = 256 * 1024 * 1024;
+const REPLY_LINE_MAX_BYTES = 256 * 1024 * 1024;
 /** How long the client waits for a response beyond the request's own timeout. */
 const GRACE_MS = 3_000;
 const READ_TIMEOUT_MS = 15_000;
@@ -31,8 +31,8 @@ export class Connection {
   private siteCurrency = NO_CURRENCY;
 
   private constructor(private readonly socket: net.Socket) {
-    const lines = new LineReader(REPLY_LINE_MAX, { onLine: (line) => this.onLine(line), onTooLong: () => socket.destroy() });
-    socket.on('data', (chunk: Buffer) => lines.add(chunk));
+    const lineReader = new LineReader(REPLY_LINE_MAX_BYTES, { onLine: (line) => this.onLine(line), onTooLong: () => socket.destroy() });
+    socket.on('data', (chunk: Buffer) => lineReader.add(chunk));
     socket.on('error', () => socket.destroy());
     socket.on('close', () => this.onClose());
   }

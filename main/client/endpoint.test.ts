@@ -8,7 +8,7 @@ import type { Response } from '../../shared/api/responses';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
-import { type EndpointReply, LineReader, REQUEST_LINE_MAX } from './protocol';
+import { type EndpointReply, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 import { createHealthyService, FakeService, soldResponse } from './testing/service';
 
 let folder: string;
@@ -33,14 +33,14 @@ class RawClient {
 
   private constructor(readonly socket: net.Socket) {
     sockets.push(socket);
-    const lines = new LineReader(1e9, {
+    const lineReader = new LineReader(1e9, {
       onLine: (line) => {
         this.replies.push(JSON.parse(line) as EndpointReply);
         socket.emit('reply');
       },
       onTooLong: () => socket.destroy(),
     });
-    socket.on('data', (chunk: Buffer) => lines.add(chunk));
+    socket.on('data', (chunk: Buffer) => lineReader.add(chunk));
     socket.on('error', () => {});
   }
 
@@ -167,8 +167,8 @@ describe('the local endpoint', () => {
     ['__proto__', '{"seq":8,"request":{"op":"status","__proto__":{"x":1}}}', { seq: 8, op: 'status' }],
     [
       'a line that is too long',
-      `{"seq":9,"x":"${'x'.repeat(REQUEST_LINE_MAX)}"}`,
-      { seq: 0, op: 'unknown', message: `a line has at most ${REQUEST_LINE_MAX} bytes` },
+      `{"seq":9,"x":"${'x'.repeat(REQUEST_LINE_MAX_BYTES)}"}`,
+      { seq: 0, op: 'unknown', message: `a line has at most ${REQUEST_LINE_MAX_BYTES} bytes` },
     ],
   ])('refuses %s with bad_request, and continues', async (_, line, expected) => {
     const service = createHealthyService();
@@ -201,28 +201,28 @@ describe('the local endpoint', () => {
   });
 
   it('stops reading from a client with a thousand requests in flight until some are answered', async () => {
-    const total = 6_000;
+    const requestCount = 6_000;
     const resolvers: (() => void)[] = [];
     let maxInFlight = 0;
-    let released = false;
+    let isReleased = false;
     const service = new FakeService((request) => {
-      if (released) return soldResponse(request);
+      if (isReleased) return soldResponse(request);
       maxInFlight += 1;
       return new Promise((resolve) => resolvers.push(() => resolve(soldResponse(request))));
     });
     const client = await open(service);
-    for (let seq = 0; seq < total; seq += 1) client.sendRequest(seq, { op: 'buy', items: [{ n: 1 }], id: `r${seq}` });
+    for (let seq = 0; seq < requestCount; seq += 1) client.sendRequest(seq, { op: 'buy', items: [{ n: 1 }], id: `r${seq}` });
     await service.waitForRequests(1_024);
     // Another client is still served. Once it has its response, everything that the first client sent has arrived.
     const otherClient = await RawClient.open(endpoint!.address);
     otherClient.sendRequest(1, { op: 'nothing' });
     await otherClient.nextResponse();
-    released = true;
+    isReleased = true;
     for (const finish of resolvers) finish();
-    const replies = await client.next(total);
-    expect(new Set(replies.map(({ seq }) => seq)).size).toBe(total);
+    const replies = await client.next(requestCount);
+    expect(new Set(replies.map(({ seq }) => seq)).size).toBe(requestCount);
     // The bound is loose, because the endpoint still handles the requests that it had already buffered.
-    expect(maxInFlight).toBeLessThan(total / 2);
+    expect(maxInFlight).toBeLessThan(requestCount / 2);
   });
 });
 

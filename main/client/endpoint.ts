@@ -7,7 +7,7 @@ import { requestIdSchema } from '../../shared/domain/ids';
 import { describeIssue } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { endpointAddress } from './address';
-import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX } from './protocol';
+import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 
 /** The socket's file mode, which lets only the owner use it. Until the mode is set, the socket is protected by its private folder. */
 const SOCKET_MODE = 0o600;
@@ -27,11 +27,11 @@ export interface Endpoint {
  * is replaced. That is safe, because the lock on the journal ensures that no other process is using this data folder.
  * @throws Error with a message for the operator if the socket can't be opened
  */
-export async function startEndpoint(data: string, service: KioskService): Promise<Endpoint> {
-  const address = await endpointAddress(data);
-  const clients = new Set<ClientLink>();
+export async function startEndpoint(dataFolder: string, service: KioskService): Promise<Endpoint> {
+  const address = await endpointAddress(dataFolder);
+  const clients = new Set<ClientConnection>();
   const server = net.createServer((socket) => {
-    const client = new ClientLink(socket, service);
+    const client = new ClientConnection(socket, service);
     clients.add(client);
     socket.once('close', () => clients.delete(client));
   });
@@ -50,11 +50,11 @@ export async function startEndpoint(data: string, service: KioskService): Promis
     address,
     close: () =>
       new Promise((resolve) => {
-        const deadline = setTimeout(() => {
+        const closeTimer = setTimeout(() => {
           for (const client of clients) client.destroy();
         }, CLOSE_TIMEOUT_MS);
         server.close(() => {
-          clearTimeout(deadline);
+          clearTimeout(closeTimer);
           resolve();
         });
         for (const client of clients) client.finish();
@@ -62,12 +62,12 @@ export async function startEndpoint(data: string, service: KioskService): Promis
   };
 }
 
-class ClientLink {
+class ClientConnection {
   private inFlight = 0;
-  private finishing = false;
-  private readonly lines = new LineReader(REQUEST_LINE_MAX, {
+  private isFinishing = false;
+  private readonly lineReader = new LineReader(REQUEST_LINE_MAX_BYTES, {
     onLine: (line) => void this.handle(line),
-    onTooLong: () => this.respond(0, badRequest(`a line has at most ${REQUEST_LINE_MAX} bytes`)),
+    onTooLong: () => this.respond(0, badRequest(`a line has at most ${REQUEST_LINE_MAX_BYTES} bytes`)),
   });
 
   constructor(
@@ -76,13 +76,13 @@ class ClientLink {
   ) {
     // An error ends only this client's connection.
     socket.on('error', () => socket.destroy());
-    socket.on('data', (chunk: Buffer) => this.lines.add(chunk));
+    socket.on('data', (chunk: Buffer) => this.lineReader.add(chunk));
     socket.on('drain', () => this.applyBackpressure());
   }
 
   /** Closes the connection once the requests in flight have their responses. */
   finish(): void {
-    this.finishing = true;
+    this.isFinishing = true;
     this.socket.pause();
     if (this.inFlight === 0) this.socket.destroySoon();
   }
@@ -96,7 +96,7 @@ class ClientLink {
    * Exceptions are deliberately not caught, so that the process exits.
    */
   private async handle(line: string): Promise<void> {
-    if (line.trim() === '' || this.finishing) return;
+    if (line.trim() === '' || this.isFinishing) return;
     const parsed = readRequest(line);
     if (!parsed.ok) {
       this.respond(parsed.seq, parsed.response);
@@ -111,7 +111,7 @@ class ClientLink {
     });
     this.inFlight -= 1;
     this.respond(seq, response);
-    if (this.finishing && this.inFlight === 0) this.socket.destroySoon();
+    if (this.isFinishing && this.inFlight === 0) this.socket.destroySoon();
   }
 
   private respond(seq: number, response: Response): void {
@@ -126,7 +126,7 @@ class ClientLink {
 
   /** Reads requests only as fast as the client reads responses. */
   private applyBackpressure(): void {
-    if (this.finishing || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
+    if (this.isFinishing || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
     else this.socket.resume();
   }
 }

@@ -8,7 +8,7 @@ import { soldResult } from '../../shared/testing/sale';
 import { entryLine, formatResponse, showLines } from './format';
 import { STATUS } from './testing/service';
 
-const pool = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
+const eventFields = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
 
 function buyCommand(overrides: Partial<LoggedCommand<'buy'>> = {}): LoggedCommand<'buy'> {
   return {
@@ -43,7 +43,7 @@ const SHOW: ShowResponse = {
   ok: true,
   op: 'show',
   confirmed: true,
-  state: { events: [{ ...pool, sold: 4, remaining: 96 }], members: [1, 2, 3], leader: 2, applied: 2, hash: 'abc' },
+  state: { events: [{ ...eventFields, sold: 4, remaining: 96 }], members: [1, 2, 3], leader: 2, applied: 2, hash: 'abc' },
   log: [BOOTSTRAP, batch(buyCommand())],
   firstSlot: 1,
 };
@@ -86,7 +86,7 @@ describe('show', () => {
     expect(show.formatResponse(noEvents)).toBe(
       'no events yet | members none, leader none, applied 0, last known, not confirmed, 0 seconds old',
     );
-    const twoEvents = { ...SHOW.state, events: [...SHOW.state.events, { ...pool, id: 'gala', capacity: 5, sold: 5, remaining: 0 }] };
+    const twoEvents = { ...SHOW.state, events: [...SHOW.state.events, { ...eventFields, id: 'gala', capacity: 5, sold: 5, remaining: 0 }] };
     expect(show.formatResponse({ ...SHOW, state: twoEvents })).toMatch(/^match: 96 of 100 left; gala: 0 of 5 left \| /);
   });
 

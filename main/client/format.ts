@@ -32,25 +32,25 @@ export function* showLines(response: ShowResponse, currency: string): Generator<
 }
 
 export function entryLine(entry: LogEntryView, currency: string): string {
-  const head = `${entry.slot}  ${entry.ballot}`;
+  const prefix = `${entry.slot}  ${entry.ballot}`;
   const commands = entry.commands.map((command, index) => commandText(command, currency, index === 0 ? ORIGIN_WIDTH : 0)).join('; ');
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {
     case 'founding': {
       const events = (entry.events ?? []).map(({ id, capacity }) => `${id} (${capacity})`).join(', ');
-      return `${head}  ${'founding'.padEnd(ORIGIN_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
+      return `${prefix}  ${'founding'.padEnd(ORIGIN_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
     }
     case 'no-op':
-      return `${head}  no-op`;
+      return `${prefix}  no-op`;
     case 'configuration':
-      return `${head}  ${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
+      return `${prefix}  ${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
     case 'batch':
-      return `${head}  ${commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended`}`;
+      return `${prefix}  ${commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended`}`;
     case 'version':
-      return `${head}  version   commands of version ${entry.version ?? '?'} may follow`;
+      return `${prefix}  version   commands of version ${entry.version ?? '?'} may follow`;
     case 'recovery': {
       const heldBackText = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
-      return `${head}  recovery  generation ${entry.generation ?? '?'} begins, members ${members}${heldBackText}`;
+      return `${prefix}  recovery  generation ${entry.generation ?? '?'} begins, members ${members}${heldBackText}`;
     }
   }
 }

@@ -14,7 +14,7 @@ export interface LineHandlers {
 /** Splits a byte stream into lines of UTF-8, with limited memory. */
 export class LineReader {
   private pieces: Buffer[] = [];
-  private bytes = 0;
+  private byteCount = 0;
   private dropping = false;
 
   constructor(
@@ -34,27 +34,27 @@ export class LineReader {
 
   private append(piece: Buffer): void {
     if (this.dropping || piece.length === 0) return;
-    if (this.bytes + piece.length > this.maxBytes) {
+    if (this.byteCount + piece.length > this.maxBytes) {
       this.dropping = true;
       this.pieces = [];
-      this.bytes = 0;
+      this.byteCount = 0;
       this.handlers.onTooLong();
       return;
     }
     this.pieces.push(piece);
-    this.bytes += piece.length;
+    this.byteCount += piece.length;
   }
 
   private endLine(): void {
     const { pieces, dropping } = this;
     this.pieces = [];
-    this.bytes = 0;
+    this.byteCount = 0;
     this.dropping = false;
     if (!dropping) this.handlers.onLine((pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces)).toString('utf8'));
   }
 }
 
-export const REQUEST_LINE_MAX = 64 * 1024;
+export const REQUEST_LINE_MAX_BYTES = 64 * 1024;
 
 /** One line from a client to its kiosk. The response has the same `seq`. */
 export const endpointRequestSchema = z.strictObject({ seq: z.int().min(0), request: requestSchema });

@@ -22,22 +22,27 @@ interface Page {
 async function* fetchPages(execute: Execute, request: ShowRequest): AsyncGenerator<Page, Refusal | null> {
   const { from: requestedFrom, last, ...query } = request;
   // With `--last N` alone, the range ends at the last applied slot, which is only known once the first response arrives.
-  const fromEnd = last !== undefined && requestedFrom === undefined;
+  const isFromEnd = last !== undefined && requestedFrom === undefined;
   const first = await fetchPage(execute, {
     ...query,
-    ...(fromEnd ? {} : { from: requestedFrom ?? 1 }),
-    last: fromEnd ? 1 : Math.min(last ?? SHOW_PAGE_SIZE, SHOW_PAGE_SIZE),
+    ...(isFromEnd ? {} : { from: requestedFrom ?? 1 }),
+    last: isFromEnd ? 1 : Math.min(last ?? SHOW_PAGE_SIZE, SHOW_PAGE_SIZE),
   });
   if (!first.ok) return first;
   const { applied } = first.state;
-  const from = fromEnd ? Math.max(1, applied - last + 1) : (requestedFrom ?? 1);
+  const from = isFromEnd ? Math.max(1, applied - last + 1) : (requestedFrom ?? 1);
   const end = Math.min(applied, last === undefined ? applied : from + last - 1);
-  yield { first, end, log: fromEnd ? [] : entriesUpTo(first, end) };
-  for (let next = fromEnd ? from : first.nextSlot; next !== undefined && next <= end; ) {
-    const response = await fetchPage(execute, { ...query, from: next, last: Math.min(SHOW_PAGE_SIZE, end - next + 1), confirm: false });
+  yield { first, end, log: isFromEnd ? [] : entriesUpTo(first, end) };
+  for (let nextSlot = isFromEnd ? from : first.nextSlot; nextSlot !== undefined && nextSlot <= end; ) {
+    const response = await fetchPage(execute, {
+      ...query,
+      from: nextSlot,
+      last: Math.min(SHOW_PAGE_SIZE, end - nextSlot + 1),
+      confirm: false,
+    });
     if (!response.ok) return response;
     yield { first, end, log: entriesUpTo(response, end) };
-    next = response.nextSlot;
+    nextSlot = response.nextSlot;
   }
   return null;
 }

@@ -26,6 +26,7 @@ type Shares = ReadonlyMap<string, number>;
  * restart.
  */
 export class Borrower {
+  /** What has been reported of the most recently settled reserve in this run; null if nothing has. */
   reported: OwnReserve['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
@@ -33,7 +34,7 @@ export class Borrower {
   private inFlight: { readonly command: Command; readonly shares: string } | null = null;
   /** The last reserve borrowed since this kiosk started, and the fair shares at the time it was requested. */
   private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
-  private counter = 0;
+  private commandCount = 0;
   private readonly ledger: Ledger;
 
   constructor(
@@ -80,29 +81,29 @@ export class Borrower {
       if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const { shares } = this;
-    const body = this.fromSiteFile() ?? this.next(shares);
+    const body = this.nextSiteFileCommand() ?? this.nextCommand(shares);
     if (body === null) return;
-    this.counter += 1;
+    this.commandCount += 1;
     const { kiosk } = config.self;
-    const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${this.counter}`;
+    const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${this.commandCount}`;
     const command = { ...body, requestId, kiosk, clerk: AUTO_CLERK, issued: tickets().applied, at: replica.clusterTime };
     this.inFlight = { command, shares: [...shares].join() };
     enqueueInput({ type: 'propose', command });
   }
 
   /** Returns a command that copies a revoked certificate or a `keep` setting from the site file into the log, or null. */
-  private fromSiteFile(): CommandBody | null {
+  private nextSiteFileCommand(): CommandBody | null {
     const { config, tickets, replica, now } = this.deps;
     const { reserves, inventory } = tickets();
-    const stolen = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
-    if (stolen !== undefined) return { op: 'write-off', reserve: stolen.id, soldUpTo: 'stolen' };
+    const stolenReserve = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
+    if (stolenReserve !== undefined) return { op: 'write-off', reserve: stolenReserve.id, soldUpTo: 'stolen' };
     const event = config.events.find(({ id, keep }) => keep && inventory.get(id) && inventory.get(id)!.spec.keep === undefined);
     if (event === undefined || replica.view(now()).role !== 'leader') return null;
     return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
   }
 
   /** Returns the next command to propose. Returns null if there is nothing to do, or if a ledger record must become durable first. */
-  private next(shares: Shares): CommandBody | null {
+  private nextCommand(shares: Shares): CommandBody | null {
     const { ledger, heldReserves } = this;
     const newest = heldReserves.at(-1);
     const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
@@ -143,8 +144,8 @@ export class Borrower {
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
     const sales = reserveSales.slice(0, REPORTED_MAX).map((sale) => (sale.own ? sale : ledger.standalone(sale)));
-    const last = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayEnd(item));
-    return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last };
+    const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayEnd(item));
+    return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }
 
   /** Reports whether the unsold numbers of a reserve may be returned. */
@@ -162,12 +163,14 @@ export class Borrower {
    */
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
-    const unsold = (event: string) => ledger.unsold(reserve, event).length;
-    const keep = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
-    if (reserve.items.some(({ event }) => unsold(event) > Math.min(keep(event), 2 * (shares.get(event) ?? 0)))) return 'large';
+    const countUnsold = (event: string) => ledger.unsold(reserve, event).length;
+    const keepOf = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
+    if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(keepOf(event), 2 * (shares.get(event) ?? 0)))) return 'large';
     // Borrowing again would not help: the pool lent all it could, and there has been no sale from this reserve or change of shares since.
     if (lastLoan?.reserve === reserve.id && lastLoan.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
-    return [...shares].some(([event, n]) => unsold(event) < this.countLendable(event, n === keep(event) ? n : n / 2)) ? 'small' : 'right';
+    return [...shares].some(([event, n]) => countUnsold(event) < this.countLendable(event, n === keepOf(event) ? n : n / 2))
+      ? 'small'
+      : 'right';
   }
 
   /** Returns how many of `n` numbers the pool of an event can lend now. */

@@ -62,8 +62,8 @@ export class Engine {
   private heldMessages: Envelope<Shop>[] = [];
   private durableLsn: Lsn = 0;
   /** The snapshot being saved. If `installs` is true, it comes from another kiosk and will replace the application. */
-  private saving: { readonly snapshot: Snapshot; readonly installs: boolean } | null = null;
-  private toInstall: Snapshot | null = null;
+  private activeSave: { readonly snapshot: Snapshot; readonly installs: boolean } | null = null;
+  private snapshotToInstall: Snapshot | null = null;
   private snapshotSlot: Slot;
   private commandsSinceSnapshot = 0;
 
@@ -323,10 +323,10 @@ export class Engine {
   }
 
   private onSnapshotSaved(): readonly Input<Shop>[] {
-    const { saving } = this;
-    invariant(saving !== null, 'a snapshot was saved that was never started');
-    this.saving = null;
-    const { snapshot, installs } = saving;
+    const { activeSave } = this;
+    invariant(activeSave !== null, 'a snapshot was saved that was never started');
+    this.activeSave = null;
+    const { snapshot, installs } = activeSave;
     this.snapshotSlot = Math.max(this.snapshotSlot, snapshot.slot);
     return [...(installs ? [this.install(snapshot)] : []), { type: 'snapshot', snapshot }];
   }
@@ -360,7 +360,7 @@ export class Engine {
       for (const { id, index } of ready.reads) this.reads.onReadIndex(id, index);
       for (const committed of ready.committed) if (!this.apply(committed)) return;
       this.reads.onApplied(this.application.applied);
-      this.toInstall = ready.install ?? this.toInstall;
+      this.snapshotToInstall = ready.install ?? this.snapshotToInstall;
       if (ready.committed.length === 0) break;
       this.replica.step(this.now, { type: 'applied', slot: this.application.applied });
     }
@@ -439,16 +439,16 @@ export class Engine {
    * kept until the new one is durable.
    */
   private save(): void {
-    if (this.saving !== null) return;
-    const { toInstall, application, config } = this;
-    this.toInstall = null;
-    const due = application.applied >= this.snapshotSlot + config.snapshotSlots || this.commandsSinceSnapshot >= config.snapshotCommands;
-    if (toInstall === null && (!due || application.applied === this.snapshotSlot)) return;
+    if (this.activeSave !== null) return;
+    const { snapshotToInstall: toInstall, application, config } = this;
+    this.snapshotToInstall = null;
+    const isDue = application.applied >= this.snapshotSlot + config.snapshotSlots || this.commandsSinceSnapshot >= config.snapshotCommands;
+    if (toInstall === null && (!isDue || application.applied === this.snapshotSlot)) return;
     this.commandsSinceSnapshot = 0;
     const snapshot = toInstall ?? application.snapshot();
     // This is true only in a mutation test that breaks the `mayInstall` rule.
     const installsEarly = toInstall !== null && this.rules.mayInstall(false);
-    this.saving = { snapshot, installs: toInstall !== null && !installsEarly };
+    this.activeSave = { snapshot, installs: toInstall !== null && !installsEarly };
     this.effects.push({ type: 'save', snapshot });
     if (!installsEarly) return;
     this.replica.step(this.now, this.install(snapshot));

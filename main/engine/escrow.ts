@@ -15,7 +15,7 @@ import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /** The commands whose effects a kiosk needs for offline sales. Their commit index is journaled, so that they survive a power cut. */
-const NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
+const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
 
 /** Coordinates this kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and every applied command. */
 export class Escrow {
@@ -61,8 +61,8 @@ export class Escrow {
     const { ledger, offline } = this;
     if (ledger.length === 0) return null;
     const unreported = ledger.unreported().map(({ sale }) => sale);
-    const scans = ledger.unreportedCommands().filter(({ op }) => op === 'admit').length;
-    return { alone: offline, left: this.seller.remainingByEvent, unreported, scans, reported: this.borrower.reported };
+    const scanCount = ledger.unreportedCommands().filter(({ op }) => op === 'admit').length;
+    return { alone: offline, left: this.seller.remainingByEvent, unreported, scans: scanCount, reported: this.borrower.reported };
   }
 
   findRefusal(command: BuyCommand): Refused | null {
@@ -116,7 +116,7 @@ export class Escrow {
     if (result.ok || result.reason !== 'lent') this.seller.onResult(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    if (this.ledger.length > 0 && NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index' });
+    if (this.ledger.length > 0 && OPS_NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index' });
     this.isDue ||= !result.ok || result.op !== 'buy';
   }
 

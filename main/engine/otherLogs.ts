@@ -94,12 +94,12 @@ export function isOtherLog(a: LogStatus, b: LogStatus): boolean {
 }
 
 function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[]): number {
-  const at = a.findIndex(({ incarnation }, index) => incarnation !== b[index]?.incarnation);
-  return at === -1 ? a.length : at;
+  const differingIndex = a.findIndex(({ incarnation }, index) => incarnation !== b[index]?.incarnation);
+  return differingIndex === -1 ? a.length : differingIndex;
 }
 
 /** Whether a log was still in use after the time of a recovery. A log whose kiosks have only just come back does not count. */
-function usedSince({ openSince, soldAt }: LogUsage, recovery: number, now: number): boolean {
-  if (soldAt !== null && soldAt > recovery) return true;
-  return openSince !== null && (openSince < recovery || now - openSince >= JUST_OPENED_MS);
+function usedSince({ openSince, soldAt }: LogUsage, recoveredAt: number, now: number): boolean {
+  if (soldAt !== null && soldAt > recoveredAt) return true;
+  return openSince !== null && (openSince < recoveredAt || now - openSince >= JUST_OPENED_MS);
 }

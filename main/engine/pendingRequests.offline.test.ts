@@ -6,7 +6,7 @@ import { makeRequests } from './testing/clients';
 const BUY = buy('a', '1 match');
 
 /** Puts request `a` in flight, and prepares two results for it: ticket 1 from the ledger, and ticket 11 from the log. */
-function inFlight(soldOffline: boolean) {
+function startInFlight(soldOffline: boolean) {
   const office = new Office();
   office.sellOffline('a', '1 match');
   const { fakeEngine, requests, start } = makeRequests({ soldOffline });
@@ -16,30 +16,30 @@ function inFlight(soldOffline: boolean) {
 }
 
 it('an offline sale is answered by the ledger, even if the try that was given up is applied first', async () => {
-  const { requests, outcome, fromLedger, fromLog } = inFlight(true);
+  const { requests, outcome, fromLedger, fromLog } = startInFlight(true);
   requests.onBatch([BUY], [fromLog], 4);
   requests.onLedgerResult(BUY, fromLedger);
   expect(await outcome).toMatchObject({ result: { items: [{ tickets: [1] }] } });
 });
 
 it('an offline sale has an unknown outcome if the disk fails after that try was applied', async () => {
-  const { requests, outcome, fromLog } = inFlight(true);
+  const { requests, outcome, fromLog } = startInFlight(true);
   requests.onBatch([BUY], [fromLog], 4);
   requests.fail();
   expect(await outcome).toEqual({ kind: 'timeout' });
 });
 
 it("another request with the same id does not get the ledger's answer to the first", async () => {
-  const { requests, fakeEngine, start, fromLedger } = inFlight(true);
-  const other = start(buy('a', '2 match'), 5_000);
+  const { requests, fakeEngine, start, fromLedger } = startInFlight(true);
+  const otherOutcome = start(buy('a', '2 match'), 5_000);
   requests.onLedgerResult(BUY, fromLedger);
   expect(fakeEngine.proposed).toHaveLength(3);
   requests.fail();
-  expect(await other).toEqual({ kind: 'timeout' });
+  expect(await otherOutcome).toEqual({ kind: 'timeout' });
 });
 
 it('a request that has recalled reserves stays in flight', async () => {
-  const { requests, outcome } = inFlight(false);
+  const { requests, outcome } = startInFlight(false);
   requests.onBatch([BUY], [new Office().execute(buy('a', '95 match'))!], 4);
   requests.fail();
   expect(await outcome).toEqual({ kind: 'timeout' });

@@ -6,7 +6,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import { messageFields } from '../../shared/i18n/messages';
 import { makeRequests } from './testing/clients';
 
-const SOLD: CommandResult = {
+const SALE_RESULT: CommandResult = {
   ok: true,
   op: 'buy',
   sale: '2.1',
@@ -22,7 +22,7 @@ function buy(requestId: string, n = 1): BuyCommand {
   return { op: 'buy', requestId, kiosk: 1, clerk: 'ann', issued: 7, at: 0, items: [{ event: 'demo', category: 'adult', n }] };
 }
 
-function add(requestId: string, kiosk: number): ChangeCommand {
+function addKiosk(requestId: string, kiosk: number): ChangeCommand {
   return { op: 'change', requestId, kiosk: 1, clerk: 'ann', issued: 7, at: 0, change: { kind: 'add', kiosk } };
 }
 
@@ -31,52 +31,52 @@ describe('a request', () => {
     const { fakeEngine, requests, start } = makeRequests();
     const outcome = start(buy('r1'), 5_000);
     requests.onInFlight('r1');
-    fakeEngine.known.set('r1', SOLD);
+    fakeEngine.known.set('r1', SALE_RESULT);
     requests.onApplied(buy('r1'), 2, false);
-    expect(await outcome).toEqual({ kind: 'applied', result: SOLD, slot: 2, own: true });
+    expect(await outcome).toEqual({ kind: 'applied', result: SALE_RESULT, slot: 2, own: true });
     // A repeat is answered from the applied state, without the log.
-    expect(await start(buy('r1'), 5_000)).toMatchObject({ kind: 'applied', result: SOLD, own: false });
+    expect(await start(buy('r1'), 5_000)).toMatchObject({ kind: 'applied', result: SALE_RESULT, own: false });
     expect(fakeEngine.proposed).toEqual(['r1']);
   });
 
   it('still waits after another one with the same id has timed out', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const [short, long] = [start(buy('r1'), 1_000), start(buy('r1'), 5_000)];
+    const [shortWait, longWait] = [start(buy('r1'), 1_000), start(buy('r1'), 5_000)];
     requests.onInFlight('r1');
     fakeEngine.now = 1_000;
     requests.tick(true, false);
-    expect(await short).toEqual({ kind: 'timeout' });
+    expect(await shortWait).toEqual({ kind: 'timeout' });
     expect(fakeEngine.withdrawn).toEqual([]);
-    fakeEngine.known.set('r1', SOLD);
+    fakeEngine.known.set('r1', SALE_RESULT);
     requests.onApplied(buy('r1'), 2, false);
     fakeEngine.now = 5_000;
     requests.tick(true, false);
-    expect(await Promise.race([long, Promise.resolve('left waiting')])).toMatchObject({ kind: 'applied', result: SOLD });
+    expect(await Promise.race([longWait, Promise.resolve('left waiting')])).toMatchObject({ kind: 'applied', result: SALE_RESULT });
   });
 
   it('gets its own result if the batch has only sales, and otherwise what the state says now', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const ownResult = { ...SOLD, sale: '2.2' };
-    const result = async (commands: readonly Command[], results: readonly CommandResult[]) => {
+    const ownResult = { ...SALE_RESULT, sale: '2.2' };
+    const outcomeAfterBatch = async (commands: readonly Command[], results: readonly CommandResult[]) => {
       const outcome = start(buy('r1'), 5_000);
-      fakeEngine.known.set('r1', { ...SOLD, sale: 'as the log has it' });
+      fakeEngine.known.set('r1', { ...SALE_RESULT, sale: 'as the log has it' });
       requests.onBatch(commands, results, 2);
       fakeEngine.known.clear();
       return (await outcome) as { result: unknown };
     };
-    expect(await result([buy('r0'), buy('r1')], [SOLD, ownResult])).toMatchObject({ result: ownResult });
-    const lookedUp = { result: { sale: 'as the log has it' } };
-    expect(await result([{ ...buy('r1'), at: 1 }], [ownResult])).toMatchObject(lookedUp);
-    expect(await result([buy('r1')], [{ ...ownResult, duplicate: true }])).toMatchObject(lookedUp);
+    expect(await outcomeAfterBatch([buy('r0'), buy('r1')], [SALE_RESULT, ownResult])).toMatchObject({ result: ownResult });
+    const outcomeFromState = { result: { sale: 'as the log has it' } };
+    expect(await outcomeAfterBatch([{ ...buy('r1'), at: 1 }], [ownResult])).toMatchObject(outcomeFromState);
+    expect(await outcomeAfterBatch([buy('r1')], [{ ...ownResult, duplicate: true }])).toMatchObject(outcomeFromState);
     const cancel: Command = { op: 'cancel', requestId: 'x1', kiosk: 2, clerk: 'bob', issued: 7, at: 0, target: 'r1' };
     const cancelResult: CommandResult = { ok: true, op: 'cancel', target: 'r1', sale: '2.2', items: [], slot: 2 };
-    expect(await result([buy('r1'), cancel], [ownResult, cancelResult])).toMatchObject(lookedUp);
+    expect(await outcomeAfterBatch([buy('r1'), cancel], [ownResult, cancelResult])).toMatchObject(outcomeFromState);
     const first = start(buy('r2'), 5_000);
     const second = start(buy('r2', 3), 5_000);
-    fakeEngine.known.set('r2', { ...SOLD, sale: 'as the log has it' });
+    fakeEngine.known.set('r2', { ...SALE_RESULT, sale: 'as the log has it' });
     requests.onBatch([buy('r2')], [ownResult], 2);
     expect(await first).toMatchObject({ result: ownResult, own: true });
-    expect(await second).toMatchObject({ ...lookedUp, own: false });
+    expect(await second).toMatchObject({ ...outcomeFromState, own: false });
   });
 
   it('is answered no_majority within a second if it has not left the kiosk', async () => {
@@ -109,7 +109,7 @@ describe('a request', () => {
   it('that is made twice at once gets the same answer twice', async () => {
     const { fakeEngine, requests, start } = makeRequests();
     const outcomes = [start(buy('r1'), 5_000), start(buy('r1'), 5_000)];
-    fakeEngine.known.set('r1', SOLD);
+    fakeEngine.known.set('r1', SALE_RESULT);
     requests.onApplied(buy('r1'), 2, false);
     expect((await Promise.all(outcomes)).map(({ kind }) => kind)).toEqual(['applied', 'applied']);
   });
@@ -120,23 +120,23 @@ describe('an answer', () => {
     ['another kiosk', { kiosk: 2 }],
     ['an earlier run of this kiosk', { at: -1 }],
     ['an earlier slot', { issued: 6 }],
-  ])('is a read of an older result if the command in the log comes from %s', async (_, other) => {
+  ])('is a read of an older result if the command in the log comes from %s', async (_, overrides) => {
     const { fakeEngine, requests, start } = makeRequests();
     const outcome = start(buy('r1'), 5_000);
-    fakeEngine.known.set('r1', SOLD);
-    requests.onApplied({ ...buy('r1'), ...other }, 2, false);
+    fakeEngine.known.set('r1', SALE_RESULT);
+    requests.onApplied({ ...buy('r1'), ...overrides }, 2, false);
     expect(await outcome).toMatchObject({ kind: 'applied', own: false });
   });
 
   it('is a read of an older result if the same request was already under way', async () => {
     const { fakeEngine, requests, start } = makeRequests();
     const outcomes = [start(buy('r1'), 5_000), start(buy('r1'), 5_000)];
-    fakeEngine.known.set('r1', SOLD);
+    fakeEngine.known.set('r1', SALE_RESULT);
     requests.onApplied(buy('r1'), 2, false);
     expect(await Promise.all(outcomes)).toMatchObject([{ own: true }, { own: false }]);
     requests.restore([buy('r2')]);
     const retry = start(buy('r2'), 5_000);
-    fakeEngine.known.set('r2', SOLD);
+    fakeEngine.known.set('r2', SALE_RESULT);
     requests.onApplied(buy('r2'), 3, false);
     expect(await retry).toMatchObject({ kind: 'applied', own: false });
   });
@@ -145,14 +145,14 @@ describe('an answer', () => {
 describe('a membership change', () => {
   it('is answered once it is in force', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const outcome = start(add('c1', 4), 30_000);
+    const outcome = start(addKiosk('c1', 4), 30_000);
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
-    requests.onApplied(add('c1', 4), 9, true);
+    requests.onApplied(addKiosk('c1', 4), 9, true);
     const onResponse = vi.fn();
     void outcome.then(onResponse);
     await Promise.resolve();
     expect(onResponse).not.toHaveBeenCalled();
-    expect(requests.chosenAt(add('c1', 4))).toBe(9);
+    expect(requests.chosenAt(addKiosk('c1', 4))).toBe(9);
     requests.onChanged(false, 1);
     await Promise.resolve();
     expect(onResponse).not.toHaveBeenCalled();
@@ -162,23 +162,23 @@ describe('a membership change', () => {
 
   it('that adds a kiosk continues after its client stopped waiting, until it is withdrawn', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const first = start(add('c1', 4), 1_000);
+    const first = start(addKiosk('c1', 4), 1_000);
     requests.onInFlight('c1');
     fakeEngine.now = 1_000;
     requests.tick(true, false);
     expect(await first).toEqual({ kind: 'timeout' });
     expect(fakeEngine.withdrawn).toEqual([]);
-    const second = start(add('c2', 4), 60_000);
-    const withdrawn: CommandResult = { ok: false, op: 'change', reason: 'withdrawn', ...messageFields('withdrawn') };
-    fakeEngine.known.set('c2', withdrawn);
-    requests.onApplied(add('c2', 4), 12, false);
-    expect(await second).toEqual({ kind: 'applied', result: withdrawn, slot: 12, own: true });
+    const second = start(addKiosk('c2', 4), 60_000);
+    const withdrawnResult: CommandResult = { ok: false, op: 'change', reason: 'withdrawn', ...messageFields('withdrawn') };
+    fakeEngine.known.set('c2', withdrawnResult);
+    requests.onApplied(addKiosk('c2', 4), 12, false);
+    expect(await second).toEqual({ kind: 'applied', result: withdrawnResult, slot: 12, own: true });
     expect(fakeEngine.withdrawn).toEqual([]);
   });
 
   it('of the leader is answered once the new one leads', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const command: Command = { ...add('c1', 4), op: 'change', change: { kind: 'leader', kiosk: 4 } };
+    const command: Command = { ...addKiosk('c1', 4), op: 'change', change: { kind: 'leader', kiosk: 4 } };
     const outcome = start(command, 30_000);
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
     requests.onApplied(command, 9, false);
@@ -195,25 +195,25 @@ describe('a membership change', () => {
 describe('a change that is chosen and not yet in force', () => {
   it('is not answered earlier if it is requested again', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const outcomes = [start(add('c1', 4), 30_000)];
+    const outcomes = [start(addKiosk('c1', 4), 30_000)];
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
-    requests.onApplied(add('c1', 4), 9, true);
-    outcomes.push(start(add('c1', 4), 30_000));
+    requests.onApplied(addKiosk('c1', 4), 9, true);
+    outcomes.push(start(addKiosk('c1', 4), 30_000));
     // The leader sees that the change has already been made, and logs the repeat in a batch with the outcome `already`.
-    requests.onApplied({ ...add('c1', 4), outcome: 'already' }, 11, false);
-    const answered: number[] = [];
-    for (const [index, outcome] of outcomes.entries()) void outcome.then(() => answered.push(index));
+    requests.onApplied({ ...addKiosk('c1', 4), outcome: 'already' }, 11, false);
+    const answeredIndexes: number[] = [];
+    for (const [index, outcome] of outcomes.entries()) void outcome.then(() => answeredIndexes.push(index));
     await Promise.resolve();
     requests.onChanged(false, 1);
     await Promise.resolve();
-    expect(answered).toEqual([]);
+    expect(answeredIndexes).toEqual([]);
     requests.onChanged(true, 1);
     expect(await Promise.all(outcomes)).toMatchObject([{ slot: 9 }, { slot: 9 }]);
   });
 
   it.each(['first try', 'retry'])('is answered timeout, never no_majority: %s', async (when) => {
     const { fakeEngine, requests, start } = makeRequests();
-    const command: Command = { ...add('c1', 4), op: 'change', change: { kind: 'leader', kiosk: 4 } };
+    const command: Command = { ...addKiosk('c1', 4), op: 'change', change: { kind: 'leader', kiosk: 4 } };
     const knownResult: CommandResult = { ok: true, op: 'change', slot: 9 };
     if (when === 'retry') fakeEngine.known.set('c1', knownResult);
     const outcome = start(command, 3_000);
@@ -231,7 +231,7 @@ describe('a change that is chosen and not yet in force', () => {
 
   it('is answered timeout, never faulty, if the disk fails', async () => {
     const { fakeEngine, requests, start } = makeRequests();
-    const command = add('c1', 5);
+    const command = addKiosk('c1', 5);
     const outcome = start(command, 3_000);
     requests.onInFlight('c1');
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
@@ -260,11 +260,11 @@ describe('a cancel', () => {
     const buyOutcome = start(buy('r1'), 60_000);
     const cancelOutcome = start(cancel, 60_000);
     expect(requests.isBeingCancelled('r1')).toBe(true);
-    const refused: CommandResult = { ok: false, op: 'buy', reason: 'cancelled', ...messageFields('cancelled', 'r1') };
-    fakeEngine.known.set('r1', refused);
+    const refusal: CommandResult = { ok: false, op: 'buy', reason: 'cancelled', ...messageFields('cancelled', 'r1') };
+    fakeEngine.known.set('r1', refusal);
     fakeEngine.known.set('x1', { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 });
     requests.onApplied(cancel, 3, false);
-    expect(await buyOutcome).toMatchObject({ kind: 'applied', result: refused });
+    expect(await buyOutcome).toMatchObject({ kind: 'applied', result: refusal });
     expect(await cancelOutcome).toMatchObject({ kind: 'applied', slot: 3 });
     expect(requests.isBeingCancelled('r1')).toBe(false);
   });
@@ -289,7 +289,7 @@ describe('a cancel', () => {
     const outcomes = [start(buy('r2'), 5_000), start(cancel, 5_000)];
     requests.onInFlight('r2');
     requests.restore([buy('r3')]);
-    fakeEngine.known.set('r2', SOLD);
+    fakeEngine.known.set('r2', SALE_RESULT);
     fakeEngine.known.set('x1', { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 });
     requests.onInstalled();
     expect(await Promise.all(outcomes)).toMatchObject([{ kind: 'applied', own: false }, { kind: 'applied' }]);
@@ -311,9 +311,9 @@ describe('a cancel', () => {
 
 it('answers all requests when the disk fails', async () => {
   const { requests, start } = makeRequests();
-  const unsent = start(buy('r1'), 5_000);
-  const sent = start(buy('r2'), 5_000);
+  const unsentOutcome = start(buy('r1'), 5_000);
+  const sentOutcome = start(buy('r2'), 5_000);
   requests.onInFlight('r2');
   requests.fail();
-  expect([await unsent, await sent]).toEqual([{ kind: 'faulty' }, { kind: 'timeout' }]);
+  expect([await unsentOutcome, await sentOutcome]).toEqual([{ kind: 'faulty' }, { kind: 'timeout' }]);
 });

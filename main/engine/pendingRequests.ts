@@ -86,8 +86,8 @@ export class PendingRequests {
     }
     const startedAt = this.deps.now();
     const others = this.byId.get(requestId) ?? [];
-    const first = others.length === 0 && !this.inFlight.has(requestId);
-    this.byId.set(requestId, [...others, { handle, command, first, startedAt, deadlineAt: startedAt + timeoutMs, chosen: null }]);
+    const isFirst = others.length === 0 && !this.inFlight.has(requestId);
+    this.byId.set(requestId, [...others, { handle, command, first: isFirst, startedAt, deadlineAt: startedAt + timeoutMs, chosen: null }]);
     // A cancel is written to the journal at once, even without a leader.
     if (command.op === 'cancel') this.inFlight.set(requestId, command);
     this.deps.submit({ type: 'propose', command });
@@ -119,21 +119,21 @@ export class PendingRequests {
 
   onBatch(commands: readonly Command[], results: readonly CommandResult[], slot: Slot): void {
     // In a batch that has only buys, no command can have cancelled another.
-    const areCurrent = commands.every(({ op }) => op === 'buy');
+    const areResultsFinal = commands.every(({ op }) => op === 'buy');
     for (const [index, command] of commands.entries()) {
       const result = results[index];
       // The result `lent` is not final: `Recalls` proposes the command again.
-      if (result?.ok !== false || result.reason !== 'lent') this.onApplied(command, slot, false, areCurrent ? result : undefined);
+      if (result?.ok !== false || result.reason !== 'lent') this.onApplied(command, slot, false, areResultsFinal ? result : undefined);
     }
   }
 
   /**
    * Completes the requests that an applied command decides.
-   * @param configuration whether its entry is a new configuration
-   * @param current its result, if no later command in the batch can have changed it
+   * @param isConfiguration whether its entry is a new configuration
+   * @param finalResult its result, if no later command in the batch can have changed it
    */
-  onApplied(command: Command, slot: Slot, configuration: boolean, current?: CommandResult): void {
-    this.complete(command.requestId, command, slot, configuration, current);
+  onApplied(command: Command, slot: Slot, isConfiguration: boolean, finalResult?: CommandResult): void {
+    this.complete(command.requestId, command, slot, isConfiguration, finalResult);
     // A cancel also decides the outcome of its target.
     if (command.op === 'cancel' && !wasNotExecuted(this.results.findResult(command))) this.complete(command.target, command, slot, false);
   }
@@ -184,24 +184,31 @@ export class PendingRequests {
 
   /**
    * Responds to all clients that wait for this request id.
-   * @param applied the command that was applied at `slot`; null if a snapshot skipped it
+   * @param appliedCommand the command that was applied at `slot`; null if a snapshot skipped it
    */
-  private complete(id: RequestId, applied: Command | null, slot: Slot | null, configuration: boolean, current?: CommandResult): void {
+  private complete(
+    id: RequestId,
+    appliedCommand: Command | null,
+    slot: Slot | null,
+    isConfiguration: boolean,
+    finalResult?: CommandResult,
+  ): void {
     this.inFlight.delete(id);
     for (const request of this.byId.get(id) ?? []) {
       const { command } = request;
-      const isOwn = applied !== null && request.first && isSameAttempt(command, applied);
+      const isOwn = appliedCommand !== null && request.first && isSameAttempt(command, appliedCommand);
       // Another request may use the same id for something else, so each gets the log's result for its own command.
-      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.results.wasServedOffline(id);
-      const result = isCurrent ? current : this.results.findResult(command);
+      const hasFinalResult =
+        isOwn && finalResult !== undefined && finalResult.duplicate === undefined && !this.results.wasServedOffline(id);
+      const result = hasFinalResult ? finalResult : this.results.findResult(command);
       if (result === null) {
         if (this.results.wasServedOffline(id)) this.inFlight.set(id, command);
         continue;
       }
       const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;
       // A retried membership change may be in the log twice. Its first entry determines when it comes into force.
-      const repeated = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
-      if (result.ok && result.op === 'change' && (configuration || repeated || leader !== null)) {
+      const isRepeat = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
+      if (result.ok && result.op === 'change' && (isConfiguration || isRepeat || leader !== null)) {
         request.chosen ??= { slot: result.slot, leader };
         this.chosenChanges.add(request);
       } else this.respond(request, { kind: 'applied', result, slot, own: isOwn });

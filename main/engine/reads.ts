@@ -16,27 +16,27 @@ interface Read {
  * the log up to the commit index that the leader had after the read began.
  */
 export class Reads {
-  private readonly waiting = new Map<RequestId, Read>();
+  private readonly pendingReads = new Map<RequestId, Read>();
   /** When this kiosk was last known to be up to date, or else when it started; null before the first tick. */
-  private currentAt: Millis | null = null;
+  private upToDateAt: Millis | null = null;
 
   constructor(private readonly deps: EngineDeps) {}
 
   start({ id, timeoutMs }: ReadEvent): void {
-    this.waiting.set(id, { startedAt: this.deps.now(), timeoutMs, index: null });
+    this.pendingReads.set(id, { startedAt: this.deps.now(), timeoutMs, index: null });
     this.deps.enqueueInput({ type: 'read', id });
   }
 
   onReadIndex(id: RequestId, index: Slot): void {
-    const read = this.waiting.get(id);
+    const read = this.pendingReads.get(id);
     if (read !== undefined) read.index = index;
   }
 
-  onApplied(applied: Slot): void {
-    if (this.waiting.size === 0) return;
-    for (const [id, { index }] of this.waiting) {
-      if (index === null || index > applied) continue;
-      this.currentAt = this.deps.now();
+  onApplied(appliedSlot: Slot): void {
+    if (this.pendingReads.size === 0) return;
+    for (const [id, { index }] of this.pendingReads) {
+      if (index === null || index > appliedSlot) continue;
+      this.upToDateAt = this.deps.now();
       this.respond(id, true);
     }
   }
@@ -44,8 +44,8 @@ export class Reads {
   /** Ends the reads that have timed out. The timeout is shorter while this kiosk is not `online`. */
   tick(online: boolean): void {
     const now = this.deps.now();
-    if (online || this.currentAt === null) this.currentAt = now;
-    for (const [id, { startedAt, timeoutMs }] of this.waiting) {
+    if (online || this.upToDateAt === null) this.upToDateAt = now;
+    for (const [id, { startedAt, timeoutMs }] of this.pendingReads) {
       if (now - startedAt < (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) continue;
       this.deps.enqueueInput({ type: 'withdraw-read', id });
       this.respond(id, false);
@@ -54,16 +54,16 @@ export class Reads {
 
   /** Ends all reads as unconfirmed, because the kiosk has halted. */
   fail(): void {
-    for (const id of this.waiting.keys()) this.respond(id, false);
+    for (const id of this.pendingReads.keys()) this.respond(id, false);
   }
 
   /** Returns the whole seconds since this kiosk last reached a serving leader. */
   ageSeconds(now: Millis): number {
-    return Math.max(0, Math.floor((now - (this.currentAt ?? now)) / 1_000));
+    return Math.max(0, Math.floor((now - (this.upToDateAt ?? now)) / 1_000));
   }
 
   private respond(id: RequestId, confirmed: boolean): void {
-    this.waiting.delete(id);
+    this.pendingReads.delete(id);
     this.deps.emit({ type: 'read-response', id, confirmed });
   }
 }

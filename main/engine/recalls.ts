@@ -9,7 +9,7 @@ import type { EngineDeps } from './effects';
 import type { PendingRequests } from './pendingRequests';
 
 /** How long a command waits for an unreachable kiosk to return its reserve, before it is retried without that reserve. */
-const RECALL_MS = 1_000;
+const RECALL_WAIT_MS = 1_000;
 /** The longest wait for a kiosk that is reachable but does not return its reserve, for example because its disk hangs. */
 const SETTLE_TIMEOUT_MS = 10_000;
 
@@ -120,17 +120,17 @@ export class Recalls {
     const { tickets, now, enqueueInput } = this.deps;
     const { awaited, command, startedAt } = recall;
     if (awaited === null) return;
-    const missing = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
+    const unreturnedReserves = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
     const waitedMs = now() - startedAt;
-    if (waitedMs >= SETTLE_TIMEOUT_MS) for (const { id } of missing) this.stuckReserves.add(id);
-    const unreachable = missing.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.reaches(reserve));
-    const someAreBack = missing.length === 0 || missing.length < awaited.reserves.length;
-    const noMoreWillCome = unreachable.length === missing.length;
-    const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_MS;
+    if (waitedMs >= SETTLE_TIMEOUT_MS) for (const { id } of unreturnedReserves) this.stuckReserves.add(id);
+    const unreachable = unreturnedReserves.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.reaches(reserve));
+    const someAreBack = unreturnedReserves.length === 0 || unreturnedReserves.length < awaited.reserves.length;
+    const noMoreWillCome = unreachable.length === unreturnedReserves.length;
+    const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_WAIT_MS;
     if (!isDue) return;
-    const without = waitedMs >= RECALL_MS ? unreachable : [];
+    const skippedReserves = waitedMs >= RECALL_WAIT_MS ? unreachable : [];
     // Increment `at`, or the leader would drop the retry as a duplicate of the last attempt.
-    recall.command = { ...command, at: command.at + 1, without: without.map(({ id }) => id) };
+    recall.command = { ...command, at: command.at + 1, without: skippedReserves.map(({ id }) => id) };
     recall.awaited = null;
     enqueueInput({ type: 'withdraw', requestId: command.requestId });
     enqueueInput({ type: 'propose', command: recall.command });

@@ -19,9 +19,9 @@ import type { SplitBrainGuard } from './splitBrainGuard';
  * A request is served offline once it has waited this long, or once the kiosk has had no leader for this long. This is shorter than
  * NO_MAJORITY_MS, so the request is served before it would be refused.
  */
-const OFFLINE_MS = 500;
+const OFFLINE_AFTER_MS = 500;
 /** While an election is in progress, a kiosk waits up to this long for a new leader before it works offline. */
-const ELECTION_MS = 1_000;
+const ELECTION_WAIT_MS = 1_000;
 
 interface TimedCommand<C = Command> {
   readonly command: C;
@@ -40,7 +40,7 @@ export class Seller {
   /** When a leader was last reached, or else when this run began. */
   private leaderSeenAt: Millis | null = null;
   /** The site's time minus the monotonic clock at `leaderSeenAt`, or null if the local wall clock was correct. */
-  private epoch: number | null = null;
+  private clockOffsetMs: number | null = null;
   private readonly ledger: Ledger;
   /** Requests that were already pending at startup. An earlier run may have responded to them, so they are never sold offline. */
   private readonly inheritedRequests: ReadonlySet<RequestId>;
@@ -76,15 +76,15 @@ export class Seller {
     const { reserve, ledger } = this;
     return (reserve?.items ?? []).map(({ event }) => {
       const { open, sellsOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
-      const isOnSale = open && sellsOffline && (salesEnd === null || this.time < salesEnd);
+      const isOnSale = open && sellsOffline && (salesEnd === null || this.siteTime < salesEnd);
       return { event, n: isOnSale ? ledger.unsold(reserve!, event).length : 0 };
     });
   }
 
   /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
-    const planned = this.offline ? this.ledger.planSale(command, this.reserve!, this.time) : null;
-    return planned !== null && 'ok' in planned ? planned : null;
+    const plan = this.offline ? this.ledger.planSale(command, this.reserve!, this.siteTime) : null;
+    return plan !== null && 'ok' in plan ? plan : null;
   }
 
   /** Reports whether this kiosk owns a sale, and so can print it without the network. */
@@ -151,20 +151,20 @@ export class Seller {
     this.leaderSeenAt ??= now();
     if (canPropose) {
       this.leaderSeenAt = now();
-      this.epoch = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
+      this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
       // Close the reserve in the ledger too. A lost fence file would go unnoticed, but lost ledger records are detected by their counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
-    for (const waiting of this.deferred.splice(0)) if (!this.handle(waiting)) this.deferred.push(waiting);
+    for (const timedCommand of this.deferred.splice(0)) if (!this.handle(timedCommand)) this.deferred.push(timedCommand);
     if (canPropose) return;
-    for (const [id, waiting] of this.proposed) if (this.serveIfDue(waiting)) this.proposed.delete(id);
+    for (const [id, timedCommand] of this.proposed) if (this.serveIfDue(timedCommand)) this.proposed.delete(id);
   }
 
   /** Whether no leader is reachable or about to be elected, and nothing prevents this kiosk from working offline. */
   private get isCutOff(): boolean {
     const { replica, config } = this.deps;
-    if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_MS)) return false;
+    if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
     return this.guard.maySellOffline && !config.isClockEarly();
   }
 
@@ -173,9 +173,9 @@ export class Seller {
   }
 
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
-  private get time(): number {
+  private get siteTime(): number {
     const { replica, tickets, now } = this.deps;
-    return Math.max(tickets().now, this.epoch === null ? replica.clusterTime : Math.round(this.epoch + now()));
+    return Math.max(tickets().now, this.clockOffsetMs === null ? replica.clusterTime : Math.round(this.clockOffsetMs + now()));
   }
 
   private concernsLedger(command: Command): boolean {
@@ -203,8 +203,8 @@ export class Seller {
   }
 
   /** Serves a deferred command from the ledger, or passes it on to the replica. Returns false if the command has to keep waiting. */
-  private handle(waiting: TimedCommand): boolean {
-    const { command, since } = waiting;
+  private handle(timedCommand: TimedCommand): boolean {
+    const { command, since } = timedCommand;
     const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
     if (result !== null) this.writer.respond(command, result);
     else if (worksOffline(command) && this.ledger.decides(command)) this.execute(command);
@@ -217,7 +217,7 @@ export class Seller {
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
     // Don't wait if the ledger has an unreported command on the same subject, or a returning leader could apply the two out of order.
-    const isDue = Math.max(this.leaderlessMs, now() - since) >= OFFLINE_MS || (command.op !== 'buy' && this.ledger.decides(command));
+    const isDue = Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.decides(command));
     if (!isDue || !this.isCutOff) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().knownResult(command) !== null) return true;
@@ -231,7 +231,7 @@ export class Seller {
     const { requestId } = command;
     const { reserve } = this;
     if (reserve === null || this.inheritedRequests.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
-    const record = this.ledger.planSale(command, reserve, this.time);
+    const record = this.ledger.planSale(command, reserve, this.siteTime);
     if ('ok' in record) return false;
     // If the request was already sent to the leader, set `gaveUp`, so that `settle` cancels that attempt if it is chosen after all.
     this.finish(command, this.recalls.isInFlight(requestId) ? { ...record, sale: { ...record.sale, gaveUp: true } } : record);
@@ -256,10 +256,11 @@ export class Seller {
     }
     // Ignore other scans that are still waiting to be served, or two scans of one ticket would each cause the other to be refused.
     const isEarlier = ({ op, requestId }: Command) => requestId !== command.requestId && (op !== 'admit' || !this.proposed.has(requestId));
-    const isOpen = (other: Command) => !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
-    const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isOpen(other));
+    const isUndecided = (other: Command) =>
+      !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
+    const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isUndecided(other));
     const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
-    this.finish(command, ledger.plan(request, this.time, deps.rules.countsInFlight(inFlight)));
+    this.finish(command, ledger.plan(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
   }
 
   /** Withdraws a command from the replica and responds with its offline outcome: a refusal, or a record, which is first made durable. */

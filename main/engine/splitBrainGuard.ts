@@ -12,7 +12,7 @@ import { HELD_BACK_MS, isOtherLog, JUST_OPENED_MS, OtherLogs, type OwnLog } from
 /** If a disk write takes longer than this, the kiosk stops selling and reports the problem until the write completes. */
 export const DISK_SILENT_MS = 800;
 /** The minimum interval between routine decisions. A new handshake or fence triggers one at once. */
-const DECIDE_MS = 100;
+const DECISION_INTERVAL_MS = 100;
 
 /**
  * Decides whether this kiosk may sell. It may not while the site sells from another log, while the members' states differ, or while
@@ -41,7 +41,7 @@ export class SplitBrainGuard {
     private readonly fences: Fences,
     journal: readonly JournalRecord[],
   ) {
-    this.soldAt = findLastSale(journal);
+    this.soldAt = findLastSaleTime(journal);
   }
 
   /** Whether this kiosk may sell from its reserve, as far as its state and its fences are concerned. */
@@ -96,14 +96,14 @@ export class SplitBrainGuard {
   /** Records the log status from a handshake that did not lead to a link. A removed kiosk is ignored, unless a recovery dropped it. */
   onStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
-    const wasDropped = this.ownLog(now).recoveries.some(({ before: previous }) => previous.includes(from.kiosk));
+    const wasDropped = this.ownLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
     if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !isOtherLog(status, this.logStatus(now))) return;
     this.otherLogs.record(from.kiosk, status, now);
     this.decide();
   }
 
   tick(): void {
-    if (this.deps.now() - this.decidedAt >= DECIDE_MS) this.decide();
+    if (this.deps.now() - this.decidedAt >= DECISION_INTERVAL_MS) this.decide();
   }
 
   /** Updates `problem`, raises fences as needed, and suspends or resumes the replica. */
@@ -112,24 +112,24 @@ export class SplitBrainGuard {
     const { config, rules, replica, enqueueInput, emit } = this.deps;
     const { kiosk } = config.self;
     const now = this.deps.now();
-    const previous = this.problem;
+    const previousProblem = this.problem;
     const localLog = this.ownLog(now);
     const { disputedBy, canPropose, diskMs, members } = replica.view(now);
     this.decidedAt = now;
     if (canPropose) this.leaderReachedAt = now;
     const otherLogReason = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(localLog, now);
-    const successor = this.fence('newer_generation', canPropose ? null : this.otherLogs.findSuccessor(localLog, now));
+    const successorReason = this.fence('newer_generation', canPropose ? null : this.otherLogs.findSuccessor(localLog, now));
     this.problem =
       this.fence('other_log', otherLogReason) ??
       this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
       (diskMs > DISK_SILENT_MS ? localized('disk_silent', config.dataFolder) : null) ??
-      (now - this.leaderReachedAt > HELD_BACK_MS ? successor : null);
+      (now - this.leaderReachedAt > HELD_BACK_MS ? successorReason : null);
     if (otherLogReason !== null) this.openSince = null;
     if (this.isSuspended !== (otherLogReason !== null)) {
       this.isSuspended = otherLogReason !== null;
       enqueueInput({ type: 'suspend', on: this.isSuspended });
     }
-    if ((previous === null) === (this.problem === null)) return;
+    if ((previousProblem === null) === (this.problem === null)) return;
     emit({ type: 'log', line: `kiosk ${kiosk} ${this.problem === null ? 'may sell again' : `sells nothing: ${toEnglish(this.problem)}`}` });
   }
 
@@ -144,9 +144,9 @@ export class SplitBrainGuard {
    * Returns why this kiosk stays suspended even while it hears from no kiosk with the other log, or null. A kiosk that was recovered by
    * mistake, and is a majority by itself, would otherwise sell again whenever its network fails, so it stays suspended until it rejoins.
    */
-  private rememberedOtherLog(members: number): LocalizedMessage | null {
+  private rememberedOtherLog(memberCount: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
-    const isFinal = members === 1 && reason?.code !== 'older_generation';
+    const isFinal = memberCount === 1 && reason?.code !== 'older_generation';
     return isFinal || this.deps.now() < this.suspendedUntil ? reason : null;
   }
 
@@ -179,7 +179,7 @@ export function recoveryTime(soldAt: number | null, now: number): number {
 }
 
 /** Returns the time of the newest command in the journal; null if there is none since the last snapshot. */
-function findLastSale(records: readonly JournalRecord[]): number | null {
+function findLastSaleTime(records: readonly JournalRecord[]): number | null {
   for (const record of records.toReversed()) {
     const command = record.t === 'accept' || record.t === 'learn' ? commandsIn(record.value).at(-1) : undefined;
     if (command !== undefined) return command.at;

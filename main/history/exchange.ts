@@ -13,7 +13,7 @@ export class HistoryExchange {
   private request: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
   private readonly sizer = new ChunkSizer(PAGE_BYTES);
   private isSending = false;
-  private reportedSlot = 0;
+  private reportedFirstSlot = 0;
 
   constructor(
     private readonly history: History,
@@ -70,8 +70,8 @@ export class HistoryExchange {
   }
 
   private async receivePage(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
-    const { kiosk, at } = this.request!;
-    this.sizer.onArrival(this.driver.now() - at, this.driver.engine.responseMs(kiosk));
+    const { kiosk, at: requestedAt } = this.request!;
+    this.sizer.onArrival(this.driver.now() - requestedAt, this.driver.engine.responseMs(kiosk));
     try {
       if (!(await this.history.take(message))) return;
     } catch (error) {
@@ -90,8 +90,8 @@ export class HistoryExchange {
 
   private reportFirstSlot(): void {
     const { firstSlot } = this.history;
-    if (firstSlot === this.reportedSlot) return;
-    this.reportedSlot = firstSlot;
+    if (firstSlot === this.reportedFirstSlot) return;
+    this.reportedFirstSlot = firstSlot;
     this.driver.input({ type: 'history', firstSlot });
   }
 }

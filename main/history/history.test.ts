@@ -13,7 +13,7 @@ import { History } from './history';
 
 const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
 /** The number of entries in the test log. It is more than fit into one archive file or one message. */
-const LENGTH = 10_000;
+const ENTRY_COUNT = 10_000;
 
 let root: string;
 beforeEach(async () => {
@@ -22,8 +22,8 @@ beforeEach(async () => {
 afterEach(() => rm(root, { recursive: true, force: true }));
 
 /** Returns `length` no-op entries with a valid hash chain. */
-function log(length: number, from = 1, before = FIRST_HASH): AppliedEntry[] {
-  let hash = before;
+function makeLog(length: number, from = 1, previousHash = FIRST_HASH): AppliedEntry[] {
+  let hash = previousHash;
   return Array.from({ length }, (_, index) => {
     const slot = from + index;
     hash = chainHash(hash, slot, { kind: 'no-op' }, []);
@@ -72,60 +72,60 @@ class TestKiosk {
   }
 
   async damage(file: string): Promise<void> {
-    const name = path.join(this.folder, 'archive', file);
-    const bytes = await readFile(name);
+    const filePath = path.join(this.folder, 'archive', file);
+    const bytes = await readFile(filePath);
     bytes[bytes.length >> 1]! ^= 1;
-    await writeFile(name, bytes);
+    await writeFile(filePath, bytes);
   }
 }
 
 /** Exchanges messages until none are left, and returns the number of pages transferred. */
 async function exchange(receiver: TestKiosk, sender: TestKiosk): Promise<number> {
-  let pages = 0;
+  let pageCount = 0;
   receiver.now += 10_000;
   receiver.historyExchange.tick();
   for (;;) {
     await new Promise(setImmediate);
     const request = receiver.sent.shift();
-    if (request === undefined) return pages;
+    if (request === undefined) return pageCount;
     sender.historyExchange.onMessage(1, request);
     await expect.poll(() => sender.sent.length + sender.logLines.length).toBeGreaterThan(0);
     const page = sender.sent.shift();
-    if (page === undefined) return pages;
-    pages += 1;
-    const before = receiver.firstSlot;
+    if (page === undefined) return pageCount;
+    pageCount += 1;
+    const firstSlotBefore = receiver.firstSlot;
     receiver.historyExchange.onMessage(2, page);
-    await expect.poll(() => receiver.firstSlot !== before || receiver.faults.length > 0).toBe(true);
+    await expect.poll(() => receiver.firstSlot !== firstSlotBefore || receiver.faults.length > 0).toBe(true);
   }
 }
 
 describe('missing history', () => {
   it('is fetched in pages, from the newest back to slot 1', async () => {
-    const entries = log(LENGTH);
+    const entries = makeLog(ENTRY_COUNT);
     const sender = await TestKiosk.open('giver');
     await sender.add(entries);
-    const base = entries[LENGTH - 101]!;
+    const base = entries[ENTRY_COUNT - 101]!;
     const receiver = await TestKiosk.open('asker', base);
     expect(receiver.history.missingTo).toBe(base.slot);
-    await receiver.add(entries.slice(LENGTH - 100));
-    expect(receiver.history.firstSlot).toBe(LENGTH - 99);
+    await receiver.add(entries.slice(ENTRY_COUNT - 100));
+    expect(receiver.history.firstSlot).toBe(ENTRY_COUNT - 99);
     expect(await exchange(receiver, sender)).toBeGreaterThan(3);
     expect(receiver.firstSlot).toBe(1);
     expect(receiver.history.missingTo).toBeNull();
-    expect((await receiver.history.range(1, LENGTH)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
+    expect((await receiver.history.range(1, ENTRY_COUNT)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
     await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 
   it('is only accepted if its chain of hashes fits', async () => {
-    const entries = log(200);
+    const entries = makeLog(200);
     const sender = await TestKiosk.open('giver');
     await sender.add(entries);
     const receiver = await TestKiosk.open('asker', entries[149]!);
     const page = (await sender.history.page(150, PAGE_BYTES))!;
-    const first = page.entries[0] as AppliedEntry;
-    const forged = [
-      { ...page, entries: [{ ...first, value: { kind: 'version', version: 2 } }, ...page.entries.slice(1)] },
-      { ...page, entries: log(150, 1, 'f'.repeat(64)), before: 'f'.repeat(64) },
+    const firstEntry = page.entries[0] as AppliedEntry;
+    const forgeries = [
+      { ...page, entries: [{ ...firstEntry, value: { kind: 'version', version: 2 } }, ...page.entries.slice(1)] },
+      { ...page, entries: makeLog(150, 1, 'f'.repeat(64)), before: 'f'.repeat(64) },
       { ...page, entries: page.entries.slice(0, -1) },
       { ...page, entries: page.entries.filter((_, index) => index !== 7) },
       { ...page, entries: [] },
@@ -136,7 +136,7 @@ describe('missing history', () => {
         entries: page.entries.map((entry, index) => (index === 7 ? { ...(entry as AppliedEntry), hash: 'b'.repeat(64) } : entry)),
       },
     ];
-    for (const forgery of forged) expect(await receiver.history.take(forgery)).toBe(false);
+    for (const forgery of forgeries) expect(await receiver.history.take(forgery)).toBe(false);
     expect(receiver.history.firstSlot).toBe(151);
     expect(await receiver.history.take(page)).toBe(true);
     expect(receiver.history.firstSlot).toBe(1);
@@ -144,30 +144,30 @@ describe('missing history', () => {
   });
 
   it('in a damaged or deleted file is noticed when it is read, and fetched again', async () => {
-    const entries = log(LENGTH);
+    const entries = makeLog(ENTRY_COUNT);
     const sender = await TestKiosk.open('giver');
     const owner = await TestKiosk.open('keeper');
     for (const kiosk of [sender, owner]) await kiosk.add(entries);
-    const [first = '', second = ''] = await owner.files();
-    await owner.damage(second);
-    const visibleEntries = await owner.history.range(1, LENGTH);
+    const [firstFile = '', secondFile = ''] = await owner.files();
+    await owner.damage(secondFile);
+    const visibleEntries = await owner.history.range(1, ENTRY_COUNT);
     expect(visibleEntries[0]!.slot).toBe(owner.history.firstSlot);
     expect(visibleEntries.map(({ slot }) => slot)).toEqual(
       Array.from({ length: visibleEntries.length }, (_, index) => visibleEntries[0]!.slot + index),
     );
-    expect(await owner.files()).toContain(`${second}.damaged`);
+    expect(await owner.files()).toContain(`${secondFile}.damaged`);
     await exchange(owner, sender);
     expect(owner.firstSlot).toBe(1);
-    await rm(path.join(owner.folder, 'archive', first));
+    await rm(path.join(owner.folder, 'archive', firstFile));
     expect(await owner.history.range(1, 3)).toEqual([]);
     await exchange(owner, sender);
-    expect((await owner.history.range(1, LENGTH)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
+    expect((await owner.history.range(1, ENTRY_COUNT)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
     expect([...owner.faults, ...sender.faults]).toEqual([]);
     await Promise.all([owner.archive.close(), sender.archive.close()]);
   });
 
   it("does not stop a kiosk that can't read it, but one that can't write it", async () => {
-    const entries = log(200);
+    const entries = makeLog(200);
     const sender = await TestKiosk.open('giver');
     await sender.add(entries);
     const receiver = await TestKiosk.open('asker', entries[149]!);

@@ -12,7 +12,7 @@ import { logEntryView } from './logEntryView';
 /** The size of a page that is read from the archive, in bytes of JSON. */
 const READ_BYTES = 512 * 1024;
 /** Writes to the archive are delayed by this long, so that they can be batched. The entries are safe in the journal meanwhile. */
-const WRITE_AFTER_MS = 100;
+const WRITE_DELAY_MS = 100;
 /** How many entries are written per turn of the event loop. The number is small so that a sale never has to wait long. */
 const WRITE_BATCH_SIZE = 8;
 /** If this many entries are queued, they are written without further delay. */
@@ -46,7 +46,7 @@ export class History {
   add(entry: AppliedEntry): void {
     this.queue.push(entry);
     if (this.queue.length === QUEUE_MAX) void this.flush();
-    else this.timer ??= setTimeout(() => void this.flush(), WRITE_AFTER_MS);
+    else this.timer ??= setTimeout(() => void this.flush(), WRITE_DELAY_MS);
   }
 
   /** Call this when a snapshot has replaced the application's state. */
@@ -103,8 +103,8 @@ export class History {
     const entries = await this.archive.readBack(to, Math.min(bytes, PEER_PAGE_BYTES));
     const first = entries[0];
     if (first === undefined) return null;
-    const before = first.slot === 1 ? FIRST_HASH : (await this.archive.readBack(first.slot - 1, 1)).at(-1)?.hash;
-    return before === undefined ? null : { t: 'history-page', to, before, entries: [...entries] };
+    const previousHash = first.slot === 1 ? FIRST_HASH : (await this.archive.readBack(first.slot - 1, 1)).at(-1)?.hash;
+    return previousHash === undefined ? null : { t: 'history-page', to, before: previousHash, entries: [...entries] };
   }
 
   /** Stores a requested page. Returns false unless its slots and hashes lead up to the first entry that this kiosk has. */
@@ -149,9 +149,9 @@ export class History {
   }
 
   private serialize(work: () => Promise<void>): Promise<void> {
-    const done = this.lastWrite.then(work);
-    this.lastWrite = done.catch(() => {});
-    return done;
+    const result = this.lastWrite.then(work);
+    this.lastWrite = result.catch(() => {});
+    return result;
   }
 
   private async write(): Promise<void> {

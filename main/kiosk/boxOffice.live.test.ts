@@ -65,8 +65,8 @@ describe('with the command-line client', () => {
       [1, 2].map((number) => encodeTicket('gala', number, String(purchase.sale), secret)),
     );
     // This code has a valid signature and names a real sale, but lacks the sale's secret, as if made on a stolen kiosk.
-    const forged = await encodeTicket('gala', 1, String(purchase.sale));
-    await expectRefused(forged, {
+    const forgedCode = await encodeTicket('gala', 1, String(purchase.sale));
+    await expectRefused(forgedCode, {
       reason: 'bad_code',
       message: expect.stringMatching(/^this ticket is forged: .*don't admit anybody/),
     });
@@ -100,13 +100,13 @@ describe('with the command-line client', () => {
     // The kiosk picks up a new signing key without a restart. Tickets signed with the old key stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
-    const renewed = await encodeTicket('gala', 1, String(purchase.sale), secret);
-    expect(renewed).not.toBe(firstCode);
-    for (const code of [firstCode, renewed]) expect(await run(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    const renewedCode = await encodeTicket('gala', 1, String(purchase.sale), secret);
+    expect(renewedCode).not.toBe(firstCode);
+    for (const code of [firstCode, renewedCode]) expect(await run(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 1');
     expect(await run(`verify ${firstCode}`)).toMatchObject({ ok: false, reason: 'bad_code' });
-    expect(await run(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await run(`verify ${renewedCode}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await run(`reprint ${String(purchase.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await run('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });

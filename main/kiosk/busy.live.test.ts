@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 
-const BUSY_PROCESSES = 30;
+const BUSY_PROCESS_COUNT = 30;
 /** The busy processes exit after this time, in case the test fails to kill them. */
 const BUSY_SECONDS = 100;
 /** The highest acceptable ballot round: one election per leader, plus a few that collide. An election bug once took 16 rounds. */
@@ -11,9 +11,9 @@ const ROUNDS_MAX = 6;
 describe('on a machine with thirty busy processes', () => {
   it('a site elects a leader in a few campaigns, and another one after a kill', async () => {
     const site = await LiveSite.create();
-    for (let count = 0; count < BUSY_PROCESSES; count += 1) {
-      const busy = spawn('timeout', [String(BUSY_SECONDS), 'sh', '-c', 'while :; do :; done']);
-      onTestFinished(() => void busy.kill());
+    for (let count = 0; count < BUSY_PROCESS_COUNT; count += 1) {
+      const busyProcess = spawn('timeout', [String(BUSY_SECONDS), 'sh', '-c', 'while :; do :; done']);
+      onTestFinished(() => void busyProcess.kill());
     }
     await site.startSelling();
     const [leader, ...others] = await site.byRole('leader');

@@ -37,9 +37,9 @@ describe('a site that is lost', () => {
     expect(withoutCode).toMatchObject({ status: 1, stderr: expect.stringContaining('is encrypted: add --code-file FILE') });
     const withoutSoldUpTo = await runTool('restore', backup, '1', '--data', site.data(1), '--code-file', codeFile);
     expect(withoutSoldUpTo).toMatchObject({ status: 1, stderr: expect.stringMatching(/would be sold AGAIN.*95 of match \(5 sold\)/s) });
-    const restored = await runTool('restore', backup, '1', '--data', site.data(1), '--sold-up-to', 'match=8', '--code-file', codeFile);
-    expect(restored).toMatchObject({ status: 0, stderr: '' });
-    expect(restored.stdout).toMatch(/Generation 2 of the site.*free numbers up to 8 of match are no longer for sale.*start kiosk 1/s);
+    const restoreRun = await runTool('restore', backup, '1', '--data', site.data(1), '--sold-up-to', 'match=8', '--code-file', codeFile);
+    expect(restoreRun).toMatchObject({ status: 0, stderr: '' });
+    expect(restoreRun.stdout).toMatch(/Generation 2 of the site.*free numbers up to 8 of match are no longer for sale.*start kiosk 1/s);
     expect(await runTool('restore', backup, '1', '--data', site.data(1), '--nothing-since')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('already has data'),

@@ -9,7 +9,7 @@ import { Namespace } from '../../e2e/harness/namespace';
 import { slowFile, withoutStrace } from '../../e2e/harness/strace';
 import { skipBecause } from '../../shared/testing/skip';
 
-const SILENT_DISK = { problem: expect.stringMatching(/the disk .* does not answer/) };
+const HUNG_DISK_STATUS = { problem: expect.stringMatching(/the disk .* does not answer/) };
 
 /** Returns a site whose kiosks keep their data folders on disks into which `failure` can be injected. */
 async function createMountedSite(failure: Failure, context: TestContext, kiosks = 3): Promise<DiskSite> {
@@ -51,8 +51,12 @@ const FAILURE_MESSAGES: Readonly<Record<Failure, RegExp>> = {
   EIO: EXT4_ERROR,
   EROFS: EXT4_ERROR,
 };
-const READ_ONLY = /\(EROFS\); the disk has become read-only: check it, then restart this kiosk$/;
-const STARTUP_MESSAGES: Readonly<Record<Failure, RegExp>> = { ENOSPC: FAILURE_MESSAGES.ENOSPC, EIO: READ_ONLY, EROFS: READ_ONLY };
+const READ_ONLY_MESSAGE = /\(EROFS\); the disk has become read-only: check it, then restart this kiosk$/;
+const STARTUP_MESSAGES: Readonly<Record<Failure, RegExp>> = {
+  ENOSPC: FAILURE_MESSAGES.ENOSPC,
+  EIO: READ_ONLY_MESSAGE,
+  EROFS: READ_ONLY_MESSAGE,
+};
 
 const CASES: readonly (readonly [Failure, Role])[] = [
   ['ENOSPC', 'follower'],
@@ -65,7 +69,7 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   const site = await startWithSlowFile(context, 'journal-000001.db', 20_000, '40');
   for (const kiosk of THREE) await site.sellsAt(kiosk);
   await site.whileSelling([1], async () => {
-    await site.expectStatus(3, SILENT_DISK);
+    await site.expectStatus(3, HUNG_DISK_STATUS);
     // Poll, because on a busy machine the warning may come from an ordinary slow write that finishes before this sale.
     await expect.poll(() => site.buy(3)).toMatchObject({ ok: false, reason: 'faulty' });
   });
@@ -92,7 +96,7 @@ it('stop ends a kiosk within 10 s although a file operation never returns', asyn
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', async (context) => {
   const site = await startWithSlowFile(context, 'archive/000000000001-open.db', 5_000, '3');
   for (const kiosk of [1, 2]) await site.sellsAt(kiosk);
-  await site.whileSelling([1], () => expect.poll(() => site.status(3), { timeout: 10_000 }).toMatchObject(SILENT_DISK));
+  await site.whileSelling([1], () => expect.poll(() => site.status(3), { timeout: 10_000 }).toMatchObject(HUNG_DISK_STATUS));
 });
 
 it.for(['leader', 'follower'] as const)(
@@ -102,7 +106,7 @@ it.for(['leader', 'follower'] as const)(
     const [victim, ...others] = await site.byRole(role);
     await site.freezeDisk(victim);
     await site.whileSelling([others[0]], async () => {
-      await site.expectStatus(victim, SILENT_DISK);
+      await site.expectStatus(victim, HUNG_DISK_STATUS);
       expect(await site.buy(victim)).toMatchObject({ ok: false, reason: 'faulty' });
     });
     for (const kiosk of others) await site.sell(kiosk, 3);
@@ -117,11 +121,11 @@ it('a kiosk that starts on a frozen disk says what it waits for, and sells once 
   const site = await startMountedSite('EROFS', context);
   await site.end(3);
   await site.freezeDisk(3);
-  const started = site.launch(3);
-  expect(await started.waitForLine(/still waiting for the disk/)).not.toBeNull();
+  const kioskProcess = site.launch(3);
+  expect(await kioskProcess.waitForLine(/still waiting for the disk/)).not.toBeNull();
   await site.sell(1, 3);
   await site.thawDisk();
-  expect(await started.waitForLine(/^ready/)).not.toBeNull();
+  expect(await kioskProcess.waitForLine(/^ready/)).not.toBeNull();
   await site.sellsAt(3);
   await site.checkLogs();
 });
@@ -156,10 +160,10 @@ describe('a disk that fails (S12)', () => {
       const status = await site.command(victim, 'status');
       expect(status).toMatchObject({ exit: 0, ok: true, role: 'faulty', leader: null, majority: false, connected: [] });
       expect(message.endsWith(String(status.problem))).toBe(true);
-      const show = await site.command(victim, 'show --last 1');
-      expect(show).toMatchObject({ exit: 0, ok: true, confirmed: false, ageSeconds: expect.any(Number) });
-      const buy = await site.command(victim, 'buy 1');
-      expect(buy).toMatchObject({ exit: 1, ok: false, reason: 'faulty', message: status.problem, requestId: expect.any(String) });
+      const showResponse = await site.command(victim, 'show --last 1');
+      expect(showResponse).toMatchObject({ exit: 0, ok: true, confirmed: false, ageSeconds: expect.any(Number) });
+      const buyResponse = await site.command(victim, 'buy 1');
+      expect(buyResponse).toMatchObject({ exit: 1, ok: false, reason: 'faulty', message: status.problem, requestId: expect.any(String) });
       const logAtFailure = await site.log(victim);
 
       expect(await site.end(victim, 'SIGTERM')).toBe(0);

@@ -28,11 +28,11 @@ function buy(requestId: string): BuyCommand {
   return { op: 'buy', requestId, kiosk: 1, clerk: 'ann', issued: 1, at: 0, items: [{ event: 'demo', category: 'adult', n: 1 }] };
 }
 
-const turn = () => new Promise(setImmediate);
+const nextTurn = () => new Promise(setImmediate);
 
 /** Lets all work finish that does not depend on a timer. `expect.poll` can't be used, because it advances the fake clock. */
-async function turns(): Promise<void> {
-  for (let n = 0; n < 10; n += 1) await turn();
+async function settle(): Promise<void> {
+  for (let n = 0; n < 10; n += 1) await nextTurn();
 }
 
 /**
@@ -41,7 +41,7 @@ async function turns(): Promise<void> {
  */
 async function bootstrapDriver() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  const applied: AppliedEntry[] = [];
+  const appliedEntries: AppliedEntry[] = [];
   const stops: Stop[] = [];
   const faults: Error[] = [];
   const engine = new Engine(
@@ -73,7 +73,7 @@ async function bootstrapDriver() {
   const newDriver = new Driver(engine, STORE, HISTORY, {
     links: { send: () => {} },
     onEffect: (effect) => {
-      if (effect.type === 'applied') applied.push(effect.entry);
+      if (effect.type === 'applied') appliedEntries.push(effect.entry);
       if (effect.type === 'stop') stops.push(effect.why);
     },
     onStep: () => {},
@@ -89,23 +89,24 @@ async function bootstrapDriver() {
       return engine.view(performance.now()).role;
     })
     .toBe('leader');
-  const before = applied.length;
+  const bootstrapEntryCount = appliedEntries.length;
   /** Returns the request ids in each slot applied after the bootstrap. */
-  const slots = () => applied.slice(before).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
-  return { driver: newDriver, slots, stops, faults };
+  const requestIdsBySlot = () =>
+    appliedEntries.slice(bootstrapEntryCount).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
+  return { driver: newDriver, slots: requestIdsBySlot, stops, faults };
 }
 
 describe('commands', () => {
   it('enter the log at once if alone; several at a time wait a turn for more', async () => {
     const { driver, slots } = await bootstrapDriver();
     void driver.request(buy('a'), TIMEOUT_MS);
-    await turns();
+    await settle();
     expect(slots()).toEqual([['a']]);
     void driver.request(buy('b'), TIMEOUT_MS);
     void driver.request(buy('c'), TIMEOUT_MS);
-    await turn();
+    await nextTurn();
     void driver.request(buy('d'), TIMEOUT_MS);
-    await turns();
+    await settle();
     expect(slots()).toEqual([['a'], ['b', 'c', 'd']]);
   });
 
@@ -113,20 +114,20 @@ describe('commands', () => {
     const { driver, slots } = await bootstrapDriver();
     void driver.request(buy('a'), TIMEOUT_MS);
     void driver.request(buy('b'), TIMEOUT_MS);
-    await turn();
+    await nextTurn();
     void driver.request(buy('c'), TIMEOUT_MS);
     driver.input({ type: 'withdraw', requestId: 'c' });
     void driver.request(buy('d'), TIMEOUT_MS);
-    await turns();
+    await settle();
     expect(slots()).toEqual([['a', 'b'], ['d']]);
   });
 });
 
 it('clients get a response when the kiosk fails, and afterwards', async () => {
   const { driver, slots } = await bootstrapDriver();
-  const waiting = driver.request(buy('a'), TIMEOUT_MS);
+  const pendingRequest = driver.request(buy('a'), TIMEOUT_MS);
   driver.fail(new Error('disk full'));
-  expect(await Promise.all([waiting, driver.request(buy('b'), TIMEOUT_MS), driver.confirm()])).toEqual([
+  expect(await Promise.all([pendingRequest, driver.request(buy('b'), TIMEOUT_MS), driver.confirm()])).toEqual([
     { kind: 'faulty' },
     { kind: 'faulty' },
     false,
@@ -188,7 +189,7 @@ describe('a driver', () => {
     ['a snapshot', { type: 'save', snapshot }, { saveSnapshot: failDiskFull }],
   ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, store) => {
     const { events, faults } = createScriptedDriver([effect], store);
-    await turn();
+    await nextTurn();
     vi.advanceTimersByTime(10 * TICK_MS);
     expect(faults).toEqual(['disk full']);
     expect(events).toEqual(['tick', 'halt']);

@@ -10,7 +10,7 @@ import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
 
 /** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
-const CONFIRM_MS = 5_000;
+const CONFIRM_TIMEOUT_MS = 5_000;
 /** If this many requests arrive in one turn of the event loop, the driver waits another turn for more, up to `BATCH_MAX`. */
 const BATCH_MIN = 2;
 const BATCH_MAX = 256;
@@ -34,13 +34,13 @@ export class Driver {
   private readonly requests = new Map<number, (outcome: Outcome) => void>();
   private readonly reads = new Map<RequestId, (confirmed: boolean) => void>();
   private readonly readPrefix = `r-${randomBytes(6).toString('hex')}`;
-  private counter = 0;
+  private lastId = 0;
   /** New requests that will enter the engine together. */
   private batch: Event[] = [];
   /** Events that arrived while effects were being executed. */
   private readonly queue: (readonly Event[])[] = [];
-  private busy = false;
-  private clock: NodeJS.Timeout;
+  private isStepping = false;
+  private tickTimer: NodeJS.Timeout;
   private tickMs: number;
   private fenceWrites = Promise.resolve();
   /** Whether the engine has stopped. It then gets no more events, except those needed to answer clients. */
@@ -56,7 +56,7 @@ export class Driver {
     private readonly listener: DriverListener,
   ) {
     this.tickMs = engine.tickMs;
-    this.clock = this.startClock();
+    this.tickTimer = this.startTickTimer();
   }
 
   /** Whether the engine is in idle mode, in which it ticks more slowly. */
@@ -75,8 +75,8 @@ export class Driver {
 
   /** Gives a client's command to the engine, and resolves with its outcome. Never rejects. */
   request(command: Command, timeoutMs: number): Promise<Outcome> {
-    this.counter += 1;
-    const handle = this.counter;
+    this.lastId += 1;
+    const handle = this.lastId;
     return new Promise((resolve) => {
       this.requests.set(handle, resolve);
       this.batch.push({ type: 'request', handle, command, timeoutMs });
@@ -87,9 +87,9 @@ export class Driver {
   }
 
   /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. Never rejects. */
-  confirm(timeoutMs = CONFIRM_MS): Promise<boolean> {
-    this.counter += 1;
-    const id = `${this.readPrefix}:${this.counter}`;
+  confirm(timeoutMs = CONFIRM_TIMEOUT_MS): Promise<boolean> {
+    this.lastId += 1;
+    const id = `${this.readPrefix}:${this.lastId}`;
     return new Promise((resolve) => {
       this.reads.set(id, resolve);
       this.step([...this.takeBatch(), { type: 'read', id, timeoutMs }]);
@@ -126,10 +126,10 @@ export class Driver {
 
   private stop(): void {
     this.stopped = true;
-    clearInterval(this.clock);
+    clearInterval(this.tickTimer);
   }
 
-  private startClock(): NodeJS.Timeout {
+  private startTickTimer(): NodeJS.Timeout {
     return setInterval(() => this.input({ type: 'tick' }), this.tickMs);
   }
 
@@ -137,10 +137,10 @@ export class Driver {
    * Collects the requests of one turn of the event loop so that they share a slot, because a slot costs as much as ten commands. If several
    * arrived in this turn, it waits another turn for more. A lone request does not wait that extra turn.
    */
-  private collectBatch(before: number): void {
+  private collectBatch(previousLength: number): void {
     setImmediate(() => {
       const { length } = this.batch;
-      if (length - before >= BATCH_MIN && length < BATCH_MAX) this.collectBatch(length);
+      if (length - previousLength >= BATCH_MIN && length < BATCH_MAX) this.collectBatch(length);
       else if (length > 0) this.step(this.takeBatch());
     });
   }
@@ -154,23 +154,23 @@ export class Driver {
   private step(events: readonly Event[]): void {
     if (this.hasCrashed) return;
     this.queue.push(events);
-    if (this.busy) return;
-    this.busy = true;
+    if (this.isStepping) return;
+    this.isStepping = true;
     try {
-      for (let turn = this.queue.shift(); turn !== undefined; turn = this.queue.shift())
-        for (const effect of this.engine.step(this.now(), ...turn)) this.execute(effect);
+      for (let nextEvents = this.queue.shift(); nextEvents !== undefined; nextEvents = this.queue.shift())
+        for (const effect of this.engine.step(this.now(), ...nextEvents)) this.execute(effect);
     } catch (error) {
       this.hasCrashed = true;
       this.stop();
       this.listener.onFatal(error as Error);
     } finally {
-      this.busy = false;
+      this.isStepping = false;
     }
     if (this.stopped) return;
     if (this.engine.tickMs !== this.tickMs) {
       this.tickMs = this.engine.tickMs;
-      clearInterval(this.clock);
-      this.clock = this.startClock();
+      clearInterval(this.tickTimer);
+      this.tickTimer = this.startTickTimer();
     }
     this.listener.onStep();
   }

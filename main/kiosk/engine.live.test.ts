@@ -18,7 +18,7 @@ beforeEach(async () => {
   site = await LiveSite.open();
 });
 
-async function journal(kiosk: number): Promise<readonly JournalRecord[]> {
+async function readJournal(kiosk: number): Promise<readonly JournalRecord[]> {
   const { payloads } = scan(await readFile(path.join(site.data(kiosk), 'journal-000001.db')));
   return payloads.flatMap((payload) => (JSON.parse(payload) as { r?: JournalRecord }).r ?? []);
 }
@@ -43,11 +43,11 @@ describe('a sale', () => {
     expect(await site.buy(1, 'three', { n: 3 })).toMatchObject({ ok: false, reason: 'cancelled' });
     expect(await site.command(1, 'cancel never')).toMatchObject({ ok: true, sale: null, tickets: [] });
     expect(await site.buy(2, 'never')).toMatchObject({ ok: false, reason: 'cancelled' });
-    const repeat = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
-    expect(repeat.tickets).toEqual(sale.tickets.slice(0, 2));
-    expect(await site.text(2, `void ${repeat.sale} --reason wrong day`)).toMatch(/^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/);
-    expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: repeat.sale, voided: true });
-    expect(await site.command(1, `void ${repeat.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    const secondSale = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
+    expect(secondSale.tickets).toEqual(sale.tickets.slice(0, 2));
+    expect(await site.text(2, `void ${secondSale.sale} --reason wrong day`)).toMatch(/^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/);
+    expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: secondSale.sale, voided: true });
+    expect(await site.command(1, `void ${secondSale.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.command(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await site.event(1)).toMatchObject({ sold: 3 });
     const text = await site.text(3, 'show');
@@ -68,12 +68,12 @@ describe('a sale', () => {
   it('S19: that had left a kiosk before it crashed is reported as unknown until the log has the answer', async () => {
     const [leader, follower, otherFollower] = await site.byRole('leader');
     for (const kiosk of [leader, otherFollower]) site.signal(kiosk, 'SIGSTOP');
-    const inFlight = site.buy(follower, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
+    const pendingSale = site.buy(follower, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
     await expect
-      .poll(async () => (await journal(follower)).some((record) => record.t === 'pending' && record.command.requestId === 'in-flight'))
+      .poll(async () => (await readJournal(follower)).some((record) => record.t === 'pending' && record.command.requestId === 'in-flight'))
       .toBe(true);
     await site.end(follower);
-    await inFlight;
+    await pendingSale;
     await site.start(follower);
     // Without a majority, the kiosk can't know whether the tickets were sold.
     expect(await site.buy(follower, 'in-flight', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'timeout' });
@@ -101,30 +101,36 @@ describe('a repeated request', () => {
   });
 
   it('S19: keeps the payment of the first attempt, which had no answer', async () => {
-    const [clerk, ...others] = await site.byRole('follower');
+    const [seller, ...others] = await site.byRole('follower');
     for (const kiosk of others) site.signal(kiosk, 'SIGSTOP');
-    const first = await site.ask(clerk, { op: 'buy', id: 'by-card', items: [{ n: 2 }], payment: { kind: 'card' }, timeoutMs: 1_000 });
-    expect(first).toMatchObject({ ok: false, reason: 'timeout' });
+    const firstAttempt = await site.ask(seller, {
+      op: 'buy',
+      id: 'by-card',
+      items: [{ n: 2 }],
+      payment: { kind: 'card' },
+      timeoutMs: 1_000,
+    });
+    expect(firstAttempt).toMatchObject({ ok: false, reason: 'timeout' });
     // Kill the suspended kiosks, so that the request that was forwarded to the leader is lost.
     await site.endAll(others);
     await site.startAll(others);
-    await expect.poll(() => site.command(clerk, 'buy 2 --id by-card')).toMatchObject({ ok: true, payment: { kind: 'card' } });
+    await expect.poll(() => site.command(seller, 'buy 2 --id by-card')).toMatchObject({ ok: true, payment: { kind: 'card' } });
   });
 
   it('S18: is never answered "sold" after the sale was cancelled, even if its kiosk has not heard of the cancel', async () => {
     const [leader, follower, laggard] = await site.byRole('leader');
     for (let round = 0; round < 5; round += 1) {
       const id = `repeated-${round}`;
-      const sold = await site.buy(follower, id, { n: 2 });
-      expect(sold).toMatchObject({ ok: true });
-      await expect.poll(() => site.buy(laggard, id, { n: 2 })).toEqual(sold);
+      const sale = await site.buy(follower, id, { n: 2 });
+      expect(sale).toMatchObject({ ok: true });
+      await expect.poll(() => site.buy(laggard, id, { n: 2 })).toEqual(sale);
       // Suspend the laggard so that it learns of the cancel late: the leader's messages queue up in its socket.
       const connection = await site.connect(laggard);
       site.signal(laggard, 'SIGSTOP');
       await expect.poll(() => site.ask(follower, { op: 'cancel', target: id, id: `given-up-${round}` })).toMatchObject({ ok: true });
-      const repeat = connection.execute({ op: 'buy', items: [{ n: 2 }], id });
+      const retry = connection.execute({ op: 'buy', items: [{ n: 2 }], id });
       site.signal(laggard, 'SIGCONT');
-      const response = await repeat;
+      const response = await retry;
       connection.close();
       expect(response).toMatchObject({ ok: false });
       if (!response.ok) expect(['cancelled', 'timeout', 'no_majority']).toContain(response.reason);
@@ -158,12 +164,12 @@ describe('a repeated request', () => {
 describe('lost data', () => {
   it('S14: a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', async () => {
     const [leader, follower, victim] = await site.byRole('leader');
-    const before = (await site.status(victim)).incarnation;
+    const oldIncarnation = (await site.status(victim)).incarnation;
     await site.end(victim);
     await rm(site.data(victim), { recursive: true });
     await site.start(victim);
     await site.expectStatus(victim, { role: 'learner', applied: (await site.status(leader)).applied });
-    expect((await site.status(victim)).incarnation).not.toBe(before);
+    expect((await site.status(victim)).incarnation).not.toBe(oldIncarnation);
     // Two kiosks run, and only one of them votes: nothing can be sold.
     await site.end(follower);
     expect(await site.buy(leader, 'stranded', { timeoutMs: 1_500 })).toMatchObject({ ok: false });
@@ -203,11 +209,11 @@ describe('lost data', () => {
     // Wait until the victim has caught up, because until then it only learns entries and does not vote.
     await site.expectStatus(victim, { role: 'follower' });
     const { incarnation } = await site.status(victim);
-    const before = (await site.status(leader)).applied;
+    const appliedBefore = (await site.status(leader)).applied;
     await site.sell(leader, 10);
     // Each kiosk periodically saves the latest vote it has seen from each peer, and reports it to that peer at their next handshake.
-    const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === victim && record.slot > before;
-    await expect.poll(async () => (await journal(leader)).some(isAhead)).toBe(true);
+    const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === victim && record.slot > appliedBefore;
+    await expect.poll(async () => (await readJournal(leader)).some(isAhead)).toBe(true);
     await site.end(victim);
     await writeFile(file, oldJournal);
     // Delete the high-water mark and the archive, either of which would let the kiosk detect or repair the loss itself.
@@ -233,12 +239,12 @@ describe('members and leaders', () => {
     await site.sellsAt(follower, 'meanwhile', 5);
     await new Promise((resolve) => setTimeout(resolve, 10_000));
     // When the old leader resumes, both requests are waiting in its sockets, ahead of any message from the other kiosks.
-    const read = connection.execute({ op: 'show', last: 1 }) as Promise<ShowResponse>;
-    const sale = connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'on-waking', timeoutMs: 5_000 });
+    const pendingShow = connection.execute({ op: 'show', last: 1 }) as Promise<ShowResponse>;
+    const pendingSale = connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'on-waking', timeoutMs: 5_000 });
     site.signal(leader, 'SIGCONT');
-    const state = await read;
-    expect(state.confirmed ? state.state.events[0]!.sold : 8).toBeGreaterThanOrEqual(8);
-    const response = await sale;
+    const showResponse = await pendingShow;
+    expect(showResponse.confirmed ? showResponse.state.events[0]!.sold : 8).toBeGreaterThanOrEqual(8);
+    const response = await pendingSale;
     if (response.ok) expect(response).toMatchObject({ tickets: [9] });
     connection.close();
     await expect.poll(() => site.buy(leader, 'on-waking')).toMatchObject({ ok: true, tickets: [9] });
@@ -259,26 +265,26 @@ describe('members and leaders', () => {
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
     await site.expectStatus(follower, { leader: expect.toBeOneOf(members) });
     // Poll, because a member that has not applied the removal yet may briefly link with the removed kiosk.
-    const removed = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site at slot \d+/) };
-    await expect.poll(() => site.buy(leader)).toMatchObject(removed);
-    const [other = 0, rest = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
-    expect(await site.change(other, 'remove', follower)).toMatchObject({ ok: true });
-    expect(await site.buy(other)).toMatchObject({ ok: true });
-    expect(await site.change(other, 'remove', rest)).toMatchObject({ ok: true, members: [other] });
-    await site.endAll([leader, follower, rest, other]);
-    await site.start(other);
-    await site.sellsAt(other, 'alone');
+    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site at slot \d+/) };
+    await expect.poll(() => site.buy(leader)).toMatchObject(removedRefusal);
+    const [survivor = 0, lastRemoved = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
+    expect(await site.change(survivor, 'remove', follower)).toMatchObject({ ok: true });
+    expect(await site.buy(survivor)).toMatchObject({ ok: true });
+    expect(await site.change(survivor, 'remove', lastRemoved)).toMatchObject({ ok: true, members: [survivor] });
+    await site.endAll([leader, follower, lastRemoved, survivor]);
+    await site.start(survivor);
+    await site.sellsAt(survivor, 'alone');
     // A removed kiosk can be added again.
     await site.start(leader);
-    await expect.poll(() => site.ask(other, { op: 'add_kiosk', kiosk: leader })).toMatchObject({ ok: true });
+    await expect.poll(() => site.ask(survivor, { op: 'add_kiosk', kiosk: leader })).toMatchObject({ ok: true });
     expect(await site.buy(leader)).toMatchObject({ ok: true });
   });
 
   it('S33: a waiting addition can be withdrawn at another kiosk', async () => {
-    const addition = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
+    const addRequest = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
     // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
     await expect.poll(() => site.change(2, 'remove', 4)).toMatchObject({ ok: true });
-    expect(await addition).toMatchObject({ ok: false, reason: 'withdrawn' });
+    expect(await addRequest).toMatchObject({ ok: false, reason: 'withdrawn' });
     expect(await site.change(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 });

@@ -34,34 +34,34 @@ describe('a kiosk', () => {
   });
 
   it('has its last lines in the log file, even if it ends at once', () => {
-    const data = mkdtempSync(path.join(os.tmpdir(), 'qk-last-'));
-    let die: (error: unknown) => void = () => {};
+    const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-last-'));
+    let onUncaught: (error: unknown) => void = () => {};
     vi.spyOn(process, 'on').mockImplementation((name: string | symbol, listener: (error: unknown) => void) => {
-      if (name === 'uncaughtException') die = listener;
+      if (name === 'uncaughtException') onUncaught = listener;
       return process;
     });
     vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    let atExit = '';
+    let logAtExit = '';
     vi.spyOn(process, 'exit').mockImplementation((() => {
-      atExit = readFileSync(path.join(data, 'logs', 'kiosk.log'), 'utf8');
+      logAtExit = readFileSync(path.join(dataFolder, 'logs', 'kiosk.log'), 'utf8');
     }) as never);
-    attachLogFile(new LogFile(data));
+    attachLogFile(new LogFile(dataFolder));
     failStop();
-    die(new Error('no more'));
-    rmSync(data, { recursive: true, force: true });
-    expect(atExit).toContain('uncaught: Error: no more');
+    onUncaught(new Error('no more'));
+    rmSync(dataFolder, { recursive: true, force: true });
+    expect(logAtExit).toContain('uncaught: Error: no more');
   });
 
   it('has its first lines in the log file, even if it changed the file and ended at once', () => {
-    const data = mkdtempSync(path.join(os.tmpdir(), 'qk-first-'));
+    const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-first-'));
     vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    attachLogFile(new LogFile(path.join(data, 'before')));
+    attachLogFile(new LogFile(path.join(dataFolder, 'before')));
     log('the first line');
-    attachLogFile(new LogFile(data));
+    attachLogFile(new LogFile(dataFolder));
     flushLog();
-    const lines = readFileSync(path.join(data, 'logs', 'kiosk.log'), 'utf8');
-    rmSync(data, { recursive: true, force: true });
-    expect(lines).toContain('the first line');
+    const logText = readFileSync(path.join(dataFolder, 'logs', 'kiosk.log'), 'utf8');
+    rmSync(dataFolder, { recursive: true, force: true });
+    expect(logText).toContain('the first line');
   });
 
   it('logs no private keys, even if an error contains one', () => {

@@ -9,10 +9,10 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
   const site = await LiveSite.create({ members: 1 });
   await site.startAll([1, 2, 3, 4, 5]);
   await site.sellsAt(1, 'first');
-  let isOver = false;
+  let isDone = false;
   // Learners sell too, by forwarding to the leader. Each request is retried until it succeeds.
   const sellers = [3, 4, 5].map(async (kiosk) => {
-    while (!isOver) await site.sellsAt(kiosk);
+    while (!isDone) await site.sellsAt(kiosk);
   });
   const expectMoreSales = () => expect.poll(() => site.sold.size).toBeGreaterThan(site.sold.size + 5);
   for (const kiosk of [2, 3, 4, 5]) {
@@ -26,7 +26,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
   }
   // Stop the removed kiosks, and then kill one of the three members. The other two must keep selling.
   await site.endAll([1, 2]);
-  isOver = true;
+  isDone = true;
   await Promise.all(sellers);
   await site.end(5);
   await site.sellsAt(4, 'last');

@@ -103,7 +103,7 @@ class Kiosk implements DriverListener {
   private reloadTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
   private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
-  private stopping: Promise<void> | null = null;
+  private stopPromise: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
   /** Resolves with the exit status: 0 once the kiosk has stopped, or `FATAL_STATUS` if the process must exit immediately. */
   readonly stopped = new Promise<number>((resolve) => {
@@ -143,6 +143,7 @@ class Kiosk implements DriverListener {
     this.unprinted = new UnprintedSales(engine);
   }
 
+  /** The details that the kiosk prints in its `ready` line once it has started. */
   get ready() {
     return { kiosk: this.options.kiosk, pid: process.pid, port: this.links.port };
   }
@@ -194,8 +195,8 @@ class Kiosk implements DriverListener {
     const { engine, driver } = this;
     // Give the split-brain guard its fences (with a tick) and the time of the last sale before any handshake describes this kiosk's log.
     driver.input({ type: 'tick' });
-    const at = engine.guard.soldAt ?? (await this.history.lastSoldAt());
-    if (at !== null) driver.input({ type: 'last-sale', at });
+    const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
+    if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
     void this.reload();
     this.status.onOpen();
     try {
@@ -207,8 +208,8 @@ class Kiosk implements DriverListener {
       throw error;
     }
     const { metrics, log } = this.options;
-    const page = () => this.requests.meter.text(this.feed.view, process.memoryUsage.rss());
-    if (metrics !== null) this.metrics = await startMetrics(metrics, page, log);
+    const renderMetrics = () => this.requests.meter.text(this.feed.view, process.memoryUsage.rss());
+    if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_MS);
     this.reloadTimer = setInterval(() => void this.reload(), RELOAD_MS);
@@ -216,8 +217,8 @@ class Kiosk implements DriverListener {
 
   /** Hands over leadership and stops. Resolves within `STOP_MS`, even if the printer, the network or the disk hangs. */
   stop(): Promise<void> {
-    this.stopping ??= this.stopInTime();
-    return this.stopping;
+    this.stopPromise ??= this.stopInTime();
+    return this.stopPromise;
   }
 
   onEffect(effect: KioskEffect): void {

@@ -25,41 +25,41 @@ const SALES_BEFORE_SNAPSHOT = 16;
 const STRIDE = 12;
 
 /** The system calls that may write a journal record. */
-const APPEND = 'write,pwrite64,writev,pwritev';
-const SEND = 'write,writev,sendmsg';
+const APPEND_CALLS = 'write,pwrite64,writev,pwritev';
+const SEND_CALLS = 'write,writev,sendmsg';
 /** The crash points in the order in which a follower writes and sends a vote. At `exit` the call has run, but has not returned yet. */
 const FOLLOWER_CRASHES: readonly CrashPoint[] = [
-  { calls: APPEND, on: 'journal', at: 'enter' },
-  { calls: APPEND, on: 'journal', at: 'exit' },
+  { calls: APPEND_CALLS, on: 'journal', at: 'enter' },
+  { calls: APPEND_CALLS, on: 'journal', at: 'exit' },
   { calls: 'fdatasync', on: 'journal', at: 'exit' },
-  { calls: SEND, on: 'peers', at: 'enter' },
+  { calls: SEND_CALLS, on: 'peers', at: 'enter' },
 ];
 const LEADER_CRASHES: readonly CrashPoint[] = [
   { calls: 'read', on: 'peers', at: 'exit' },
   ...FOLLOWER_CRASHES,
-  { calls: SEND, on: 'peers', at: 'exit' },
-  { calls: SEND, on: 'clients', at: 'enter' },
-  { calls: SEND, on: 'clients', at: 'exit' },
+  { calls: SEND_CALLS, on: 'peers', at: 'exit' },
+  { calls: SEND_CALLS, on: 'clients', at: 'enter' },
+  { calls: SEND_CALLS, on: 'clients', at: 'exit' },
 ];
 
 beforeEach(async (context) => void orSkip(context, await withoutStrace()));
 
 /** Starts a kiosk and kills it at the given system call of its startup. Returns false if it becomes ready without reaching that call. */
 async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Promise<boolean> {
-  const started = site.launch(1, killedAt(step));
-  if ((await started.waitForLine(READY)) !== null) {
-    await started.end();
+  const kioskProcess = site.launch(1, killedAt(step));
+  if ((await kioskProcess.waitForLine(READY)) !== null) {
+    await kioskProcess.end();
     return false;
   }
-  expect(await started.ended, `${step.call} ${step.n}: ${started.lines.join('\n')}`).toBe('SIGKILL');
+  expect(await kioskProcess.ended, `${step.call} ${step.n}: ${kioskProcess.lines.join('\n')}`).toBe('SIGKILL');
   return true;
 }
 
 /** Checks that the promised ballot on disk has not decreased, and returns it. */
-async function expectPromiseKept(site: DiskSite, kiosk: number, before: Ballot, when: string): Promise<Ballot> {
-  const promised = await site.promised(kiosk);
-  expect(compareBallots(promised, before), `the promise has fallen: ${when}`).toBeGreaterThanOrEqual(0);
-  return promised;
+async function expectPromiseKept(site: DiskSite, kiosk: number, previousBallot: Ballot, when: string): Promise<Ballot> {
+  const promisedBallot = await site.promised(kiosk);
+  expect(compareBallots(promisedBallot, previousBallot), `the promise has fallen: ${when}`).toBeGreaterThanOrEqual(0);
+  return promisedBallot;
 }
 
 describe('kill -9 at every step (S11)', () => {
@@ -75,14 +75,14 @@ describe('kill -9 at every step (S11)', () => {
     for (const point of points) {
       for (const kiosk of activeKiosks) await site.sellsAt(kiosk);
       const [victim, partner] = await site.byRole(role, activeKiosks);
-      const promised = await site.promised(victim);
+      const promisedBallot = await site.promised(victim);
       await site.whileSelling(activeKiosks, async () => {
         await site.sell(victim, 3);
         await crash(site.process(victim), site.data(victim), point);
         // Kill the only other kiosk that has these sales, so that nobody can supply anything that the victim has lost.
         await site.end(partner);
       });
-      await expectPromiseKept(site, victim, promised, `${point.calls} ${point.on}`);
+      await expectPromiseKept(site, victim, promisedBallot, `${point.calls} ${point.on}`);
       activeKiosks = [victim, offlineKiosk];
       await site.startAll(activeKiosks, TRACEABLE);
       await site.checkLogs(activeKiosks);
@@ -114,18 +114,18 @@ describe('kill -9 at every step (S11)', () => {
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
     await site.end(1);
     const restore = await site.save(1);
-    const promised = await site.promised(1);
+    const promisedBallot = await site.promised(1);
 
-    const record = path.join(site.data(1), '..', 'steps');
-    await site.start(1, recorded(record));
+    const traceFile = path.join(site.data(1), '..', 'steps');
+    await site.start(1, recorded(traceFile));
     await site.sellsAt(1);
     await site.sell(1, SALES_BEFORE_SNAPSHOT - 1);
     // Wait for the snapshot's last two steps: deleting the journal's first segment, and syncing the folder.
-    const isDropped = async () => (await readSteps(record)).at(-2)?.call === 'unlink';
-    await expect.poll(isDropped).toBe(true);
+    const isSegmentDeleted = async () => (await readSteps(traceFile)).at(-2)?.call === 'unlink';
+    await expect.poll(isSegmentDeleted).toBe(true);
     await site.end(1);
-    await expectPromiseKept(site, 1, promised, 'after a snapshot');
-    const steps = await readSteps(record);
+    await expectPromiseKept(site, 1, promisedBallot, 'after a snapshot');
+    const steps = await readSteps(traceFile);
     for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
@@ -134,28 +134,28 @@ describe('kill -9 at every step (S11)', () => {
     const sampledSteps = steps.filter((_, index) => index % STRIDE === offset);
     console.log(`${steps.length} steps, of which each ${STRIDE}th is tried, from number ${offset}`);
     for (const step of sampledSteps) {
-      const name = `${step.call} ${step.n}, ${step.file}`;
+      const stepLabel = `${step.call} ${step.n}, ${step.file}`;
       await restore();
       const victim = site.launch(1, killedAt(step));
       // Make exactly as many sales as the recorded run, whose last sale triggered the snapshot. One more would keep the journal's first
       // segment from being deleted, so unanswered requests are retried with the same id.
-      const isOver = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
+      const isDone = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
       if ((await victim.waitForLine(READY)) !== null) {
-        for (let id = site.newId(); !isOver(); ) if ((await site.buy(1, id)).ok) id = site.newId();
+        for (let id = site.newId(); !isDone(); ) if ((await site.buy(1, id)).ok) id = site.newId();
       }
-      await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { message: name }).toBe(true);
-      expect(await victim.end(), name).toBe('SIGKILL');
-      await expectPromiseKept(site, 1, promised, name);
-      const sold = new Map(site.sold);
-      const unknown = site.unknown.size;
+      await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { message: stepLabel }).toBe(true);
+      expect(await victim.end(), stepLabel).toBe('SIGKILL');
+      await expectPromiseKept(site, 1, promisedBallot, stepLabel);
+      const acknowledgedSales = new Map(site.sold);
+      const unknownCount = site.unknown.size;
       await site.start(1);
       await site.sellsAt(1);
       const soldInLog = (await site.show(1)).state.events[0]!.sold;
-      expect(soldInLog, name).toBeGreaterThanOrEqual(sold.size + 1);
-      expect(soldInLog, name).toBeLessThanOrEqual(sold.size + 1 + unknown);
+      expect(soldInLog, stepLabel).toBeGreaterThanOrEqual(acknowledgedSales.size + 1);
+      expect(soldInLog, stepLabel).toBeLessThanOrEqual(acknowledgedSales.size + 1 + unknownCount);
       // A repeat of the newest requests gets the same answers.
-      for (const [id, tickets] of [...sold].slice(-SALES_BEFORE_SNAPSHOT))
-        expect(await site.buy(1, id), name).toMatchObject({ ok: true, tickets });
+      for (const [id, tickets] of [...acknowledgedSales].slice(-SALES_BEFORE_SNAPSHOT))
+        expect(await site.buy(1, id), stepLabel).toMatchObject({ ok: true, tickets });
       if (step === sampledSteps.at(-1)) await site.checkLogs([1]);
       await site.end(1);
     }
@@ -165,13 +165,13 @@ describe('kill -9 at every step (S11)', () => {
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
-    const promised = await Promise.all(THREE.map((kiosk) => site.promised(kiosk)));
+    const promisedBallots = await Promise.all(THREE.map((kiosk) => site.promised(kiosk)));
     await site.whileSelling(THREE, async () => {
       // Kill the kiosks at different stages, aiming for: writing the parts, before renaming the manifest, and before deleting the segment.
       await Promise.all([killAtCall(site.process(1), { call: 'fsync', n: 4 }), killAtCall(site.process(2), { call: 'rename', n: 1 })]);
       await site.end(3);
     });
-    for (const [index, kiosk] of THREE.entries()) await expectPromiseKept(site, kiosk, promised[index]!, `kiosk ${kiosk}`);
+    for (const [index, kiosk] of THREE.entries()) await expectPromiseKept(site, kiosk, promisedBallots[index]!, `kiosk ${kiosk}`);
     await site.startSelling();
     await site.checkLogs();
   });

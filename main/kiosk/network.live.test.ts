@@ -29,20 +29,20 @@ async function expectSale(kiosk: number, id: string, ticket: number): Promise<vo
   expect(await site.sellsAt(kiosk, id)).toEqual([ticket]);
 }
 
-const place = (host: (kiosk: number) => string) =>
+const setHosts = (host: (kiosk: number) => string) =>
   site.editSite((file) => ({ ...file, kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, host: host(kiosk.id) })) }));
 
 it('a site of three machines works despite firewalls, unknown names and old addresses', async (context) => {
   const machines = orSkip(context, await Hosts.open([1, 2, 3, 4]));
   context.onTestFinished(() => machines.close());
   site.wrapper = (kiosk) => machines.on(kiosk);
-  await place((kiosk) => `gate-${kiosk}`);
+  await setHosts((kiosk) => `gate-${kiosk}`);
   // At first each hosts file has only Debian's entry for the machine itself, as before the network is up.
   const hostsFile = (kiosk: number) => path.join(site.folder, `hosts-${kiosk}`);
-  const hostNames = (kiosk: number, ...lines: readonly string[]) =>
+  const writeHostsFile = (kiosk: number, ...lines: readonly string[]) =>
     writeFile(hostsFile(kiosk), ['127.0.0.1 localhost', ...lines, ''].join('\n'));
   for (const kiosk of [1, 2, 3]) {
-    await hostNames(kiosk, `127.0.1.1 gate-${kiosk}`);
+    await writeHostsFile(kiosk, `127.0.1.1 gate-${kiosk}`);
     await machines.run(kiosk, `mount --bind ${hostsFile(kiosk)} /etc/hosts`);
   }
   await machines.run(3, 'iptables -A INPUT -i cable3 -p tcp --syn -j DROP');
@@ -53,7 +53,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
     notSelling: expect.stringMatching(/^waiting for the network: the address of gate-[23] \(kiosk [23]\) can't be found/),
   });
   for (const kiosk of [1, 2, 3])
-    await hostNames(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
+    await writeHostsFile(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
   await expectSale(3, 'first', 1);
   // Without kiosk 2, a majority needs kiosk 3, whose firewall blocks incoming connections.
   await site.end(2);
@@ -62,7 +62,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   // The log has the old addresses, and only the site file has the new ones.
   await site.endAll([1, 3]);
   await machines.renumber('10.77.1');
-  const { kiosks } = await place((kiosk) => `10.77.1.${kiosk}`);
+  const { kiosks } = await setHosts((kiosk) => `10.77.1.${kiosk}`);
   // An attacker opens a hundred idle connections to each kiosk before the kiosks can link.
   const [program = '', ...args] = [...machines.on(4), process.execPath, '-e', FLOOD_SCRIPT, JSON.stringify(kiosks)];
   const attacker = spawn(program, args, { stdio: 'ignore' });
@@ -92,10 +92,10 @@ it('two members that swap addresses find each other through the third, and a mis
   await site.startSelling();
   await site.endAll([2, 3]);
   site.wrapper = (kiosk) => machines.on(5 - kiosk);
-  const repair = await machines.drop(2, `INPUT -s ${machines.address(3)}`);
+  const unblock = await machines.drop(2, `INPUT -s ${machines.address(3)}`);
   await site.startAll([2, 3]);
   await site.expectStatus(2, { warnings: [expect.stringMatching(/^kiosk 3 is running, but has no link/)] });
-  await repair();
+  await unblock();
   await site.expectStatus(2, { connected: [1, 3], warnings: [] });
 });
 
@@ -116,20 +116,20 @@ it('the members find a kiosk that was away while the members changed', async () 
 it('a kiosk waits for a correct clock and for its port', async () => {
   const { port } = (await site.readSite()).kiosks[0]!;
   const folder = bundleFolder(site.siteFolder, 1);
-  const authority = path.join(site.siteFolder, 'authority');
-  const read = (from: string, hostNames: readonly string[]) =>
-    Promise.all(hostNames.map((name) => readFile(path.join(from, name), 'utf8')));
-  const [key = '', cert = ''] = await read(authority, ['ca.key', 'ca.crt']);
-  const [ownKey = '', ownCert = ''] = await read(folder, ['kiosk.key', 'kiosk.crt']);
-  const place = async (bundle: { readonly key: string; readonly cert: string }) => {
+  const authorityFolder = path.join(site.siteFolder, 'authority');
+  const readFiles = (directory: string, fileNames: readonly string[]) =>
+    Promise.all(fileNames.map((name) => readFile(path.join(directory, name), 'utf8')));
+  const [key = '', cert = ''] = await readFiles(authorityFolder, ['ca.key', 'ca.crt']);
+  const [ownKey = '', ownCert = ''] = await readFiles(folder, ['kiosk.key', 'kiosk.crt']);
+  const installBundle = async (bundle: { readonly key: string; readonly cert: string }) => {
     await writeFile(path.join(folder, 'kiosk.key'), bundle.key);
     await writeFile(path.join(folder, 'kiosk.crt'), bundle.cert);
   };
   // Install a certificate that becomes valid only next week, from which the kiosk concludes that its clock is wrong.
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 8 * DAY_MS });
-  await place(await createKioskCertificate({ key, cert }, 1, '127.0.0.1').finally(() => vi.useRealTimers()));
-  const busy = net.createServer().listen(port, '127.0.0.1');
-  await once(busy, 'listening');
+  await installBundle(await createKioskCertificate({ key, cert }, 1, '127.0.0.1').finally(() => vi.useRealTimers()));
+  const portBlocker = net.createServer().listen(port, '127.0.0.1');
+  await once(portBlocker, 'listening');
   await site.startAll([1, 2, 3]);
   await site.expectStatus(1, { notSelling: expect.stringMatching(/^the certificate of kiosk 1 is not valid on 20/) });
   expect(await site.buy(1, 'early')).toMatchObject({
@@ -137,33 +137,33 @@ it('a kiosk waits for a correct clock and for its port', async () => {
     reason: 'no_majority',
     message: expect.stringContaining('correct the clock'),
   });
-  await place({ key: ownKey, cert: ownCert });
+  await installBundle({ key: ownKey, cert: ownCert });
   await site.sellsAt(1);
   expect(site.stderr(1)).toContain(`waiting for port ${port}, which another process is using`);
-  busy.close();
+  portBlocker.close();
 });
 
 it('a machine with the files of another kiosk does not take its links', async () => {
   await site.startSelling();
-  const data = `${site.data(2)}-wrong`;
-  const impostor = site.launch(2, { args: ['--data', data] });
-  const before = await site.status(2);
+  const dataFolder = `${site.data(2)}-wrong`;
+  const impostor = site.launch(2, { args: ['--data', dataFolder] });
+  const statusBefore = await site.status(2);
   expect(await impostor.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
-  const connection = await Connection.open(await findEndpoint(data));
+  const connection = await Connection.open(await findEndpoint(dataFolder));
   await expect
     .poll(() => connection.execute({ op: 'status' }))
     .toMatchObject({ notSelling: expect.stringMatching(/^kiosk 2 runs twice.*bring this one the files of its own kiosk/) });
   connection.close();
   await site.sell(2, 10);
-  const { ballot, connected } = before;
+  const { ballot, connected } = statusBefore;
   expect(await site.status(2)).toMatchObject({ ballot, connected });
 });
 
 it('a kiosk waits until its previous process has ended', async () => {
   const { pid } = await site.start(1);
   process.kill(pid, 'SIGSTOP');
-  const next = site.start(1);
+  const secondStart = site.start(1);
   await expect.poll(() => site.stderr(1)).toContain('waiting for another process to leave the data folder');
   process.kill(pid, 'SIGKILL');
-  expect((await next).stdout).toMatch(/^ready \{.*"kiosk":1\b/m);
+  expect((await secondStart).stdout).toMatch(/^ready \{.*"kiosk":1\b/m);
 });

@@ -8,21 +8,21 @@ export async function openStore(options: StoreOptions, log: (line: string) => vo
     log(`still waiting for the disk with ${options.folder}: if this goes on, check the disk`);
   }, OPEN_WARNING_MS);
   try {
-    return await openUnlocked(options, log);
+    return await openWhenUnlocked(options, log);
   } finally {
     clearTimeout(warningTimer);
   }
 }
 
 /** Opens the store, retrying for up to `LOCK_WAIT_MS` while another process, such as this kiosk's previous one, holds its lock. */
-async function openUnlocked(options: StoreOptions, log: (line: string) => void): Promise<Store> {
+async function openWhenUnlocked(options: StoreOptions, log: (line: string) => void): Promise<Store> {
   const deadline = performance.now() + LOCK_WAIT_MS;
-  for (let tries = 0; ; tries += 1) {
+  for (let attempt = 0; ; attempt += 1) {
     try {
       return await Store.open(options);
     } catch (error) {
       if (!(error instanceof StorageError) || error.fault !== 'locked' || performance.now() > deadline) throw error;
-      if (tries === 0) log(`waiting for another process to leave the data folder ${options.folder}`);
+      if (attempt === 0) log(`waiting for another process to leave the data folder ${options.folder}`);
       await sleep(LOCK_POLL_MS);
     }
   }

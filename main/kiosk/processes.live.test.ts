@@ -6,9 +6,9 @@ import { LiveSite } from '../../e2e/harness/liveSite';
 describe('three headless kiosks', () => {
   it('answer buy, show and status in JSON and as text', async () => {
     const site = await LiveSite.open({ events: ['match=100:1200'] });
-    const buy = await site.client(2, ['buy', '2', 'match/adult', '--id', 'mine']);
-    expect(buy).toMatchObject({ status: 0, responses: { length: 1 } });
-    expect(buy.responses[0]).toEqual({
+    const buyRun = await site.client(2, ['buy', '2', 'match/adult', '--id', 'mine']);
+    expect(buyRun).toMatchObject({ status: 0, responses: { length: 1 } });
+    expect(buyRun.responses[0]).toEqual({
       ok: true,
       line: 1,
       op: 'buy',
@@ -23,12 +23,12 @@ describe('three headless kiosks', () => {
       remaining: 95,
       slot: expect.any(Number),
     });
-    const again = await site.client(3, ['buy', '2', 'match/adult', '--id', 'mine']);
-    expect(again.responses[0]).toEqual(buy.responses[0]);
+    const retryRun = await site.client(3, ['buy', '2', 'match/adult', '--id', 'mine']);
+    expect(retryRun.responses[0]).toEqual(buyRun.responses[0]);
     expect(await site.command(1, 'buy 3 --id mine')).toMatchObject({ ok: false, reason: 'id_reused', requestId: 'mine' });
-    const [state, founding, ...entries] = (await site.text(1, 'show')).trim().split('\n');
-    expect(state).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
-    expect(founding).toBe('1  0.0.1  founding  members 1 2 3, event match (100)');
+    const [stateLine, bootstrapLine, ...entries] = (await site.text(1, 'show')).trim().split('\n');
+    expect(stateLine).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
+    expect(bootstrapLine).toBe('1  0.0.1  founding  members 1 2 3, event match (100)');
     expect(entries.join('\n')).toMatch(/kiosk 2 {3}buy 2 match -> sale \d+\.1, tickets \d+-\d+ \(mine\)/);
     expect(await site.command(3, 'status')).toMatchObject({
       ok: true,
@@ -65,15 +65,15 @@ describe('three headless kiosks', () => {
 
   it('can add kiosk 4 with progress, and remove one; a dead new kiosk stops nobody', async () => {
     const site = await LiveSite.open();
-    const timedOut = await site.client(1, ['add_kiosk', '4', '--timeout', '500']);
-    expect(timedOut.status).toBe(4);
-    expect(timedOut.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
+    const timedOutRun = await site.client(1, ['add_kiosk', '4', '--timeout', '500']);
+    expect(timedOutRun.status).toBe(4);
+    expect(timedOutRun.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
     expect((await site.client(2, ['buy', '1'])).status).toBe(0);
     await site.start(4);
-    const added = await site.client(1, ['add_kiosk', '4']);
-    expect(added.status).toBe(0);
-    expect(added.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });
-    for (const progress of added.responses.slice(0, -1))
+    const addRun = await site.client(1, ['add_kiosk', '4']);
+    expect(addRun.status).toBe(0);
+    expect(addRun.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });
+    for (const progress of addRun.responses.slice(0, -1))
       expect(progress).toMatchObject({
         ok: true,
         line: 1,
@@ -82,7 +82,7 @@ describe('three headless kiosks', () => {
         percent: expect.any(Number),
       });
     // Each step is reported once, or again if the new kiosk was unreachable for a moment.
-    for (const { responses } of [timedOut, added]) {
+    for (const { responses } of [timedOutRun, addRun]) {
       const steps = responses.slice(0, -1).map((response) => JSON.stringify(response));
       expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
     }
@@ -98,11 +98,11 @@ describe('three headless kiosks', () => {
     expect(await site.end(leader, 'SIGTERM')).toBe(0);
     expect((await site.client(follower, ['buy', '1'])).status).toBe(0);
     await site.start(leader);
-    const exit = await site.client(otherFollower, ['exit']);
-    expect(exit).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
+    const exitRun = await site.client(otherFollower, ['exit']);
+    expect(exitRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
     expect(await site.process(otherFollower).ended).toBe('SIGKILL');
-    const stop = await site.client(follower, ['stop']);
-    expect(stop).toMatchObject({ status: 0, responses: [{ ok: true, op: 'stop' }] });
+    const stopRun = await site.client(follower, ['stop']);
+    expect(stopRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'stop' }] });
     expect(await site.process(follower).ended).toBe(0);
   });
 
@@ -135,15 +135,15 @@ describe('the log file', () => {
     await site.program('site', ['rotate', site.siteFolder]);
     await site.program('site', ['renew', site.siteFolder]);
     await expect.poll(() => site.stderr(1)).toMatch(/the certificate of kiosk 1 was renewed/);
-    const log = () => readFile(path.join(site.data(1), 'logs', 'kiosk.log'), 'utf8');
+    const readLog = () => readFile(path.join(site.data(1), 'logs', 'kiosk.log'), 'utf8');
     // The log file may lag slightly behind stderr, so poll until it has every line.
     const stderrLines = site.stderr(1).trim().split('\n');
     const missingLines = async () => {
-      const text = await log();
+      const text = await readLog();
       return stderrLines.filter((line) => !text.includes(line));
     };
     await expect.poll(missingLines).toEqual([]);
-    const text = await log();
+    const text = await readLog();
     expect(text).toContain('kiosk 1 of site test runs');
     const secrets = [pin, 'PRIVATE KEY', 'QK2'];
     for (const name of ['kiosk.key', 'tickets.key']) {
@@ -181,21 +181,21 @@ describe('wrong input', () => {
       reason: 'bad_request',
       message: expect.stringContaining('categories: adult'),
     });
-    const second = await runKiosk(1);
-    expect(second).toMatchObject({ status: 1, stderr: expect.stringMatching(/another process already uses the data folder/) });
+    const secondRun = await runKiosk(1);
+    expect(secondRun).toMatchObject({ status: 1, stderr: expect.stringMatching(/another process already uses the data folder/) });
     expect(await runKiosk(77)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk 77 is not in the site file/) });
 
-    const original = await site.readSite();
-    const certificate = path.join(site.siteFolder, 'certificates', 'kiosk-4', 'kiosk.crt');
-    await writeFile(certificate, await readFile(path.join(site.siteFolder, 'certificates', 'kiosk-5', 'kiosk.crt')));
+    const originalSite = await site.readSite();
+    const certificateFile = path.join(site.siteFolder, 'certificates', 'kiosk-4', 'kiosk.crt');
+    await writeFile(certificateFile, await readFile(path.join(site.siteFolder, 'certificates', 'kiosk-5', 'kiosk.crt')));
     expect(await runKiosk(4)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk-5/) });
 
-    await site.editSite(() => ({ ...original, events: [{ ...original.events[0]!, capacity: 0 }] }));
+    await site.editSite(() => ({ ...originalSite, events: [{ ...originalSite.events[0]!, capacity: 0 }] }));
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });
     await writeFile(site.siteFile, '{ "site": ');
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
     // The running kiosks were not affected.
-    await writeFile(site.siteFile, JSON.stringify(original));
+    await writeFile(site.siteFile, JSON.stringify(originalSite));
     expect((await site.client(2, ['buy', '1'])).status).toBe(0);
   });
 

@@ -10,7 +10,7 @@ import { encodeTicket, saleSecret } from './testing/codes';
 
 let site: LiveSite;
 let offlineSale: BuyResponse;
-let reserve: string;
+let reserveId: string;
 let codes: string[];
 
 const start = (...kiosks: number[]) => site.startAll(kiosks);
@@ -30,7 +30,7 @@ beforeEach(async () => {
   await site.converge([1, 2, 3]);
   await Promise.all([site.end(1), site.end(2)]);
   offlineSale = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
-  reserve = (await site.status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
+  reserveId = (await site.status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
   const secret = await saleSecret(site, 3, 'first');
   codes = [];
   for (const number of offlineSale.tickets)
@@ -43,8 +43,8 @@ describe('a reserve', () => {
     expect(await site.ask(3, claim)).toMatchObject({ copies: [0] });
     await site.end(3);
     await start(3);
-    const repeats = await Promise.all([2, 2, 1].map((n) => site.buy(3, 'first', { n })));
-    expect(repeats).toMatchObject([offlineSale, offlineSale, { reason: 'id_reused' }]);
+    const retries = await Promise.all([2, 2, 1].map((n) => site.buy(3, 'first', { n })));
+    expect(retries).toMatchObject([offlineSale, offlineSale, { reason: 'id_reused' }]);
     expect(await site.ask(3, claim)).toMatchObject({ copies: [1] });
     expect(await site.buy(3, 'many', { n: 9 })).toMatchObject({ reason: 'no_majority', remaining: 8 });
     expect(await site.text(3, 'status')).toContain('cut off: 8 of match left here');
@@ -52,7 +52,7 @@ describe('a reserve', () => {
     await continueWithoutThird();
     expect(await site.text(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
     expect(await admit(codes[0]!)).toMatchObject({ ok: true, unreported: true });
-    expect(await site.text(1, 'show')).toContain(`reserve ${reserve}: kiosk 3 holds 10 of match`);
+    expect(await site.text(1, 'show')).toContain(`reserve ${reserveId}: kiosk 3 holds 10 of match`);
 
     await start(3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
@@ -64,22 +64,22 @@ describe('a reserve', () => {
   });
 
   it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
-    const ledger = path.join(site.data(3), 'ledger.db');
-    const oldLedger = await readFile(ledger);
+    const ledgerFile = path.join(site.data(3), 'ledger.db');
+    const oldLedger = await readFile(ledgerFile);
     const lostSale = (await site.buy(3, 'forgotten')) as BuyResponse;
     await site.end(3);
-    await writeFile(ledger, oldLedger);
+    await writeFile(ledgerFile, oldLedger);
     await start(3);
     expect(await site.buy(3, 'again')).toMatchObject({ reason: 'no_majority' });
 
     await start(1, 2);
-    await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${reserve}`);
+    await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${reserveId}`);
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
     expect(await site.text(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
-    const line = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
-    expect(await site.text(1, line)).toContain(`sale ${offlineSale.sale}`);
-    expect(await site.text(1, line)).toContain('no new sales');
-    expect(await site.text(1, `write-off ${reserve} match=${lostSale.tickets[0]}`)).toMatch(
+    const importCommand = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
+    expect(await site.text(1, importCommand)).toContain(`sale ${offlineSale.sale}`);
+    expect(await site.text(1, importCommand)).toContain('no new sales');
+    expect(await site.text(1, `write-off ${reserveId} match=${lostSale.tickets[0]}`)).toMatch(
       /7 of match .* back, 1 of match .* out of sale/,
     );
     expect((await site.converge([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
@@ -92,7 +92,7 @@ describe('a reserve', () => {
     const file = path.join(site.data(3), 'ledger.db');
     const bytes = await readFile(file);
     // Corrupt the first record, the second offline sale, and the newline that follows that sale.
-    for (const at of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[at]! ^= 1;
+    for (const offset of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[offset]! ^= 1;
     await writeFile(file, bytes);
     expect(await site.text(1, `import ${file}`)).toMatch(
       `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${laterSales[0]!.sale} is missing`,
@@ -114,8 +114,8 @@ describe('a reserve', () => {
     await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
     await start(1, 3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
-    expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserve}`);
-    expect(await site.text(3, `write-off ${reserve} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserveId}`);
+    expect(await site.text(3, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await site.expectStatus(3, { warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
@@ -140,12 +140,12 @@ describe('a reserve', () => {
     await continueWithoutThird();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
     const { id, items } = (await site.status(1)).reserves![0]!;
-    const forged = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
+    const forgedCode = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
     await site.program('site', ['stolen', site.siteFolder, '3']);
     await expect.poll(() => site.text(1, 'status')).toContain(', stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });
     await expect
-      .poll(() => site.ask(1, { op: 'verify', code: forged, gate: 'match' }))
+      .poll(() => site.ask(1, { op: 'verify', code: forgedCode, gate: 'match' }))
       .toMatchObject({ said: { code: 'not_reported_by' } });
     expect((await site.converge([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
   });
@@ -174,7 +174,7 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   it('after it has heard of its removal, until it is added again', async () => {
     await continueWithoutThird();
     await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
-    expect(await site.text(1, `write-off ${reserve} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect(await site.text(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
     expect(await site.status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
@@ -185,12 +185,12 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   });
 
   it('after it has heard that its certificate is revoked, until it has a new one', async () => {
-    const oldFiles = path.join(site.folder, 'old');
-    await cp(site.siteFolder, oldFiles, { recursive: true });
+    const oldSiteFolder = path.join(site.folder, 'old');
+    await cp(site.siteFolder, oldSiteFolder, { recursive: true });
     await site.end(3);
     await site.program('site', ['stolen', site.siteFolder, '3']);
     await start(1, 2);
-    await expectToRemember(/revoked/, () => site.start(3, { args: ['--site', path.join(oldFiles, 'site.json')] }));
+    await expectToRemember(/revoked/, () => site.start(3, { args: ['--site', path.join(oldSiteFolder, 'site.json')] }));
 
     await site.end(3);
     await site.program('site', ['renew', site.siteFolder, '--kiosk', '3']);

@@ -14,7 +14,7 @@ const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; re
   { name: 'kiosk 1 heard late', line: {}, from1: { delayMs: 600 } },
 ];
 /** The timeout of a sale. With a round trip of 2 s, a sale at a follower takes 4 s, or 7 s if it has to wait for a new leader. */
-const SALE_MS = 15_000;
+const SALE_TIMEOUT_MS = 15_000;
 /** The highest acceptable ballot round: one election per leader, plus a few that collide. */
 const ROUNDS_MAX = 6;
 
@@ -34,7 +34,7 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
     const sellAt = async (kiosk: number) => {
       const id = site.newId();
       await expect
-        .poll(() => site.buy(kiosk, id, { timeoutMs: SALE_MS }), { message: `${name}, kiosk ${kiosk}` })
+        .poll(() => site.buy(kiosk, id, { timeoutMs: SALE_TIMEOUT_MS }), { message: `${name}, kiosk ${kiosk}` })
         .toMatchObject({ ok: true });
     };
     await site.startAll(THREE);
@@ -73,11 +73,11 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   await site.sellUpTo(1, 17_000, 20);
   network.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
   const bytesBeforeSnapshot = network.received(3);
-  const restarted = await site.start(3);
+  const restartedKiosk = await site.start(3);
   await expect.poll(() => network.received(3) - bytesBeforeSnapshot).toBeGreaterThan(200_000);
   await site.end(2);
   await site.sellsAt(1);
-  expect(await restarted.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
+  expect(await restartedKiosk.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
   expect(network.received(3) - bytesBeforeSnapshot).toBeLessThan(4_000_000);
   // The history below the snapshot is fetched last.
   network.set(3, {});

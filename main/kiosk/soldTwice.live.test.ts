@@ -15,7 +15,7 @@ import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
 
 /** Launch options that set the kiosk's clock back by an hour. */
-const LATE_CLOCK: LaunchOptions = {
+const SLOW_CLOCK: LaunchOptions = {
   env: {
     NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent('const now = Date.now; Date.now = () => now() - 3_600_000')}`,
   },
@@ -43,16 +43,16 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
   const founding: Bootstrap = { kind: 'founding', uid, locality: LOCALITY, members, events };
   const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
-    const learnRecords = Array.from({ length: HASH_INTERVAL }, (_, before): JournalRecord => {
-      const slot = before + 1;
-      return { t: 'learn', slot, ballot, value: slot === 1 ? founding : sale(slot, buyers[index]!) };
+    const learnRecords = Array.from({ length: HASH_INTERVAL }, (_, slotIndex): JournalRecord => {
+      const slot = slotIndex + 1;
+      return { t: 'learn', slot, ballot, value: slot === 1 ? founding : saleBatch(slot, buyers[index]!) };
     });
     await store.append([{ t: 'sign', founding }, ...learnRecords]);
     await store.close();
   }
 }
 
-function sale(slot: number, clerk: string): Value {
+function saleBatch(slot: number, clerk: string): Value {
   const items = [{ event: 'match', category: 'adult', n: 1 }];
   return { kind: 'batch', at: 0, commands: [{ op: 'buy', requestId: `sale-${slot}`, kiosk: 1, clerk, issued: 1, at: 0, items }] };
 }
@@ -66,9 +66,9 @@ async function makeLeader(site: LiveSite, kiosk: number): Promise<void> {
     .toBe(kiosk);
 }
 
-function expectEachOnce(site: LiveSite): void {
-  const all = [...site.sold.values()].flat().sort((a, b) => a - b);
-  expect(new Set(all).size, `sold twice: ${all.join(' ')}`).toBe(all.length);
+function expectNoTicketSoldTwice(site: LiveSite): void {
+  const soldTickets = [...site.sold.values()].flat().sort((a, b) => a - b);
+  expect(new Set(soldTickets).size, `sold twice: ${soldTickets.join(' ')}`).toBe(soldTickets.length);
 }
 
 async function readAllFiles(folder: string): Promise<string> {
@@ -110,7 +110,7 @@ describe('nothing is sold twice', () => {
     expect(await site.client(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
     await site.sell(3, 3);
     await site.sell(2, 3);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
 
     await hosts.plugIn(3);
     await site.expectStatus(3, {
@@ -118,12 +118,12 @@ describe('nothing is sold twice', () => {
       problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--rejoin, then use change readmit 3 at kiosk 1/),
     });
     for (const kiosk of [1, 2]) await site.sell(kiosk, 2);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
     await site.end(3, 'SIGTERM');
     await site.start(3, { args: ['--rejoin'] });
     expect(await site.client(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
     await site.sellsAt(3);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
   });
 
   it('by a leader that was cut off during a sale and then recovered, also if all are restarted before they meet', async (context) => {
@@ -141,13 +141,13 @@ describe('nothing is sold twice', () => {
     await site.startAll(THREE);
     await site.expectStatus(3, { role: 'faulty', problem: expect.stringMatching(/kiosks 1 and 2 are still selling/) });
     for (const kiosk of [1, 2]) await site.sellsAt(kiosk);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
   });
 
   it('by lost members that come back, even if the clock was an hour behind at the recovery', async () => {
     const site = await LiveSite.open();
     await site.endAll(THREE);
-    await site.start(1, LATE_CLOCK);
+    await site.start(1, SLOW_CLOCK);
     expect(await site.client(1, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
     await site.sellsAt(1);
     await site.end(1);
@@ -156,7 +156,7 @@ describe('nothing is sold twice', () => {
     await site.startAll([2, 3]);
     for (const kiosk of [2, 3]) await site.expectStatus(kiosk, { problem: expect.stringMatching(/after a recovery without kiosk/) });
     await site.sell(1, 2);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
   });
 
   it('after a recovery at a leader whose disk was slower than those of the others', async (context) => {
@@ -169,13 +169,13 @@ describe('nothing is sold twice', () => {
     // Wait until the archive has the last sale, while the journal is still waiting for the slow disk.
     await expect.poll(() => readAllFiles(path.join(site.data(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
     await site.endAll(THREE);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
 
     await site.start(1);
     expect(await site.client(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
     const newTickets = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
     expect(newTickets).toHaveLength(2);
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
     const log = await site.log(1);
     expect(log.map(({ slot }) => slot)).toEqual(log.map((_, index) => index + 1));
     expect(log.flatMap(({ commands }) => commands.filter(({ op }) => op === 'buy'))).toHaveLength(site.sold.size);
@@ -200,7 +200,7 @@ describe('nothing is sold twice', () => {
       await expect.poll(() => site.client(1, ['add_kiosk', String(kiosk)])).toMatchObject({ status: 0 });
       await site.sellsAt(kiosk);
     }
-    expectEachOnce(site);
+    expectNoTicketSoldTwice(site);
   });
 
   it('by kiosks with different states: the wrong one stops, also after a restart', async () => {

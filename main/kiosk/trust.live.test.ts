@@ -19,18 +19,18 @@ function buy(kiosk: number, id: string, timeoutMs = 5_000): Promise<Response> {
   return site.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
 }
 
-async function open(): Promise<void> {
+async function startSelling(): Promise<void> {
   await site.startAll([1, 2, 3]);
   for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
 }
 
-function change(at: number, kind: 'add' | 'remove', kiosk: number): Promise<Response> {
-  return site.ask(at, { op: 'change', change: kind, kiosk, timeoutMs: 60_000 });
+function change(viaKiosk: number, kind: 'add' | 'remove', kiosk: number): Promise<Response> {
+  return site.ask(viaKiosk, { op: 'change', change: kind, kiosk, timeoutMs: 60_000 });
 }
 
 describe('a stolen kiosk', () => {
   it('is excluded by change remove, with or without its data, until it is added again', LONG_TIMEOUT, async () => {
-    await open();
+    await startSelling();
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
     // Kiosk 3 is told of its removal over its links, which are then closed.
     await expect.poll(() => site.status(1), POLL_OPTIONS).toMatchObject({ connected: [2] });
@@ -62,15 +62,15 @@ describe('a stolen kiosk', () => {
     const startThief = () => site.start(3, { args: ['--site', path.join(stolenFolder, 'site.json')] });
     await Promise.all([site.start(1), site.start(2), startThief()]);
     for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
-    const tool = (...args: string[]) => site.program('site', args);
-    expect(await tool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
-    expect(await tool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
+    const runSiteTool = (...args: string[]) => site.program('site', args);
+    expect(await runSiteTool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
+    expect(await runSiteTool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
     // Wait for a new leader, in case the stolen kiosk was leading.
     await expect.poll(async () => (await site.status(1)).leader, POLL_OPTIONS).toBeOneOf([1, 2]);
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
 
     await site.end(3);
-    expect(await tool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
+    expect(await runSiteTool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
     await site.start(3, { args: ['--data', path.join(site.folder, 'replacement')] });
     expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
     await site.end(3);
@@ -87,20 +87,20 @@ describe('a stolen kiosk', () => {
 describe('other users of the machine', () => {
   it('can neither read the data folder nor use the socket', LONG_TIMEOUT, async () => {
     // The permissions must not depend on the umask.
-    const before = process.umask(0);
-    await open().finally(() => process.umask(before));
-    const readable: string[] = [];
+    const previousUmask = process.umask(0);
+    await startSelling().finally(() => process.umask(previousUmask));
+    const exposedFiles: string[] = [];
     const checkModes = async (folder: string): Promise<void> => {
       for (const name of await readdir(folder)) {
         const file = path.join(folder, name);
         const stats = await lstat(file);
-        if ((stats.mode & 0o077) !== 0) readable.push(`${path.relative(site.folder, file)} ${(stats.mode & 0o777).toString(8)}`);
+        if ((stats.mode & 0o077) !== 0) exposedFiles.push(`${path.relative(site.folder, file)} ${(stats.mode & 0o777).toString(8)}`);
         if (stats.isDirectory()) await checkModes(file);
       }
     };
     expect((await lstat(site.data(1))).mode & 0o777).toBe(0o700);
     await checkModes(site.data(1));
-    expect(readable).toEqual([]);
+    expect(exposedFiles).toEqual([]);
     expect((await lstat(path.join(site.data(1), 'client.sock'))).mode & 0o777).toBe(0o600);
   });
 });

@@ -19,7 +19,7 @@ import { officeDay } from './testing/officeDay';
 /** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
 
 const KIOSKS = [1, 2, 3];
-const NEXT = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
+const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
 const GAP_MAX_MS = 10_000;
 /** How many sales are timed before the upgrade. During it, a gap of up to `GAP_MAX_FACTOR` times their longest gap is also accepted. */
@@ -30,17 +30,21 @@ const PAUSE_MS = 20;
 const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
-let recorded: RecordedResponses;
+let recordedResponses: RecordedResponses;
 afterEach(() => site.remove());
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
-async function nextRelease(folder: string): Promise<string> {
+async function buildNextRelease(folder: string): Promise<string> {
   await bundle(folder, [
-    ['main/version.ts', `'${APP_VERSION}'`, `'${NEXT.app}'`],
-    ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT.commands};`],
+    ['main/version.ts', `'${APP_VERSION}'`, `'${NEXT_VERSIONS.app}'`],
+    ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT_VERSIONS.commands};`],
     ['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 100'],
     ['shared/commands/payment.ts', "{ op: z.literal('payment'),", "{ op: z.literal('payment'), note: z.string().optional(),"],
-    ['shared/commands/payment.ts', "  op: 'payment',", `  op: 'payment', since: ({ note }) => note === undefined ? 1 : ${NEXT.commands},`],
+    [
+      'shared/commands/payment.ts',
+      "  op: 'payment',",
+      `  op: 'payment', since: ({ note }) => note === undefined ? 1 : ${NEXT_VERSIONS.commands},`,
+    ],
   ]);
   return folder;
 }
@@ -48,23 +52,23 @@ async function nextRelease(folder: string): Promise<string> {
 /** A clerk who sells tickets at any running kiosk, and repeats unanswered requests with the same id. */
 class Clerk {
   private isStopped = false;
-  private readonly done: Promise<void>;
+  private readonly loop: Promise<void>;
   private kioskIndex = 0;
   sold = 0;
   longestGapMs = 0;
   readonly refusals: string[] = [];
 
   constructor(private readonly kiosks: readonly number[]) {
-    this.done = this.work();
+    this.loop = this.work();
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
-    await this.done;
+    await this.loop;
   }
 
   private async work(): Promise<void> {
-    let last = performance.now();
+    let lastSaleAt = performance.now();
     for (let number = 1; !this.isStopped; number += 1) {
       const id = `sale-${number}`;
       for (;;) {
@@ -79,8 +83,8 @@ class Clerk {
         if (this.isStopped) return;
       }
       this.sold += 1;
-      this.longestGapMs = Math.max(this.longestGapMs, performance.now() - last);
-      last = performance.now();
+      this.longestGapMs = Math.max(this.longestGapMs, performance.now() - lastSaleAt);
+      lastSaleAt = performance.now();
       await sleep(PAUSE_MS);
     }
   }
@@ -91,12 +95,12 @@ async function start(programs: string, kiosks: readonly number[] = KIOSKS): Prom
   await site.startAll(kiosks);
 }
 
-function sold({ state }: ShowResponse): number {
+function soldCount({ state }: ShowResponse): number {
   return state.events.find(({ id }) => id === 'match')!.sold;
 }
 
 /** Returns the command-set versions that `version` entries in a kiosk's log have enabled. */
-async function versions(kiosk: number) {
+async function enabledVersions(kiosk: number) {
   return (await site.askUntilOk<ShowResponse>(kiosk, { op: 'show' })).log
     .filter(({ kind }) => kind === 'version')
     .map(({ version }) => version);
@@ -104,29 +108,32 @@ async function versions(kiosk: number) {
 
 describe('the kept release', () => {
   it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
-    ({ site, said: recorded } = await keptSite());
+    ({ site, said: recordedResponses } = await keptSite());
     // Start only two of the three kiosks, which is enough for a majority.
     await start(PROGRAMS, [1, 2]);
     const { state, log } = await site.converge([1, 2]);
-    expect(log.slice(0, recorded.show.log.length)).toMatchObject(recorded.show.log);
-    expect(state).toMatchObject({ events: recorded.show.state.events, members: recorded.show.state.members });
-    expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recorded.refunds);
-    expect(await site.ask(2, { op: 'admit', code: recorded.code, gate: 'match' })).toMatchObject({ ok: true });
+    expect(log.slice(0, recordedResponses.show.log.length)).toMatchObject(recordedResponses.show.log);
+    expect(state).toMatchObject({ events: recordedResponses.show.state.events, members: recordedResponses.show.state.members });
+    expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recordedResponses.refunds);
+    expect(await site.ask(2, { op: 'admit', code: recordedResponses.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
     // Offline reserves can't be enabled until the third kiosk is known to support them.
-    const keep: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
-    expect(await site.ask(1, keep)).toMatchObject({ said: { code: 'not_yet' } });
+    const reserveRequest: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
+    expect(await site.ask(1, reserveRequest)).toMatchObject({ said: { code: 'not_yet' } });
     await start(PROGRAMS, [3]);
-    await expect.poll(() => site.ask(1, keep)).toMatchObject({ ok: true });
+    await expect.poll(() => site.ask(1, reserveRequest)).toMatchObject({ ok: true });
     await expect.poll(async () => (await site.status(1)).reserves?.length).toBe(3);
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    ({ site, said: recorded } = await keptSite());
-    const [oldProgram, next] = await Promise.all([keptProgram(path.join(site.folder, 'old')), nextRelease(path.join(site.folder, 'next'))]);
+    ({ site, said: recordedResponses } = await keptSite());
+    const [oldProgram, nextProgram] = await Promise.all([
+      keptProgram(path.join(site.folder, 'old')),
+      buildNextRelease(path.join(site.folder, 'next')),
+    ]);
     await start(oldProgram);
-    const before = sold(await site.converge(KIOSKS));
-    const note = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
+    const soldBefore = soldCount(await site.converge(KIOSKS));
+    const paymentWithNote = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
     await expect.poll(() => clerk.sold).toBeGreaterThan(BASELINE_SALES);
     const baselineGapMs = clerk.longestGapMs;
@@ -140,14 +147,14 @@ describe('the kept release', () => {
       expect(await site.end(kiosk, 'SIGTERM')).toBe(0);
       // The others continue without it.
       await expect.poll(() => clerk.sold).toBeGreaterThan(soldBeforeStop + 3);
-      expect(await versions(KIOSKS.find((other) => other !== kiosk)!)).not.toContain(NEXT.commands);
+      expect(await enabledVersions(KIOSKS.find((other) => other !== kiosk)!)).not.toContain(NEXT_VERSIONS.commands);
       if (kiosk === 3) {
         // An old kiosk that is far behind learns the state from a snapshot of the next program.
         await start(oldProgram, [5]);
         await expect.poll(() => site.stderr(5)).toContain('continues from the state of slot');
       }
-      await start(next, [kiosk]);
-      await expect.poll(() => site.status(kiosk)).toMatchObject({ version: NEXT.app, majority: true });
+      await start(nextProgram, [kiosk]);
+      await expect.poll(() => site.status(kiosk)).toMatchObject({ version: NEXT_VERSIONS.app, majority: true });
       const { committed } = await site.status(KIOSKS.find((other) => other !== kiosk)!);
       await expect.poll(async () => (await site.status(kiosk)).applied).toBeGreaterThanOrEqual(committed);
       if (kiosk !== 1) continue;
@@ -156,18 +163,18 @@ describe('the kept release', () => {
       await officeDay(site, 2, 'next-leads');
       await makeLeader(3);
       await officeDay(site, 1, 'old-leads');
-      expect(await site.ask(1, note)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
+      expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
     }
-    await expect.poll(() => versions(1)).toContain(NEXT.commands);
+    await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
     const soldAfterUpgrade = clerk.sold;
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
     expect(clerk.refusals).toEqual([]);
     process.stdout.write(`upgrade: ${clerk.sold} sold, longest gap ${clerk.longestGapMs.toFixed(0)} ms\n`);
     expect(clerk.longestGapMs).toBeLessThan(Math.max(GAP_MAX_MS, GAP_MAX_FACTOR * baselineGapMs));
-    const after = await site.converge(KIOSKS);
-    expect(sold(after)).toBeGreaterThanOrEqual(before + clerk.sold);
-    expect(sold(after)).toBeLessThanOrEqual(before + clerk.sold + 1);
+    const finalShow = await site.converge(KIOSKS);
+    expect(soldCount(finalShow)).toBeGreaterThanOrEqual(soldBefore + clerk.sold);
+    expect(soldCount(finalShow)).toBeLessThanOrEqual(soldBefore + clerk.sold + 1);
 
     // Replaying each entry must give the result that the log records, whichever version was the leader at the time.
     const history = unwrap(await openSource(site.data(1)));
@@ -176,7 +183,7 @@ describe('the kept release', () => {
     // The kiosk that still runs the old program asks to be updated, and does not disturb the others.
     await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE_MESSAGE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
-    await site.askUntilOk(3, { ...note, sale, id: 'noted' } as Request);
+    await site.askUntilOk(3, { ...paymentWithNote, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
     // The old program refuses to start on a journal that it can't read. If a slow disk kept the note out of the journal, it fails later.
     await start(oldProgram, [3]).then(

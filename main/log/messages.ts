@@ -31,7 +31,7 @@ export const messageSchema = z.discriminatedUnion('t', [
 export type Message = z.infer<typeof messageSchema>;
 
 /** The maximum number of a kiosk's incarnations that a handshake lists. */
-const REMEMBERED_MAX = 1_000;
+const INCARNATIONS_MAX = 1_000;
 
 /** Identifies the log that a kiosk has, and says when that log was in use. Each forced recovery starts a new log. */
 export const logStatusSchema = z.object({
@@ -44,7 +44,7 @@ export const logStatusSchema = z.object({
   /** The age of the last sale that was made before this kiosk started, or null if there was none. */
   soldMs: z.number().min(0).nullable(),
   /** The recoveries in this log, oldest first: which incarnation was recovered, and how long ago. */
-  recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(REMEMBERED_MAX),
+  recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(INCARNATIONS_MAX),
 });
 export type LogStatus = z.infer<typeof logStatusSchema>;
 
@@ -66,6 +66,6 @@ export const helloSchema = logStatusSchema.extend({
   /** The highest ballot and slot in which the sender has seen each incarnation of the receiver vote. They reveal a disk that lost votes. */
   remembers: z
     .array(z.object({ kiosk: kioskIdSchema, incarnation: z.string().max(32), ballot: ballotSchema, slot: slotSchema }))
-    .max(REMEMBERED_MAX),
+    .max(INCARNATIONS_MAX),
 });
 export type Hello = z.infer<typeof helloSchema>;

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { ConnectionLimiter } from './connectionLimiter';
 import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
 
-let port = 1_000;
+let lastPort = 1_000;
 
 class FakeSocket extends EventEmitter {
-  readonly remotePort = ++port;
+  readonly remotePort = ++lastPort;
   destroyed = false;
   constructor(readonly remoteAddress: string) {
     super();
@@ -21,10 +21,10 @@ class FakeSocket extends EventEmitter {
 
 function createLimiter() {
   const clock = { now: 0 };
-  const floods: string[] = [];
+  const floodingAddresses: string[] = [];
   const limiter = new ConnectionLimiter(
     () => clock.now,
-    (address) => floods.push(address),
+    (address) => floodingAddresses.push(address),
   );
   const connect = (address = '10.0.0.1') => {
     const socket = new FakeSocket(address);
@@ -32,27 +32,27 @@ function createLimiter() {
     return socket;
   };
   const startHandshake = (socket: FakeSocket) => limiter.startHandshake(socket as unknown as Socket);
-  return { limiter, clock, floods, connect, startHandshake };
+  return { limiter, clock, floods: floodingAddresses, connect, startHandshake };
 }
 
 describe('the gate before TLS', () => {
   it('closes the oldest stranger for a new one, silent ones first', () => {
-    const { limiter, floods, connect, startHandshake } = createLimiter();
+    const { limiter, floods: floodingAddresses, connect, startHandshake } = createLimiter();
     const sockets = Array.from({ length: UNAUTHENTICATED_PER_ADDRESS }, () => connect());
     expect(startHandshake(sockets[0]!)).toBe(true);
     connect();
     connect();
     expect(sockets.map(({ destroyed }) => destroyed).indexOf(false)).toBe(0);
     expect(sockets.filter(({ destroyed }) => destroyed)).toEqual([sockets[1], sockets[2]]);
-    expect(floods).toEqual(['10.0.0.1', '10.0.0.1']);
+    expect(floodingAddresses).toEqual(['10.0.0.1', '10.0.0.1']);
     expect(connect('10.0.0.2').destroyed).toBe(false);
     expect(limiter.size).toBe(UNAUTHENTICATED_PER_ADDRESS + 1);
   });
 
   it('limits the handshakes per second of one address after a burst; silent connections cost none', () => {
     const { clock, connect, startHandshake } = createLimiter();
-    for (let turn = 0; turn < 5 * HANDSHAKES_BURST; turn += 1) connect().destroy();
-    const burst = () => {
+    for (let attempt = 0; attempt < 5 * HANDSHAKES_BURST; attempt += 1) connect().destroy();
+    const countAllowedHandshakes = () => {
       // The loop is bounded, so that the test fails instead of hanging if the limiter never refuses.
       const results = Array.from({ length: 2 * HANDSHAKES_BURST }, () => {
         const socket = connect();
@@ -63,11 +63,11 @@ describe('the gate before TLS', () => {
       });
       return results.filter((isAllowed) => isAllowed).length;
     };
-    expect(burst()).toBe(HANDSHAKES_BURST);
+    expect(countAllowedHandshakes()).toBe(HANDSHAKES_BURST);
     clock.now += 1_000;
-    expect(burst()).toBe(HANDSHAKES_PER_SECOND);
+    expect(countAllowedHandshakes()).toBe(HANDSHAKES_PER_SECOND);
     clock.now += 1_000_000;
-    expect(burst()).toBe(HANDSHAKES_BURST);
+    expect(countAllowedHandshakes()).toBe(HANDSHAKES_BURST);
   });
 
   it('reserves places for addresses of the site that strangers cannot take', () => {
@@ -87,7 +87,7 @@ describe('the gate before TLS', () => {
 
   it('lets a kiosk with a certificate call again at once, any number of times', () => {
     const { limiter, connect, startHandshake } = createLimiter();
-    for (let turn = 0; turn < 5 * HANDSHAKES_BURST; turn += 1) {
+    for (let attempt = 0; attempt < 5 * HANDSHAKES_BURST; attempt += 1) {
       const socket = connect();
       expect(startHandshake(socket)).toBe(true);
       limiter.markAuthenticated(socket as unknown as Socket);

@@ -20,6 +20,7 @@ interface TokenBucket {
 export class ConnectionLimiter {
   private readonly connections = new Map<string, PendingConnection>();
   private readonly buckets = new Map<string, TokenBucket>();
+  /** The IP addresses that are known to belong to the site's kiosks. */
   private readonly site = new Set<string>();
 
   constructor(
@@ -42,11 +43,11 @@ export class ConnectionLimiter {
   admit(socket: Socket): void {
     const key = connectionKey(socket);
     const address = peerAddress(socket);
-    const all = [...this.connections.values()];
-    const sameAddress = all.filter((other) => other.address === address);
+    const pendingConnections = [...this.connections.values()];
+    const sameAddress = pendingConnections.filter((other) => other.address === address);
     if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS) this.evictOldest(sameAddress);
     else if (!this.site.has(address)) {
-      const unknownOrigin = all.filter((other) => !this.site.has(other.address));
+      const unknownOrigin = pendingConnections.filter((other) => !this.site.has(other.address));
       if (unknownOrigin.length >= UNAUTHENTICATED_MAX) this.evictOldest(unknownOrigin);
     }
     this.connections.set(key, { address, socket, hasSentData: false });

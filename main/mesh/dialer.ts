@@ -44,9 +44,9 @@ export class Dialer {
   private probeCount = 0;
   private wasLinked = false;
   private timer: NodeJS.Timeout | null = null;
-  private failures = 0;
+  private failureCount = 0;
   /** The number of consecutive connections that the peer closed right after the TLS handshake. */
-  private hangUps = 0;
+  private hangUpCount = 0;
   /** Whether the peer's certificate has expired or is not valid yet, according to the local clock. */
   private isOutOfDate = false;
 
@@ -72,16 +72,16 @@ export class Dialer {
   /** Starts dialling. It is called when there is no link, or when the link has fallen silent. */
   begin(): void {
     this.end();
-    this.failures = 0;
+    this.failureCount = 0;
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_ID_DELAY_MS);
   }
 
   /** Stops dialling once there is a link. If that link is this dialer's own socket, the mesh takes it over and it stays open. */
-  linked(wire: LinkSocket): void {
-    if (this.activeSocket === wire) this.activeSocket = null;
+  linked(socket: LinkSocket): void {
+    if (this.activeSocket === socket) this.activeSocket = null;
     this.end();
     this.wasLinked = true;
-    this.hangUps = 0;
+    this.hangUpCount = 0;
     this.isOutOfDate = false;
   }
 
@@ -105,9 +105,9 @@ export class Dialer {
     this.timer.unref();
   }
 
-  private fail(retryMs = Math.min(RECONNECT_MAX_MS, RECONNECT_MIN_MS * 2 ** this.failures)): void {
+  private fail(retryMs = Math.min(RECONNECT_MAX_MS, RECONNECT_MIN_MS * 2 ** this.failureCount)): void {
     this.end();
-    this.failures += 1;
+    this.failureCount += 1;
     this.dialAfter(retryMs * (1 + RECONNECT_JITTER * (2 * Math.random() - 1)));
   }
 
@@ -138,7 +138,7 @@ export class Dialer {
     });
     probe.on('connect', () => {
       this.end();
-      this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failures));
+      this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failureCount));
       this.connect(address);
     });
   }
@@ -157,8 +157,9 @@ export class Dialer {
       rejectUnauthorized: true,
       // A kiosk is identified by its id in a certificate of the site, not by its address.
       checkServerIdentity: (_host, peerCertificate) => {
-        const [name, expected] = [commonName(peerCertificate), certificateName(kiosk)];
-        if (name !== expected) return new IdentityError(`${name} answers there, not ${expected}: correct the address of one of them`);
+        const [name, expectedName] = [commonName(peerCertificate), certificateName(kiosk)];
+        if (name !== expectedName)
+          return new IdentityError(`${name} answers there, not ${expectedName}: correct the address of one of them`);
         certificate = peerCertificate;
         // The right kiosk has responded, so give a slow network more time.
         if (this.activeSocket === socket) this.failAfter(CONNECT_TIMEOUT_MS);
@@ -225,8 +226,8 @@ export class Dialer {
     }
     if (isIdentified) {
       // In TLS 1.3 the peer checks our certificate after our side of the handshake is done, so a rejection looks like a lost connection.
-      this.hangUps += 1;
-      if (this.hangUps >= HANG_UPS_BEFORE_LOG)
+      this.hangUpCount += 1;
+      if (this.hangUpCount >= HANG_UPS_BEFORE_LOG)
         return "it closes the connection at once, perhaps because it refuses this kiosk's certificate: look at its log";
     }
     return null;

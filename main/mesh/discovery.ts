@@ -10,7 +10,7 @@ import type { PeerAddress } from './index';
 const SERVICE_TYPE = 'quorum-kiosk';
 const SITE_HASH_LENGTH = 16;
 const QUERY_INTERVAL_MS = 15_000;
-const GOODBYE_MS = 500;
+const UNPUBLISH_TIMEOUT_MS = 500;
 const LOOPBACK = '127.0.0.1';
 
 export interface DiscoveryOptions {
@@ -26,7 +26,7 @@ interface MulticastDns extends EventEmitter {
   query(name: string, type: 'PTR'): void;
 }
 
-interface Response {
+interface DnsResponse {
   readonly answers: readonly DnsRecord[];
   readonly additionals: readonly DnsRecord[];
 }
@@ -54,11 +54,11 @@ export class Discovery {
     const { mdns } = (this.bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
     // bonjour-service does not handle socket errors such as a port in use, and an unhandled `error` event would end the process.
     mdns.on('error', (error: Error) => this.fail(error));
-    mdns.on('response', ({ answers, additionals }: Response, { address }: { readonly address: string }) => {
+    mdns.on('response', ({ answers, additionals }: DnsResponse, { address }: { readonly address: string }) => {
       for (const { type, name, data } of [...answers, ...additionals]) {
-        const kiosk = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
-        if (type !== 'SRV' || !kiosk.success || kiosk.data === self.id) continue;
-        options.onFound({ kiosk: kiosk.data, host: address, port: (data as { readonly port: number }).port });
+        const parsedId = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
+        if (type !== 'SRV' || !parsedId.success || parsedId.data === self.id) continue;
+        options.onFound({ kiosk: parsedId.data, host: address, port: (data as { readonly port: number }).port });
       }
     });
     this.bonjour.publish({
@@ -74,12 +74,12 @@ export class Discovery {
     this.queryTimer.unref();
   }
 
-  /** Withdraws the mDNS announcement, waiting at most `GOODBYE_MS`. */
+  /** Withdraws the mDNS announcement, waiting at most `UNPUBLISH_TIMEOUT_MS`. */
   close(): Promise<void> {
     clearInterval(this.queryTimer);
     if (this.failed) return Promise.resolve();
     const unpublished = new Promise<void>((resolve) => this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve())));
-    return withTimeout(unpublished, GOODBYE_MS, 'the announcement').catch(() => undefined);
+    return withTimeout(unpublished, UNPUBLISH_TIMEOUT_MS, 'the announcement').catch(() => undefined);
   }
 
   private fail(error: Error): void {

@@ -15,7 +15,7 @@ export async function makeBundles(uid = UID): Promise<readonly [TlsFiles, TlsFil
   return [await makeBundle(1), await makeBundle(2), await makeBundle(3)];
 }
 
-export function makeHello(kiosk: number, changes: Partial<Hello> = {}): Hello {
+export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello {
   return {
     site: 'one',
     uid: UID,
@@ -34,7 +34,7 @@ export function makeHello(kiosk: number, changes: Partial<Hello> = {}): Hello {
     recoveries: [],
     supports: 1,
     remembers: [],
-    ...changes,
+    ...overrides,
   };
 }
 
@@ -159,13 +159,13 @@ interface SocketPair {
 }
 
 class TcpProxy {
-  private readonly server = net.createServer((client) => this.join(client));
+  private readonly server = net.createServer((client) => this.onConnection(client));
   private readonly pairs = new Set<SocketPair>();
   private isHeld = false;
 
-  /** Creates a proxy to the local port `to`, which adds `delayMs` of latency in each direction. */
+  /** Creates a proxy to a local port, which adds `delayMs` of latency in each direction. */
   constructor(
-    private readonly to: number,
+    private readonly targetPort: number,
     private readonly delayMs: number,
   ) {}
 
@@ -217,12 +217,12 @@ class TcpProxy {
     await new Promise((resolve) => this.server.close(resolve));
   }
 
-  private join(client: net.Socket): void {
+  private onConnection(client: net.Socket): void {
     if (this.isHeld) {
       client.destroy();
       return;
     }
-    const upstream = net.connect(this.to, HOST);
+    const upstream = net.connect(this.targetPort, HOST);
     const pair: SocketPair = { client, upstream, lingers: false };
     this.pairs.add(pair);
     for (const [end, other] of [

@@ -42,17 +42,17 @@ export class Links {
   private mesh: Mesh | null = null;
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | null = null;
-  private closing: Promise<void> | null = null;
+  private closePromise: Promise<void> | null = null;
   /** Kiosks that are being added. They are linked even if they were removed before. */
-  private readonly joining = new Set<KioskId>();
+  private readonly joiningKiosks = new Set<KioskId>();
   /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
   private hasDuplicateId = false;
-  /** Whether the demo has pulled the cable. Changes queue on `plugging`, because the port must be released before it is reopened. */
+  /** Whether the demo has pulled the cable. Changes queue on `plugQueue`, because the port must be released before it is reopened. */
   isUnplugged = false;
-  private plugging: Promise<void> = Promise.resolve();
+  private plugQueue: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, feed, log } = deps;
@@ -70,22 +70,22 @@ export class Links {
   /** Starts listening and dialling, and shortly afterwards mDNS discovery. @throws MeshError if listening fails permanently */
   async open(): Promise<void> {
     await this.startMesh();
-    if (this.closing === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
+    if (this.closePromise === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
   }
 
   /** Closes all links and the port, as if the cable were pulled, or opens them again. This is for the demo. */
   setUnplugged(isUnplugged: boolean): Promise<void> {
-    if (isUnplugged === this.isUnplugged) return this.plugging;
+    if (isUnplugged === this.isUnplugged) return this.plugQueue;
     this.isUnplugged = isUnplugged;
     this.deps.feed.changedUrgently();
-    this.plugging = this.plugging.then(async () => {
-      if (this.closing !== null) return;
+    this.plugQueue = this.plugQueue.then(async () => {
+      if (this.closePromise !== null) return;
       if (!isUnplugged) return this.startMesh();
       const closed = this.mesh?.close();
       for (const kiosk of this.linkedPeers.keys()) this.disconnected(kiosk);
       await closed;
     });
-    return this.plugging;
+    return this.plugQueue;
   }
 
   onStep(): void {
@@ -96,10 +96,10 @@ export class Links {
     const { self, files, engine, driver, feed, log } = this.deps;
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
-      hello: this.hello(),
+      hello: this.buildHello(),
       dynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.remembers(to)] }),
       linkRefusal: (hello) => {
-        const removedFrom = this.joining.has(hello.kiosk) ? null : engine.fencedFrom(hello);
+        const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.fencedFrom(hello);
         this.reportLog(hello, hello);
         return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
@@ -119,7 +119,7 @@ export class Links {
       onMessage: (from, message) => {
         // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (message.t === 'addresses') return this.dial(this.addresses.fromPeer(message.addresses));
+        if (message.t === 'addresses') return this.updatePeersIf(this.addresses.fromPeer(message.addresses));
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
@@ -127,7 +127,7 @@ export class Links {
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
-    if (this.closing !== null) await this.mesh.close();
+    if (this.closePromise !== null) await this.mesh.close();
   }
 
   get port(): number {
@@ -147,8 +147,8 @@ export class Links {
 
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   awayMs(kiosk: KioskId): number | null {
-    const at = this.heardAt.get(kiosk);
-    return at === undefined ? null : performance.now() - at;
+    const lastHeardAt = this.heardAt.get(kiosk);
+    return lastHeardAt === undefined ? null : performance.now() - lastHeardAt;
   }
 
   send(to: KioskId, message: Message): void {
@@ -166,38 +166,38 @@ export class Links {
   /** Closes links with kiosks that were removed, and checks that this kiosk's certificate is not revoked. Called regularly. */
   tick(): void {
     const { files } = this.deps;
-    if (this.closing === null && files.isRevoked(readSerial(files.credentials.bundle.cert))) this.onRevoked();
+    if (this.closePromise === null && files.isRevoked(readSerial(files.credentials.bundle.cert))) this.onRevoked();
     this.mesh?.reconsider();
   }
 
   learnSite(site: SiteFile): void {
-    this.dial(this.addresses.fromSite(site));
+    this.updatePeersIf(this.addresses.fromSite(site));
   }
 
   onApplied(value: Value): void {
-    this.dial(this.addresses.fromLog(value));
-    if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joining.delete(kiosk);
+    this.updatePeersIf(this.addresses.fromLog(value));
+    if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);
   }
 
   /** Learns the members' addresses from the current state, because entries below a snapshot are not applied again. */
   learnMembers(): void {
     const { memberships } = this.deps.engine.tickets;
-    this.dial(memberships.reduce((changed, { members }) => this.addresses.fromMembers(members) || changed, false));
+    this.updatePeersIf(memberships.reduce((changed, { members }) => this.addresses.fromMembers(members) || changed, false));
   }
 
   /** Learns an address from a command that adds or moves a kiosk, before it is in the log. */
   learnAddress(command: Command): void {
     if (command.op !== 'change') return;
     const { kind, kiosk } = command.change;
-    if (kind === 'add' || kind === 'readmit') this.joining.add(kiosk);
+    if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
     // A moved kiosk's new address is dialled at once, because the site may have no majority without it. Skip that if it is still linked.
     if (kind === 'address' && this.mesh?.linked().includes(kiosk)) return;
-    this.dial(this.addresses.fromCommand(command));
+    this.updatePeersIf(this.addresses.fromCommand(command));
   }
 
   close(): Promise<void> {
-    this.closing ??= this.end();
-    return this.closing;
+    this.closePromise ??= this.end();
+    return this.closePromise;
   }
 
   private onRevoked(): void {
@@ -223,12 +223,12 @@ export class Links {
     const { engine } = this.deps;
     const members = engine.tickets.memberships.at(-1)?.members ?? [];
     if (members.some((member) => member.kiosk === kiosk && member.incarnation === incarnation)) return null;
-    const linked = engine.view(performance.now()).peers.find((peer) => peer.kiosk === kiosk);
-    if (linked === undefined || linked.incarnation === incarnation || linked.heardMs > ALIVE_MS) return null;
+    const linkedPeer = engine.view(performance.now()).peers.find((peer) => peer.kiosk === kiosk);
+    if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > ALIVE_MS) return null;
     return { message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 
-  private dial(changed: boolean): void {
+  private updatePeersIf(changed: boolean): void {
     if (changed) this.mesh?.setPeers(this.addresses.peers());
   }
 
@@ -236,7 +236,7 @@ export class Links {
     const { self, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
-    this.dial(this.addresses.fromHello(hello));
+    this.updatePeersIf(this.addresses.fromHello(hello));
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });
@@ -266,23 +266,23 @@ export class Links {
   /** Starts mDNS discovery. The module is large, so it is imported lazily. */
   private async startDiscovery(): Promise<void> {
     const { Discovery } = await import('./discovery');
-    if (this.closing !== null) return;
+    if (this.closePromise !== null) return;
     const { self, files, log } = this.deps;
     this.discovery = new Discovery({
       uid: files.site.uid,
       self,
-      onFound: (address) => this.dial(this.addresses.fromNetwork(address)),
+      onFound: (address) => this.updatePeersIf(this.addresses.fromNetwork(address)),
       log,
     });
   }
 
-  private hello(): MeshOptions['hello'] {
+  private buildHello(): MeshOptions['hello'] {
     const { self, engine, files } = this.deps;
     const { incarnation } = engine.config.self;
     const { id: kiosk, name, host, port, priority } = self;
     const { site, uid } = files.site;
-    const version = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };
-    return { site, uid, kiosk, incarnation, name, host, port, priority, ...version };
+    const versions = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };
+    return { site, uid, kiosk, incarnation, name, host, port, priority, ...versions };
   }
 }
 

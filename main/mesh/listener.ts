@@ -102,7 +102,7 @@ export class Listener {
       this.listenError = null;
       this.boundPort = (this.tcpServer.address() as AddressInfo).port;
       // From now on, only accepting a connection can fail (too many open files). Logging that is enough, because the peer will dial again.
-      this.tcpServer.on('error', (fault) => this.callbacks.onRefused(`can't accept a link: ${fault.message}`));
+      this.tcpServer.on('error', (acceptError) => this.callbacks.onRefused(`can't accept a link: ${acceptError.message}`));
       return;
     }
     // A process that is exiting may hold the port a little longer, so retry. Any other error is a configuration error.
@@ -114,7 +114,7 @@ export class Listener {
 
   async close(): Promise<void> {
     if (this.retryTimer !== null) clearTimeout(this.retryTimer);
-    const forceClose = setTimeout(() => {
+    const forceCloseTimer = setTimeout(() => {
       for (const socket of this.sockets) socket.destroy();
     }, CLOSE_GRACE_MS);
     // Wait for the TCP server only if it is listening, because otherwise there is nothing to close.
@@ -122,7 +122,7 @@ export class Listener {
     await this.server.close();
     this.https.closeIdleConnections();
     await tcpClosed;
-    clearTimeout(forceClose);
+    clearTimeout(forceCloseTimer);
   }
 
   /** Uses this certificate for new connections. Existing ones are not affected. */
@@ -159,11 +159,13 @@ export class Listener {
   private refuseHandshake(error: NodeJS.ErrnoException, socket: TLSSocket): void {
     // When Node rejects a client certificate, it closes the socket itself and records the reason only in `authorizationError`.
     const code: unknown = socket.authorizationError;
-    const from = socket.remoteAddress === undefined ? '' : ` from ${socket.remoteAddress}`;
+    const fromClause = socket.remoteAddress === undefined ? '' : ` from ${socket.remoteAddress}`;
     if (code !== null && code !== undefined) {
-      this.callbacks.onRefused(`refused a link${from}: ${certificateFault(String(code))}`);
+      this.callbacks.onRefused(`refused a link${fromClause}: ${certificateFault(String(code))}`);
     } else if (error.code?.startsWith('ERR_SSL')) {
-      this.callbacks.onRefused(`refused a link${from}: the caller is not a kiosk, it shows no certificate of this site (${error.code})`);
+      this.callbacks.onRefused(
+        `refused a link${fromClause}: the caller is not a kiosk, it shows no certificate of this site (${error.code})`,
+      );
     }
     // Otherwise the connection was lost, or the peer refused our certificate and logs that itself.
   }

@@ -40,11 +40,11 @@ describe('links', () => {
     else two.mesh.setPeers([at(1, one)]);
     await Promise.all([one.linked('+2'), two.linked('+1')]);
     expect([one.mesh.linked(), two.mesh.linked()]).toEqual([[2], [1]]);
-    const sent = Array.from({ length: 300 }, (_, index) => request(index + 1));
-    for (const message of sent) expect([one.mesh.send(2, message), two.mesh.send(1, message)]).toEqual([true, true]);
+    const messages = Array.from({ length: 300 }, (_, index) => request(index + 1));
+    for (const message of messages) expect([one.mesh.send(2, message), two.mesh.send(1, message)]).toEqual([true, true]);
     await Promise.all([one.received(300), two.received(300)]);
-    expect(one.messages).toEqual(sent);
-    expect(two.messages).toEqual(sent);
+    expect(one.messages).toEqual(messages);
+    expect(two.messages).toEqual(messages);
   });
 
   it('form one link when two kiosks dial each other at the same moment', async () => {
@@ -58,16 +58,16 @@ describe('links', () => {
         await pairs[index - 6]?.[0].linked('+2');
         // Each kiosk knows two addresses of the other, so up to four connections are opened at once.
         const addressesOf = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
-        const [toOne, toTwo] = [await addressesOf(1, one), await addressesOf(2, two)];
-        two.mesh.setPeers(toOne);
+        const [addressesOfOne, addressesOfTwo] = [await addressesOf(1, one), await addressesOf(2, two)];
+        two.mesh.setPeers(addressesOfOne);
         await setTimeout(HIGHER_ID_DELAY_MS - 100 + 8 * index);
-        one.mesh.setPeers(toTwo);
+        one.mesh.setPeers(addressesOfTwo);
         await Promise.all([one.linked('+2'), two.linked('+1')]);
       }),
     );
-    const connections = ({ mesh }: TestMesh) => (mesh as unknown as { listener: { sockets: Set<unknown> } }).listener.sockets.size;
+    const countConnections = ({ mesh }: TestMesh) => (mesh as unknown as { listener: { sockets: Set<unknown> } }).listener.sockets.size;
     for (const [one, two] of pairs) {
-      await expect.poll(() => connections(one) + connections(two)).toBe(1);
+      await expect.poll(() => countConnections(one) + countConnections(two)).toBe(1);
       expect([one.mesh.send(2, request(1)), two.mesh.send(1, request(1))]).toEqual([true, true]);
       await Promise.all([one.received(1), two.received(1)]);
       expect([one.links, two.links, one.refusals, two.refusals]).toEqual([['+2'], ['+1'], [], []]);
@@ -162,11 +162,11 @@ describe('links', () => {
     await one.linked('-2');
     expect(one.mesh.linked()).toEqual([]);
     for (let slot = 1; slot <= 5; slot += 1) expect(one.mesh.send(2, request(slot))).toBe(false);
-    const restarted = await network.mesh(2, bundles[1], { port });
+    const restartedNode = await network.mesh(2, bundles[1], { port });
     await one.linked('+2', '-2', '+2');
     one.mesh.send(2, request(99));
-    await restarted.received(1);
-    expect(restarted.messages).toEqual([request(99)]);
+    await restartedNode.received(1);
+    expect(restartedNode.messages).toEqual([request(99)]);
     expect(two.messages).toEqual([]);
   });
 
@@ -256,9 +256,9 @@ describe('start and end', () => {
   });
 
   it('fails with a remedy if it can never listen', async () => {
-    const start = network.mesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
-    await expect(start).rejects.toThrow(MeshError);
-    await expect(start).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
+    const starting = network.mesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
+    await expect(starting).rejects.toThrow(MeshError);
+    await expect(starting).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
   });
 
   it('calls nothing back after close, closes the sockets of its peers, and can be closed twice', async () => {
@@ -268,18 +268,18 @@ describe('start and end', () => {
     await one.linked('-2');
     expect(two.links).toEqual(['+1']);
     expect([two.mesh.linked(), two.mesh.send(1, request(1))]).toEqual([[], false]);
-    const before = [...one.links];
+    const linksBefore = [...one.links];
     await one.mesh.close();
-    expect(one.links).toEqual(before);
+    expect(one.links).toEqual(linksBefore);
   });
 
   it('does not wait long for a frozen peer', async () => {
     const { two, proxy } = await linkThroughProxy();
     proxy.hold();
-    const from = performance.now();
+    const startedAt = performance.now();
     await two.mesh.close();
     // Finishing this early proves that `close` waited neither for the heartbeat's timeout nor for the WebSocket's own 30 s limit.
-    expect(performance.now() - from).toBeLessThan(PING_TIMEOUT_MS);
+    expect(performance.now() - startedAt).toBeLessThan(PING_TIMEOUT_MS);
   });
 
   it('leaves nothing open after a failed start', async () => {

@@ -26,8 +26,8 @@ export class Mesh {
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
     onFound: (address) => this.listener.reserve(address),
-    onLink: (wire, hello, address) => this.link(wire, hello, address),
-    onUnlink: (kiosk, wire) => this.unlink(kiosk, wire),
+    onLink: (socket, hello, address) => this.link(socket, hello, address),
+    onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
   };
@@ -72,8 +72,8 @@ export class Mesh {
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {
-      const [firstError = null, ...others] = dialers.map(({ linkError }) => linkError);
-      if (firstError !== null && !others.includes(null) && !this.links.has(kiosk)) return firstError;
+      const [firstError = null, ...otherErrors] = dialers.map(({ linkError }) => linkError);
+      if (firstError !== null && !otherErrors.includes(null) && !this.links.has(kiosk)) return firstError;
     }
     return null;
   }
@@ -85,9 +85,9 @@ export class Mesh {
   /** Sends a message without queueing it, and returns false if there is no link. Delivery is not guaranteed. */
   send(to: KioskId, message: Message): boolean {
     invariant(to !== this.options.hello.kiosk, 'a kiosk sends a message to itself');
-    const wire = this.links.get(to)?.wire;
-    if (wire === undefined || !wire.connected) return false;
-    wire.emit(MESSAGE_EVENT, message);
+    const socket = this.links.get(to)?.wire;
+    if (socket === undefined || !socket.connected) return false;
+    socket.emit(MESSAGE_EVENT, message);
     return true;
   }
 
@@ -96,13 +96,13 @@ export class Mesh {
     if (this.closed) return;
     for (const kiosk of new Set([...this.dialers.keys(), ...peers.map((peer) => peer.kiosk)])) {
       const addresses = peers.filter((peer) => peer.kiosk === kiosk);
-      const before = this.findDialers(kiosk);
-      const keptDialers = before.filter((dialer) => addresses.some((address) => dialer.isFor(address)));
+      const oldDialers = this.findDialers(kiosk);
+      const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.isFor(address)));
       const newDialers = addresses
-        .filter((address) => !before.some((dialer) => dialer.isFor(address)))
+        .filter((address) => !oldDialers.some((dialer) => dialer.isFor(address)))
         .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, () => this.tls));
       const link = this.links.get(kiosk);
-      for (const dialer of before) if (!keptDialers.includes(dialer)) dialer.end();
+      for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.end();
       if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.begin();
       this.dialers.set(kiosk, [...keptDialers, ...newDialers]);
     }
@@ -130,7 +130,7 @@ export class Mesh {
 
   /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery or a revocation. */
   relink(): void {
-    for (const [kiosk, { wire }] of [...this.links]) this.drop(kiosk, wire);
+    for (const [kiosk, { wire: socket }] of [...this.links]) this.drop(kiosk, socket);
   }
 
   renew(tls: TlsFiles): void {
@@ -141,15 +141,15 @@ export class Mesh {
   /** Closes links with kiosks that were removed from the site. Called regularly. */
   reconsider(): void {
     const now = performance.now();
-    for (const [kiosk, { wire, hello }] of [...this.links]) {
+    for (const [kiosk, { wire: socket, hello }] of [...this.links]) {
       const refusal = this.options.linkRefusal(hello);
-      const since = this.disallowedSince.get(wire) ?? now;
-      if (refusal === null) this.disallowedSince.delete(wire);
-      else if (now - since < REMOVED_GRACE_MS) this.disallowedSince.set(wire, since);
+      const since = this.disallowedSince.get(socket) ?? now;
+      if (refusal === null) this.disallowedSince.delete(socket);
+      else if (now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
-        wire.emit(LINK_REFUSED_EVENT, refusal);
-        this.drop(kiosk, wire);
+        socket.emit(LINK_REFUSED_EVENT, refusal);
+        this.drop(kiosk, socket);
       }
     }
   }
@@ -176,7 +176,7 @@ export class Mesh {
   private end(): Promise<void> {
     for (const dialer of [...this.dialers.values()].flat()) dialer.end();
     this.dialers.clear();
-    for (const { wire } of this.links.values()) wire.disconnect(true);
+    for (const { wire: socket } of this.links.values()) socket.disconnect(true);
     this.links.clear();
     return this.listener.close();
   }
@@ -188,9 +188,9 @@ export class Mesh {
   }
 
   /** Makes a connection the link with a kiosk. It replaces any old link, which may be dead without this side having noticed. */
-  private link(wire: LinkSocket, hello: Hello, address: string): void {
+  private link(socket: LinkSocket, hello: Hello, address: string): void {
     const oldLink = this.links.get(hello.kiosk);
-    if (this.closed || oldLink?.wire === wire) return;
+    if (this.closed || oldLink?.wire === socket) return;
     if (oldLink !== undefined) {
       if (oldLink.hello.incarnation !== hello.incarnation) {
         this.refusals.add(`kiosk ${hello.kiosk} runs twice, with two data folders: end one of the two`);
@@ -199,27 +199,27 @@ export class Mesh {
       this.options.onDisconnected(hello.kiosk);
       oldLink.wire.disconnect(true);
     }
-    this.links.set(hello.kiosk, { wire, hello, isSilent: false });
-    wire.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, wire, value));
-    for (const dialer of this.findDialers(hello.kiosk)) dialer.linked(wire);
+    this.links.set(hello.kiosk, { wire: socket, hello, isSilent: false });
+    socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
+    for (const dialer of this.findDialers(hello.kiosk)) dialer.linked(socket);
     this.options.onConnected(hello, address);
   }
 
-  private drop(kiosk: KioskId, wire: LinkSocket): void {
-    this.unlink(kiosk, wire);
-    wire.disconnect(true);
+  private drop(kiosk: KioskId, socket: LinkSocket): void {
+    this.unlink(kiosk, socket);
+    socket.disconnect(true);
   }
 
-  private unlink(kiosk: KioskId, wire: LinkSocket): void {
-    if (this.closed || this.links.get(kiosk)?.wire !== wire) return;
+  private unlink(kiosk: KioskId, socket: LinkSocket): void {
+    if (this.closed || this.links.get(kiosk)?.wire !== socket) return;
     this.links.delete(kiosk);
     for (const dialer of this.findDialers(kiosk)) dialer.begin();
     this.options.onDisconnected(kiosk);
   }
 
-  private receive(kiosk: KioskId, wire: LinkSocket, value: unknown): void {
+  private receive(kiosk: KioskId, socket: LinkSocket, value: unknown): void {
     const link = this.links.get(kiosk);
-    if (this.closed || link?.wire !== wire) return;
+    if (this.closed || link?.wire !== socket) return;
     const parsed = messageSchema.safeParse(value);
     if (parsed.success) {
       this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);
@@ -228,8 +228,8 @@ export class Mesh {
     const type = messageType(value);
     if (KNOWN_TYPES.has(type)) {
       const [issue] = parsed.error.issues;
-      const fault = issue === undefined ? '' : `: ${quote(describeIssue(issue))}`;
-      this.refusals.add(`ignored a malformed "${type}" message of kiosk ${kiosk}${fault}`, `malformed ${type} ${kiosk}`);
+      const detail = issue === undefined ? '' : `: ${quote(describeIssue(issue))}`;
+      this.refusals.add(`ignored a malformed "${type}" message of kiosk ${kiosk}${detail}`, `malformed ${type} ${kiosk}`);
     } else {
       // A newer version may send other messages.
       this.refusals.add(

@@ -13,7 +13,7 @@ export class Refusals {
   /** Logs a refusal, unless one with the same key was logged within the last minute. */
   add(message: string, key = message): void {
     const now = this.now();
-    for (const [other, at] of this.reportedAt) if (now - at >= REPEAT_REFUSAL_MS) this.reportedAt.delete(other);
+    for (const [oldKey, at] of this.reportedAt) if (now - at >= REPEAT_REFUSAL_MS) this.reportedAt.delete(oldKey);
     if (this.reportedAt.has(key) || this.reportedAt.size >= REFUSALS_MAX) return;
     this.reportedAt.set(key, now);
     this.log(message);

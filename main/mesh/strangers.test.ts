@@ -46,7 +46,7 @@ async function rogueServer(files: TlsFiles, onConnection: (socket: ServerSocket)
   return (httpsServer.address() as AddressInfo).port;
 }
 
-function refusal(socket: Socket): Promise<string> {
+function waitForRefusal(socket: Socket): Promise<string> {
   return new Promise((resolve) => socket.once('connect_error', (error) => resolve(error.message)));
 }
 
@@ -92,20 +92,20 @@ describe('strangers (S15)', () => {
       { protocol: PROTOCOL_VERSION + 1 },
       new RegExp(`kiosk-1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`),
     ],
-  ])('%s is refused, and both sides say why', async (_what, changes, pattern) => {
+  ])('%s is refused, and both sides say why', async (_what, overrides, pattern) => {
     const two = await network.mesh(2, bundles[1]);
-    const one = await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: changes });
+    const one = await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: overrides });
     await Promise.all([one.refused(pattern), two.refused(pattern)]);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
   it('an id other than that in the certificate is refused', async () => {
     const two = await network.mesh(2, bundles[1]);
-    expect(await refusal(rogueClient(two, bundles[2], makeHello(1)))).toMatch(
+    expect(await waitForRefusal(rogueClient(two, bundles[2], makeHello(1)))).toMatch(
       /kiosk-3 claims to be kiosk 1, but its certificate says otherwise/,
     );
-    expect(await refusal(rogueClient(two, bundles[1], makeHello(2)))).toMatch(/kiosk 2 runs twice/);
-    expect(await refusal(rogueClient(two, bundles[0], { kiosk: 1 }))).toMatch(/the greeting of kiosk-1 could not be read/);
+    expect(await waitForRefusal(rogueClient(two, bundles[1], makeHello(2)))).toMatch(/kiosk 2 runs twice/);
+    expect(await waitForRefusal(rogueClient(two, bundles[0], { kiosk: 1 }))).toMatch(/the greeting of kiosk-1 could not be read/);
     expect(two.refusals).toHaveLength(3);
     expect(two.links).toEqual([]);
   });
@@ -130,22 +130,22 @@ describe('strangers (S15)', () => {
 
   it('the log tells another kiosk at an address from another program', async () => {
     const three = await network.mesh(3, bundles[2]);
-    const web = https.createServer(bundles[1], (_request, response) => response.end('hello'));
-    await new Promise<void>((resolve) => web.listen(0, '127.0.0.1', resolve));
+    const webServer = https.createServer(bundles[1], (_request, response) => response.end('hello'));
+    await new Promise<void>((resolve) => webServer.listen(0, '127.0.0.1', resolve));
     network.onCleanup(() => {
-      web.closeAllConnections();
-      web.close();
+      webServer.closeAllConnections();
+      webServer.close();
     });
-    const plain = net.createServer((socket) => socket.end('220 mail\r\n').on('error', () => undefined));
-    await new Promise<void>((resolve) => plain.listen(0, '127.0.0.1', resolve));
-    network.onCleanup(() => plain.close());
-    const port = (server: net.Server) => (server.address() as AddressInfo).port;
+    const plainServer = net.createServer((socket) => socket.end('220 mail\r\n').on('error', () => undefined));
+    await new Promise<void>((resolve) => plainServer.listen(0, '127.0.0.1', resolve));
+    network.onCleanup(() => plainServer.close());
+    const portOf = (server: net.Server) => (server.address() as AddressInfo).port;
     const one = await network.mesh(1, bundles[0], {
-      peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: port(plain) }],
+      peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: portOf(plainServer) }],
     });
     await one.refused(/no link with kiosk 2 at .*: kiosk-3 answers there, not kiosk-2: correct the address of one of them/);
     await one.refused(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
-    one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: port(web) }]);
+    one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: portOf(webServer) }]);
     await one.refused(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);
     expect(one.links).toEqual([]);
   });
@@ -156,8 +156,8 @@ describe('rogue peers (S34)', () => {
     const two = await network.mesh(2, bundles[1]);
     const rogue = rogueClient(two, bundles[0], makeHello(1));
     await two.linked('+1');
-    const crafted = { t: { toString: 1, valueOf: 1 } };
-    for (const value of [null, undefined, 7, 'x', [], crafted, { t: 'accepted', slots: 'x' }, { t: 'accepted' }, Buffer.alloc(9)]) {
+    const craftedMessage = { t: { toString: 1, valueOf: 1 } };
+    for (const value of [null, undefined, 7, 'x', [], craftedMessage, { t: 'accepted', slots: 'x' }, { t: 'accepted' }, Buffer.alloc(9)]) {
       rogue.emit(MESSAGE_EVENT, value);
     }
     for (const t of ['from-the-future', 'from-the-future', '__proto__', 'constructor']) rogue.emit(MESSAGE_EVENT, { t });
@@ -229,7 +229,7 @@ describe('refusals', () => {
       (message) => logLines.push(message),
       () => now,
     );
-    for (let turn = 0; turn < 3; turn += 1) refusals.add('a');
+    for (let attempt = 0; attempt < 3; attempt += 1) refusals.add('a');
     refusals.add('b', 'key');
     refusals.add('c', 'key');
     expect(logLines).toEqual(['a', 'b']);

@@ -24,9 +24,9 @@ afterEach(() => network.closeAll());
 
 describe('certificates', () => {
   it('are refused by either side after they expire', async () => {
-    const expired = await makeBundle(1, -1);
+    const expiredBundle = await makeBundle(1, -1);
     const listener = await network.mesh(2, bundle2);
-    const dialer = await network.mesh(1, expired, { peers: [at(2, listener)] });
+    const dialer = await network.mesh(1, expiredBundle, { peers: [at(2, listener)] });
     await listener.refused(/refused a link.*: its certificate has expired, or the clocks of the two machines differ/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
     const expiredListener = await network.mesh(2, await makeBundle(2, -1));
@@ -39,9 +39,9 @@ describe('certificates', () => {
     const listener = await network.mesh(2, bundle2);
     const dialer = await network.mesh(1, bundle1, { peers: [at(2, listener)] });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
-    const [newOne, newTwo] = await Promise.all([makeBundle(1), makeBundle(2)]);
-    listener.mesh.renew(newTwo);
-    dialer.mesh.renew(newOne);
+    const [newBundle1, newBundle2] = await Promise.all([makeBundle(1), makeBundle(2)]);
+    listener.mesh.renew(newBundle2);
+    dialer.mesh.renew(newBundle1);
     expect([listener.links, dialer.links]).toEqual([['+1'], ['+2']]);
     const presentedSerial = await new Promise<string>((resolve) => {
       const socket = tls.connect({ host: '127.0.0.1', port: listener.mesh.port, ...bundle1, checkServerIdentity: () => undefined }, () => {
@@ -49,16 +49,16 @@ describe('certificates', () => {
         socket.destroy();
       });
     });
-    expect(presentedSerial).toBe(readSerial(newTwo.cert));
+    expect(presentedSerial).toBe(readSerial(newBundle2.cert));
     // Kiosk 3 treats the old certificate as revoked, so the dialler can link with it only by presenting the new one.
-    const strict = await network.mesh(3, await makeBundle(3), { isRevoked: (serial) => serial === readSerial(bundle1.cert) });
-    dialer.mesh.setPeers([at(2, listener), at(3, strict)]);
+    const strictNode = await network.mesh(3, await makeBundle(3), { isRevoked: (serial) => serial === readSerial(bundle1.cert) });
+    dialer.mesh.setPeers([at(2, listener), at(3, strictNode)]);
     await dialer.linked('+3');
     dialer.mesh.relink();
     await dialer.until(
       () => dialer.links.filter((link) => link === '+3').length === 2 && dialer.links.filter((link) => link === '+2').length === 2,
     );
-    expect(strict.refusals).toEqual([]);
+    expect(strictNode.refusals).toEqual([]);
   });
 
   it('are refused by either side once they are revoked', async () => {
@@ -67,13 +67,13 @@ describe('certificates', () => {
     const dialer = await network.mesh(1, bundle1, { peers: [at(2, listener)] });
     await listener.refused(/the certificate of kiosk-1 is revoked/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
-    const stolen = await network.mesh(2, bundle2);
+    const stolenNode = await network.mesh(2, bundle2);
     const caller = await network.mesh(1, await makeBundle(1), {
-      peers: [at(2, stolen)],
+      peers: [at(2, stolenNode)],
       isRevoked: (serial) => serial === readSerial(bundle2.cert),
     });
     await caller.refused(/the certificate of kiosk-2 is revoked/);
-    for (const node of [dialer, stolen]) await node.refused(/told that it is revoked/);
+    for (const node of [dialer, stolenNode]) await node.refused(/told that it is revoked/);
     expect(caller.links).toEqual([]);
   });
 });
@@ -116,10 +116,13 @@ describe('another log of the site', () => {
   });
 
   it('is ignored if the certificate of the kiosk is revoked', async () => {
-    const stolen = await network.mesh(2, bundle2, { linkRefusal: () => ({ ...newerLogRefusal, removedFrom: 9 }) });
-    const caller = await network.mesh(1, bundle1, { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(bundle2.cert) });
+    const stolenNode = await network.mesh(2, bundle2, { linkRefusal: () => ({ ...newerLogRefusal, removedFrom: 9 }) });
+    const caller = await network.mesh(1, bundle1, {
+      peers: [at(2, stolenNode)],
+      isRevoked: (serial) => serial === readSerial(bundle2.cert),
+    });
     await caller.refused(/it refused: kiosk 2 is of generation 2/);
-    await stolen.refused(/refused a link: kiosk 2 is of generation 2/);
+    await stolenNode.refused(/refused a link: kiosk 2 is of generation 2/);
     expect([caller.otherLogs, caller.removed]).toEqual([[], []]);
   });
 });
@@ -128,12 +131,12 @@ describe('a stranger', () => {
   it('cannot take the place of a kiosk, however many silent connections it opens', { timeout: 60_000 }, async () => {
     const listener = await network.mesh(2, bundle2);
     const { port } = listener.mesh;
-    let ended = 0;
+    let closedCount = 0;
     let isDone = false;
     const connect = () => {
       const socket = net.connect(port, '127.0.0.1').on('error', () => undefined);
       socket.resume().on('close', () => {
-        ended += 1;
+        closedCount += 1;
         if (!isDone) connect();
       });
       network.onCleanup(() => socket.destroy());
@@ -146,8 +149,8 @@ describe('a stranger', () => {
     const dialer = await network.mesh(1, bundle1, { peers: [at(2, listener)] });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
     isDone = true;
-    const before = ended;
-    await expect.poll(() => ended, { timeout: 2 * SILENCE_MS }).toBeGreaterThanOrEqual(before + UNAUTHENTICATED_PER_ADDRESS);
+    const closedBefore = closedCount;
+    await expect.poll(() => closedCount, { timeout: 2 * SILENCE_MS }).toBeGreaterThanOrEqual(closedBefore + UNAUTHENTICATED_PER_ADDRESS);
     expect([listener.links, dialer.links]).toEqual([['+1'], ['+2']]);
   });
 
@@ -155,18 +158,18 @@ describe('a stranger', () => {
     const listener = await network.mesh(2, bundle2);
     const { port } = listener.mesh;
     const startedAt = performance.now();
-    const identity = { ...bundle1, checkServerIdentity: () => undefined };
-    const request = tls.connect({ host: '127.0.0.1', port, ...identity }, () => request.write('GET / HTTP/1.1\r\nHost: kiosk\r\n'));
+    const tlsOptions = { ...bundle1, checkServerIdentity: () => undefined };
+    const request = tls.connect({ host: '127.0.0.1', port, ...tlsOptions }, () => request.write('GET / HTTP/1.1\r\nHost: kiosk\r\n'));
     request.on('error', () => undefined).resume();
     // This client answers the transport's pings, but never sends a hello.
-    const silent = new Manager(`https://127.0.0.1:${port}`, {
+    const silentClient = new Manager(`https://127.0.0.1:${port}`, {
       transports: ['websocket'],
       reconnection: false,
       autoConnect: false,
-      ...identity,
+      ...tlsOptions,
     });
-    const opened = new Promise<unknown>((resolve) => silent.open(resolve));
-    const closed = new Promise((resolve) => silent.on('close', resolve));
+    const opened = new Promise<unknown>((resolve) => silentClient.open(resolve));
+    const closed = new Promise((resolve) => silentClient.on('close', resolve));
     expect(await opened).toBeUndefined();
     await Promise.all([once(request, 'close'), closed]);
     expect(performance.now() - startedAt).toBeGreaterThan(CONNECT_TIMEOUT_MS - 500);

@@ -30,12 +30,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-async function source(sourcePath: string): Promise<Source> {
+async function mustOpenSource(sourcePath: string): Promise<Source> {
   return unwrap(await openSource(sourcePath));
 }
 
 async function auditOne(sourcePath: string, site: typeof SITE | null) {
-  return (await audit([await source(sourcePath)], site))[0]!;
+  return (await audit([await mustOpenSource(sourcePath)], site))[0]!;
 }
 
 /** Returns the history with one changed entry. With `rehash`, all later hashes are recomputed, as a forger could do. */
@@ -57,9 +57,9 @@ function changeClerk(entry: AppliedEntry): AppliedEntry {
   return JSON.parse(JSON.stringify(entry).replace('"operator"', '"somebody"')) as AppliedEntry;
 }
 
-async function auditFolder(forged: readonly AppliedEntry[], snapshot: Tickets | null = null) {
+async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets | null = null) {
   const folder = path.join(root, `data-${(await readdir(root)).length}`);
-  await writeDataFolder(folder, forged, snapshot);
+  await writeDataFolder(folder, history, snapshot);
   return auditOne(folder, null);
 }
 
@@ -81,31 +81,37 @@ describe('the audit of a data folder', () => {
     // Computed by hand: two tickets per sale, adults in even slots, and every seventh slot undoes the sale two slots before.
     let revenueCents = 0;
     let refundedCents = 0;
-    let sales = 0;
+    let saleCount = 0;
     const saleTotal = (slot: number) => 2 * (slot % 2 === 0 ? 1200 : 500);
     const isSale = (slot: number) => slot > 1 && slot % 10 !== 0 && slot % 7 !== 0;
     for (let slot = 1; slot <= LAST_SLOT; slot += 1) {
       if (isSale(slot)) {
-        sales += 1;
+        saleCount += 1;
         revenueCents += saleTotal(slot);
       } else if (slot % 7 === 0 && slot % 10 !== 0 && isSale(slot - 2)) refundedCents += saleTotal(slot - 2);
     }
-    expect(result.totals).toMatchObject({ slots: LAST_SLOT, hash: tickets.hash, sales, taken: revenueCents, givenBack: refundedCents });
+    expect(result.totals).toMatchObject({
+      slots: LAST_SLOT,
+      hash: tickets.hash,
+      sales: saleCount,
+      taken: revenueCents,
+      givenBack: refundedCents,
+    });
     const [event] = result.totals.events;
-    expect(event!.sold).toBe(2 * sales - result.totals.returned);
+    expect(event!.sold).toBe(2 * saleCount - result.totals.returned);
     expect(event!.sold + event!.remaining).toBe(500);
     expect(formatReport(result)).toMatch(/verified: slots 1 to 60, generation 1, hash [0-9a-f]{64}\n.*THE HISTORY IS VERIFIED/s);
   });
 
   it.each([2, 3, 33, LAST_SLOT])('finds a changed result in slot %i', async (slot) => {
-    const target =
+    const targetSlot =
       entries.find((entry) => entry.slot >= slot && JSON.stringify(entry).includes('"total"'))?.slot ??
       entries.findLast((entry) => JSON.stringify(entry).includes('"total"'))!.slot;
-    const result = await auditFolder(forge(lowerTotal, target, false));
-    expect(result.finding).toMatchObject({ slot: target, what: expect.stringMatching(/^the chain of hashes breaks here/) });
-    expect(result.totals.slots).toBe(target - 1);
+    const result = await auditFolder(forge(lowerTotal, targetSlot, false));
+    expect(result.finding).toMatchObject({ slot: targetSlot, what: expect.stringMatching(/^the chain of hashes breaks here/) });
+    expect(result.totals.slots).toBe(targetSlot - 1);
     const text = formatReport(result);
-    expect(text).toMatch(new RegExp(`FIRST CHANGED ENTRY: slot ${target}: `));
+    expect(text).toMatch(new RegExp(`FIRST CHANGED ENTRY: slot ${targetSlot}: `));
     expect(text).toContain('THE HISTORY IS NOT VERIFIED');
   });
 
@@ -118,15 +124,15 @@ describe('the audit of a data folder', () => {
   });
 
   it('finds a rewritten history with valid results by the snapshot, another kiosk, or a signed backup', async () => {
-    const forged = forge(changeClerk, 33, true);
-    expect(canonicalJson(forged[32])).not.toBe(canonicalJson(entries[32]));
-    expect(await auditFolder(forged)).toMatchObject({ finding: null, problems: [] });
-    expect((await auditFolder(forged, tickets)).problems).toEqual([
+    const forgedEntries = forge(changeClerk, 33, true);
+    expect(canonicalJson(forgedEntries[32])).not.toBe(canonicalJson(entries[32]));
+    expect(await auditFolder(forgedEntries)).toMatchObject({ finding: null, problems: [] });
+    expect((await auditFolder(forgedEntries, tickets)).problems).toEqual([
       expect.stringMatching(/the snapshot there has .*rewritten, with new hashes/),
     ]);
-    await writeDataFolder(path.join(root, 'a'), forged);
+    await writeDataFolder(path.join(root, 'a'), forgedEntries);
     await writeDataFolder(path.join(root, 'b'), entries);
-    const [first, second] = await audit([await source(path.join(root, 'a')), await source(path.join(root, 'b'))], null);
+    const [first, second] = await audit([await mustOpenSource(path.join(root, 'a')), await mustOpenSource(path.join(root, 'b'))], null);
     // The audit can't tell which of the two histories was rewritten, so neither is verified.
     for (const [result, other] of [
       [first!, 'b'],
@@ -137,9 +143,9 @@ describe('the audit of a data folder', () => {
       expect(formatReport(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
     }
     const file = await writeBackup('season.export');
-    const [folder, signed] = await audit([await source(path.join(root, 'a')), await source(file)], SITE);
-    expect(signed).toMatchObject({ finding: { slot: 33 }, signature: 'checked' });
-    expect(folder).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST_SLOT } });
+    const [folderResult, backupResult] = await audit([await mustOpenSource(path.join(root, 'a')), await mustOpenSource(file)], SITE);
+    expect(backupResult).toMatchObject({ finding: { slot: 33 }, signature: 'checked' });
+    expect(folderResult).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST_SLOT } });
   });
 
   it('finds a change in the first entry, and missing or extra results', async () => {
@@ -159,19 +165,22 @@ describe('the audit of a data folder', () => {
     ]);
     await writeDataFolder(path.join(root, 'whole'), entries);
     await writeDataFolder(path.join(root, 'cut'), entries.slice(0, LAST_SLOT - 5));
-    const [fullResult, cut] = await audit([await source(path.join(root, 'whole')), await source(path.join(root, 'cut'))], null);
+    const [fullResult, truncatedResult] = await audit(
+      [await mustOpenSource(path.join(root, 'whole')), await mustOpenSource(path.join(root, 'cut'))],
+      null,
+    );
     expect(formatReport(fullResult!)).not.toContain('more slots');
-    expect(formatReport(cut!)).toMatch(/whole has 5 more slots/);
+    expect(formatReport(truncatedResult!)).toMatch(/whole has 5 more slots/);
   });
 
   it('finds missing, repeated and invalid entries', async () => {
     const file = path.join(root, 'x.export');
-    const tampered: readonly [unknown[], RegExp][] = [
+    const cases: readonly [unknown[], RegExp][] = [
       [entries.filter(({ slot }) => slot !== 20), /slot 21 is in the place of slot 20/],
       [entries.flatMap((entry) => (entry.slot === 20 ? [entry, entry] : [entry])), /slot 20 is in the place of slot 21/],
       [entries.map((entry) => (entry.slot === 20 ? 'sold' : entry)), /this is not an entry of a log/],
     ];
-    for (const [tamperedEntries, pattern] of tampered) {
+    for (const [tamperedEntries, pattern] of cases) {
       const lines = await readExportLines();
       await writeFile(file, gzipSync([lines[0], ...tamperedEntries.map((item) => JSON.stringify(item)), lines.at(-1)].join('\n')));
       expect((await auditOne(file, SITE)).finding!.what).toMatch(pattern);
@@ -187,10 +196,10 @@ describe('the audit of a data folder', () => {
     const text = await readFile(file, 'latin1');
     const lines = text.split('\n');
     for (const slot of [1, 2, 33, LAST_SLOT]) {
-      const edited = lines.map((line, index) => (index === slot - 1 ? line.replace(/"round":1/, '"round":2') : line));
-      expect(edited).not.toEqual(lines);
-      await writeFile(file, edited.join('\n'), 'latin1');
-      const [result] = await audit([await source(folder)], null);
+      const editedLines = lines.map((line, index) => (index === slot - 1 ? line.replace(/"round":1/, '"round":2') : line));
+      expect(editedLines).not.toEqual(lines);
+      await writeFile(file, editedLines.join('\n'), 'latin1');
+      const [result] = await audit([await mustOpenSource(folder)], null);
       expect(result).toMatchObject({ problems: [expect.stringContaining(`was changed at slot ${slot}:`)], totals: { slots: slot - 1 } });
     }
     await writeFile(file, text.slice(0, -40), 'latin1');
@@ -210,9 +219,11 @@ describe('the audit of a data folder', () => {
     expect((await auditOne(folder, null)).problems).toEqual([
       expect.stringMatching(/the file .* is damaged or was changed at slot 3\d: a running kiosk fetches it again/),
     ]);
-    const late = path.join(root, 'late');
-    await writeDataFolder(late, entries.slice(30));
-    expect((await auditOne(late, null)).problems).toEqual([expect.stringMatching(/the history up to slot 30 is not complete yet/)]);
+    const incompleteFolder = path.join(root, 'late');
+    await writeDataFolder(incompleteFolder, entries.slice(30));
+    expect((await auditOne(incompleteFolder, null)).problems).toEqual([
+      expect.stringMatching(/the history up to slot 30 is not complete yet/),
+    ]);
   });
 });
 
@@ -226,31 +237,33 @@ describe('a backup file', () => {
       totals: { slots: LAST_SLOT },
     });
     const text = gunzipSync(await readFile(file)).toString();
-    const other = path.join(root, 'other.export');
-    for (let at = 0; at < text.length; at += 997) {
-      const letter = text[at] === '1' ? '2' : '1';
-      await writeFile(other, gzipSync(text.slice(0, at) + letter + text.slice(at + 1)));
-      const opened = await openSource(other);
-      if (!opened.ok) continue;
-      const [result] = await audit([opened.value], SITE);
-      expect(result!.finding !== null || result!.problems.length > 0, `byte ${at} (${text.slice(at - 10, at + 10)})`).toBe(true);
+    const tamperedFile = path.join(root, 'other.export');
+    for (let offset = 0; offset < text.length; offset += 997) {
+      const letter = text[offset] === '1' ? '2' : '1';
+      await writeFile(tamperedFile, gzipSync(text.slice(0, offset) + letter + text.slice(offset + 1)));
+      const openResult = await openSource(tamperedFile);
+      if (!openResult.ok) continue;
+      const [result] = await audit([openResult.value], SITE);
+      expect(result!.finding !== null || result!.problems.length > 0, `byte ${offset} (${text.slice(offset - 10, offset + 10)})`).toBe(
+        true,
+      );
     }
   });
 
   it('is not verified if it is unsigned, signed with another key, of another site, or unchecked', async () => {
-    const problems = async (file: string, site: typeof SITE | null) => (await auditOne(file, site)).problems;
+    const findProblems = async (file: string, site: typeof SITE | null) => (await auditOne(file, site)).problems;
     const file = await writeBackup('season.export');
-    expect(await problems(file, null)).toEqual([expect.stringContaining('its signature is not checked: add --site FILE')]);
-    expect(await problems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
+    expect(await findProblems(file, null)).toEqual([expect.stringContaining('its signature is not checked: add --site FILE')]);
+    expect(await findProblems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
     const foreignKeys = generateKeyPairSync('ed25519');
-    expect(await problems(file, { ...SITE, publicKeys: [foreignKeys.publicKey] })).toEqual([
+    expect(await findProblems(file, { ...SITE, publicKeys: [foreignKeys.publicKey] })).toEqual([
       expect.stringContaining('not signed by this site'),
     ]);
     const rotatedSite = { ...SITE, publicKeys: [foreignKeys.publicKey], droppedKeys: [KEYS.publicKey] };
-    const [droppedKeyResult] = await audit([await source(file)], rotatedSite);
+    const [droppedKeyResult] = await audit([await mustOpenSource(file)], rotatedSite);
     expect(droppedKeyResult).toMatchObject({ problems: [], signature: 'checked_old' });
     expect(formatReport(droppedKeyResult!)).toContain('with a key that was dropped since');
-    expect(await problems(file, { ...SITE, uid: 'uid11111' })).toEqual([
+    expect(await findProblems(file, { ...SITE, uid: 'uid11111' })).toEqual([
       expect.stringContaining('it belongs to another site (uid uid00000)'),
     ]);
   });
@@ -258,15 +271,15 @@ describe('a backup file', () => {
   it('is reported if it is cut short or not a backup', async () => {
     const file = await writeBackup('season.export');
     const bytes = await readFile(file);
-    const cut = path.join(root, 'cut.export');
+    const truncatedFile = path.join(root, 'cut.export');
     for (const length of [0, 1, 20, bytes.length >> 1, bytes.length - 1]) {
-      await writeFile(cut, bytes.subarray(0, length));
-      const opened = await openSource(cut);
-      if (!opened.ok) expect(opened.message).toMatch(/is not a backup of a site/);
-      else expect((await audit([opened.value], SITE))[0]!.problems[0]).toMatch(/cut short/);
+      await writeFile(truncatedFile, bytes.subarray(0, length));
+      const openResult = await openSource(truncatedFile);
+      if (!openResult.ok) expect(openResult.message).toMatch(/is not a backup of a site/);
+      else expect((await audit([openResult.value], SITE))[0]!.problems[0]).toMatch(/cut short/);
     }
-    await writeFile(cut, gzipSync('hello\n'));
-    expect(await openSource(cut)).toMatchObject({ message: expect.stringContaining('is not a backup of a site') });
+    await writeFile(truncatedFile, gzipSync('hello\n'));
+    expect(await openSource(truncatedFile)).toMatchObject({ message: expect.stringContaining('is not a backup of a site') });
   });
 });
 
@@ -274,7 +287,7 @@ describe('the last line of a backup', () => {
   it('has a signature over site, length and last hash, in a format that never changes', async () => {
     const lines = await readExportLines();
     const file = path.join(root, 'said.export');
-    const problems = async (change: { uid?: string; slots?: number; hash?: string }) => {
+    const findProblems = async (change: { uid?: string; slots?: number; hash?: string }) => {
       const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
       const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
       const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.privateKey);
@@ -282,17 +295,17 @@ describe('the last line of a backup', () => {
       await writeFile(file, gzipSync([...lines.slice(0, -1), tail].join('\n')));
       return (await auditOne(file, SITE)).problems;
     };
-    expect(await problems({})).toEqual([]);
-    expect(await problems({ slots: LAST_SLOT + 1 })).toEqual([expect.stringContaining(`says that it ends at slot ${LAST_SLOT + 1}`)]);
-    expect(await problems({ hash: 'f'.repeat(64) })).toEqual([expect.stringContaining('with hash ffff')]);
-    expect(await problems({ uid: 'uid11111' })).toEqual([expect.stringContaining('not signed by this site')]);
+    expect(await findProblems({})).toEqual([]);
+    expect(await findProblems({ slots: LAST_SLOT + 1 })).toEqual([expect.stringContaining(`says that it ends at slot ${LAST_SLOT + 1}`)]);
+    expect(await findProblems({ hash: 'f'.repeat(64) })).toEqual([expect.stringContaining('with hash ffff')]);
+    expect(await findProblems({ uid: 'uid11111' })).toEqual([expect.stringContaining('not signed by this site')]);
   });
 
   it('is never written for an invalid history', async () => {
     const before = await readFile(await writeBackup('season.export'));
-    const forged = Readable.from(forge(lowerTotal, 33, true));
+    const forgedEntries = Readable.from(forge(lowerTotal, 33, true));
     const file = path.join(root, 'season.export');
-    expect(await writeExport(file, HEAD, forged, KEYS.privateKey)).toMatchObject({
+    expect(await writeExport(file, HEAD, forgedEntries, KEYS.privateKey)).toMatchObject({
       ok: false,
       message: expect.stringMatching(/^slot 33: /),
     });
@@ -309,12 +322,15 @@ describe('npm run audit', () => {
     await writeDataFolder(folder, entries);
     expect(await run(folder)).toMatchObject({ status: 0, out: expect.stringContaining('THE HISTORY IS VERIFIED') });
     expect(JSON.parse((await run(folder, '--json')).out)).toMatchObject({ finding: null, totals: { slots: LAST_SLOT } });
-    const forged = path.join(root, 'forged');
-    await writeDataFolder(forged, forge(lowerTotal, 33, false));
-    expect(await run(forged)).toMatchObject({ status: 1, out: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/) });
-    const rewritten = path.join(root, 'rewritten');
-    await writeDataFolder(rewritten, forge(changeClerk, 33, true), tickets);
-    expect(await run(rewritten)).toMatchObject({ status: 1, out: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s) });
+    const forgedFolder = path.join(root, 'forged');
+    await writeDataFolder(forgedFolder, forge(lowerTotal, 33, false));
+    expect(await run(forgedFolder)).toMatchObject({ status: 1, out: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/) });
+    const rewrittenFolder = path.join(root, 'rewritten');
+    await writeDataFolder(rewrittenFolder, forge(changeClerk, 33, true), tickets);
+    expect(await run(rewrittenFolder)).toMatchObject({
+      status: 1,
+      out: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s),
+    });
     expect(await run()).toMatchObject({ status: 2 });
     expect(await run(path.join(root, 'nothing'))).toMatchObject({
       status: 2,
@@ -328,9 +344,9 @@ describe('npm run audit', () => {
     const folder = path.join(root, 'data');
     await writeDataFolder(folder, entries, tickets);
     const readFiles = async () => {
-      const names = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
+      const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       return Promise.all(
-        names.map(async ({ name, parentPath }) => `${name} ${(await readFile(path.join(parentPath, name))).toString('base64')}`),
+        files.map(async ({ name, parentPath }) => `${name} ${(await readFile(path.join(parentPath, name))).toString('base64')}`),
       );
     };
     const before = await readFiles();

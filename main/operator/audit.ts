@@ -55,9 +55,9 @@ export async function audit(sources: readonly Source[], site: AuditedSite | null
       entry: formatEntry(current, currency),
     }));
     activeReaders.forEach((reader, index) => {
-      const description = entries[index]!;
-      const other = entries.find(({ hash }) => hash !== description.hash)!;
-      reader.markDivergence(description.entry, other, slot);
+      const ownEntry = entries[index]!;
+      const other = entries.find(({ hash }) => hash !== ownEntry.hash)!;
+      reader.markDivergence(ownEntry.entry, other, slot);
     });
   }
   const longest = readers.reduce((longestSoFar, other) => (other.slots > longestSoFar.slots ? other : longestSoFar));

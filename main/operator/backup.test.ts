@@ -16,18 +16,18 @@ import { makeHistory, UID, writeDataFolder, writeOfflineFolder } from './testing
 const LAST_SLOT = 60;
 
 let root: string;
-let site: string;
+let siteFile: string;
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-backup-'));
   const folder = path.join(root, 'site');
   await cli('site', 'create', folder, '--site', 'one', '--kiosks', '1');
-  site = siteFileIn(folder);
-  await writeFile(site, JSON.stringify({ ...JSON.parse(await readFile(site, 'utf8')), uid: UID }));
+  siteFile = siteFileIn(folder);
+  await writeFile(siteFile, JSON.stringify({ ...JSON.parse(await readFile(siteFile, 'utf8')), uid: UID }));
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
 function backup(data: string, file: string) {
-  return cli('backup', '1', file, '--site', site, '--data', data);
+  return cli('backup', '1', file, '--site', siteFile, '--data', data);
 }
 
 describe('a backup', () => {
@@ -42,7 +42,7 @@ describe('a backup', () => {
       error: expect.stringMatching(/^it is not encrypted/),
     });
     expectMode(await stat(file), 0o600);
-    expect(await cli('audit', file, '--site', site)).toMatchObject({ status: 0, out: expect.stringContaining('signed by the site') });
+    expect(await cli('audit', file, '--site', siteFile)).toMatchObject({ status: 0, out: expect.stringContaining('signed by the site') });
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {
@@ -50,7 +50,7 @@ describe('a backup', () => {
     const data = path.join(root, 'data');
     await writeDataFolder(data, entries);
     const file = path.join(root, 'season.backup');
-    expect(await cli('restore', data, '1', '--site', site, '--data', data, '--nothing-since')).toMatchObject({
+    expect(await cli('restore', data, '1', '--site', siteFile, '--data', data, '--nothing-since')).toMatchObject({
       status: 1,
       error: expect.stringContaining('already has data'),
     });
@@ -58,7 +58,7 @@ describe('a backup', () => {
       status: 1,
       error: expect.stringContaining("is not a kiosk's data folder"),
     });
-    await writeFile(site, JSON.stringify({ ...JSON.parse(await readFile(site, 'utf8')), uid: `${UID}x` }));
+    await writeFile(siteFile, JSON.stringify({ ...JSON.parse(await readFile(siteFile, 'utf8')), uid: `${UID}x` }));
     expect(await backup(data, file)).toMatchObject({
       status: 1,
       error: expect.stringContaining('belongs to kiosk 1 of the site with uid'),
@@ -74,9 +74,9 @@ describe('a backup', () => {
       data,
       entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: laterBallot } : entry)),
     );
-    const restored = path.join(root, 'restored');
-    expect(await cli('restore', data, '1', '--site', site, '--data', restored, '--nothing-since')).toMatchObject({ status: 0 });
-    const store = await Store.open({ folder: restored, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
+    const restoredFolder = path.join(root, 'restored');
+    expect(await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder, '--nothing-since')).toMatchObject({ status: 0 });
+    const store = await Store.open({ folder: restoredFolder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
     const { snapshot, promised, records } = store.takeState();
     await store.close();
     // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
@@ -90,18 +90,18 @@ describe('a backup', () => {
     const { entries } = makeHistory(LAST_SLOT);
     const data = path.join(root, 'data');
     await writeDataFolder(data, entries);
-    const restored = path.join(root, 'restored');
-    const refusal = await cli('restore', data, '1', '--site', site, '--data', restored);
+    const restoredFolder = path.join(root, 'restored');
+    const refusal = await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder);
     expect(refusal).toMatchObject({ status: 1, error: expect.stringContaining('would be sold AGAIN') });
     const events = [...refusal.error.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
-    expect(await cli('restore', data, '1', '--site', site, '--data', restored, '--sold-up-to', 'nothing=1')).toMatchObject({
+    expect(await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder, '--sold-up-to', 'nothing=1')).toMatchObject({
       status: 1,
       error: expect.stringContaining('there is no event "nothing"'),
     });
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
     const soldUpToArgs = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
-    expect(await cli('restore', data, '1', '--site', site, '--data', restored, ...soldUpToArgs)).toMatchObject({ status: 0 });
+    expect(await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder, ...soldUpToArgs)).toMatchObject({ status: 0 });
   });
 
   it.each([
@@ -120,8 +120,8 @@ describe('a backup', () => {
       error: expect.stringMatching(pattern),
     });
     // The incomplete data folder can't be restored either.
-    const restored = await cli('restore', data, '1', '--site', site, '--data', path.join(root, 'restored'), '--nothing-since');
-    expect(restored).toMatchObject({
+    const restoreRun = await cli('restore', data, '1', '--site', siteFile, '--data', path.join(root, 'restored'), '--nothing-since');
+    expect(restoreRun).toMatchObject({
       status: 1,
       error: expect.stringContaining('nothing was restored, because the backup is not verified'),
     });
@@ -131,17 +131,18 @@ describe('a backup', () => {
 
 describe('offline sales', () => {
   const inRoot = (name: string) => path.join(root, name);
-  const totals = async (source: string) => JSON.parse((await cli('audit', source, '--site', site, '--json')).out);
+  const runAudit = async (source: string) => JSON.parse((await cli('audit', source, '--site', siteFile, '--json')).out);
   const restore = (source: string, ...extraArgs: string[]) =>
-    cli('restore', inRoot(source), '1', '--site', site, '--data', inRoot('restored'), ...extraArgs);
-  const open = (name: string, rejoin = false) =>
+    cli('restore', inRoot(source), '1', '--site', siteFile, '--data', inRoot('restored'), ...extraArgs);
+  const openStore = (name: string, rejoin = false) =>
     Store.open({ folder: inRoot(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
   const FULL_AUDIT = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
-  it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reported) => {
-    await writeOfflineFolder(inRoot('data'), 30, reported);
+  it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reportedCount) => {
+    await writeOfflineFolder(inRoot('data'), 30, reportedCount);
     expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 0 });
-    for (const source of ['data', 'backup']) expect(await totals(inRoot(source))).toMatchObject({ ...FULL_AUDIT, offline: 30 - reported });
+    for (const source of ['data', 'backup'])
+      expect(await runAudit(inRoot(source))).toMatchObject({ ...FULL_AUDIT, offline: 30 - reportedCount });
   });
 
   it.each([
@@ -152,34 +153,34 @@ describe('offline sales', () => {
     await writeOfflineFolder(inRoot('data'), 30, 2);
     await backup(inRoot('data'), inRoot('backup'));
     expect(await restore(source, option)).toMatchObject({ status: 0 });
-    expect(await totals(inRoot('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
-    const store = await open('restored');
+    expect(await runAudit(inRoot('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
+    const store = await openStore('restored');
     await store.close();
     expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [2], confirmed: [true], receipts: 1 });
   });
 
   it('are found in a ledger that was set aside', async () => {
     const entries = await writeOfflineFolder(inRoot('data'), 30, 2);
-    const store = await open('data', true);
+    const store = await openStore('data', true);
     await store.archive.append(entries);
     await store.close();
-    expect(await totals(inRoot('data'))).toMatchObject(FULL_AUDIT);
+    expect(await runAudit(inRoot('data'))).toMatchObject(FULL_AUDIT);
   });
 
   it('cannot be changed in a backup', async () => {
     await writeOfflineFolder(inRoot('data'), 5, 0);
     await backup(inRoot('data'), inRoot('backup'));
     await writeFile(inRoot('backup'), gzipSync(String(gunzipSync(await readFile(inRoot('backup')))).replace('offline-5', 'offline-6')));
-    expect(await totals(inRoot('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
+    expect(await runAudit(inRoot('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
   });
 
   it('in a damaged ledger fail the audit, the backup and the doctor', async () => {
     await writeOfflineFolder(inRoot('data'), 5, 0);
     expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'good' });
     await writeFile(inRoot('data/ledger.db'), (await readFile(inRoot('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
-    const damaged = expect.stringContaining('ledger.db is damaged');
-    expect(await totals(inRoot('data'))).toMatchObject({ problems: [damaged] });
-    expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 1, error: damaged });
-    expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'bad', what: damaged });
+    const damageMessage = expect.stringContaining('ledger.db is damaged');
+    expect(await runAudit(inRoot('data'))).toMatchObject({ problems: [damageMessage] });
+    expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 1, error: damageMessage });
+    expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'bad', what: damageMessage });
   });
 });

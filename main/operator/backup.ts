@@ -33,12 +33,12 @@ export async function writeBackup(
     return refused(
       `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`,
     );
-  const offline = await readOfflineSales(data, uid);
-  if (!offline.ok) return refused(`no backup of kiosk ${kiosk} was written: ${offline.message}`);
+  const offlineSales = await readOfflineSales(data, uid);
+  if (!offlineSales.ok) return refused(`no backup of kiosk ${kiosk} was written: ${offlineSales.message}`);
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site, uid, kiosk, version: APP_VERSION, at: Date.now() };
-    const result = await writeExport(file, head, readFullHistory(data), key, code, offline.value);
+    const result = await writeExport(file, head, readFullHistory(data), key, code, offlineSales.value);
     if (!result.ok) return refused(`no backup of kiosk ${kiosk} was written: ${result.message}`);
     return { ok: true, value: { slots: result.tail.slots, hash: result.tail.hash, offline: result.offline } };
   } catch (error) {

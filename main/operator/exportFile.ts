@@ -78,36 +78,36 @@ export async function writeExport(
   const digest = createHash('sha256');
   const verifier = new HistoryVerifier();
   let tail: ExportTail | null = null;
-  const line = (value: unknown) => {
+  const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
     digest.update(text);
     return text;
   };
-  async function* lines(): AsyncGenerator<string> {
-    yield line({ export: 'quorum-kiosk', format: offline.length > 0 ? FORMAT : FORMAT_WITHOUT_OFFLINE, ...head });
+  async function* generateLines(): AsyncGenerator<string> {
+    yield encodeLine({ export: 'quorum-kiosk', format: offline.length > 0 ? FORMAT : FORMAT_WITHOUT_OFFLINE, ...head });
     for await (const entry of entries) {
       const finding = verifier.verify(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
-      yield line(entry);
+      yield encodeLine(entry);
     }
     const { slots, hash } = verifier.totals;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
-    for (const sale of verifier.unreported(offline)) yield line({ offline: sale });
-    const unsigned = { slots, hash, digest: digest.digest('hex') };
-    const signature = key === null ? null : sign(null, signedMessage(head.uid, unsigned), key).toString('base64');
-    tail = { ...unsigned, signature };
+    for (const sale of verifier.unreported(offline)) yield encodeLine({ offline: sale });
+    const unsignedTail = { slots, hash, digest: digest.digest('hex') };
+    const signature = key === null ? null : sign(null, signedMessage(head.uid, unsignedTail), key).toString('base64');
+    tail = { ...unsignedTail, signature };
     yield `${JSON.stringify(tail)}\n`;
   }
   const stages = code === null ? [createGzip()] : [createGzip(), await createEncryptStream(code)];
-  const compressed = stages.at(-1)!;
+  const output = stages.at(-1)!;
   // The pipeline's rejection can be ignored, because an error in any stage also reaches the reader of the last stage.
-  void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
+  void pipeline([Readable.from(generateLines()), ...stages]).catch(() => undefined);
   try {
     await ignoreFileInGit(file);
-    await writeDurably(file, compressed);
+    await writeDurably(file, output);
     return { ok: true, tail: tail!, offline: verifier.unreported(offline).length };
   } catch (error) {
-    compressed.destroy();
+    output.destroy();
     if (error instanceof HistoryError) return { ok: false, message: error.message };
     throw error;
   }
@@ -117,9 +117,9 @@ export async function writeExport(
 export async function mayReplace(file: string): Promise<boolean> {
   if (!(await fileSize(file)) || (await isSealed(file))) return true;
   const lines = readLines(createReadStream(file));
-  const first = await lines.next().catch(() => null);
+  const firstLine = await lines.next().catch(() => null);
   await lines.return(undefined);
-  return first?.done === false && headSchema.safeParse(tryParseJson(first.value)).success;
+  return firstLine?.done === false && headSchema.safeParse(tryParseJson(firstLine.value)).success;
 }
 
 export interface OpenExport {
@@ -135,27 +135,29 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   if (isEncrypted && code === null) return `${file} is encrypted: add --code-file FILE with the code that it was made with`;
   const lines = readLines(isEncrypted && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
-  const first = await lines.next().catch((error: NodeJS.ErrnoException) => error);
-  if (first instanceof SealError) return first.message;
-  if (first instanceof Error) return `${notABackup} (${first.code ?? first.message})`;
-  if (first.done) return notABackup;
-  const head = headSchema.safeParse(tryParseJson(first.value));
+  const firstLine = await lines.next().catch((error: NodeJS.ErrnoException) => error);
+  if (firstLine instanceof SealError) return firstLine.message;
+  if (firstLine instanceof Error) return `${notABackup} (${firstLine.code ?? firstLine.message})`;
+  if (firstLine.done) return notABackup;
+  const head = headSchema.safeParse(tryParseJson(firstLine.value));
   if (!head.success) return notABackup;
   if (head.data.format > FORMAT) return `${file} was written by a newer version (format ${head.data.format}): update this program`;
-  digest.update(`${first.value}\n`);
-  async function* entries(): AsyncGenerator<unknown, ExportEnd> {
+  digest.update(`${firstLine.value}\n`);
+  async function* readEntries(): AsyncGenerator<unknown, ExportEnd> {
     const offline: ReserveSale[] = [];
     // The last line is the trailer, so a line is yielded only after the next one has been read.
-    let previous: string | null = null;
+    let previousLine: string | null = null;
     try {
       for await (const line of lines) {
-        if (previous !== null) {
-          digest.update(`${previous}\n`);
-          const sale = previous.startsWith('{"offline":') ? offlineSchema.safeParse(tryParseJson(previous)).data?.offline : undefined;
-          if (sale === undefined) yield tryParseJson(previous) ?? previous;
+        if (previousLine !== null) {
+          digest.update(`${previousLine}\n`);
+          const sale = previousLine.startsWith('{"offline":')
+            ? offlineSchema.safeParse(tryParseJson(previousLine)).data?.offline
+            : undefined;
+          if (sale === undefined) yield tryParseJson(previousLine) ?? previousLine;
           else offline.push(sale);
         }
-        previous = line;
+        previousLine = line;
       }
     } catch (error) {
       return {
@@ -163,29 +165,31 @@ export async function openExport(file: string, code: string | null): Promise<Ope
         what: `the file is cut short or damaged (${(error as NodeJS.ErrnoException).code ?? (error as Error).message})`,
       };
     }
-    const tail = tailSchema.safeParse(previous === null ? null : tryParseJson(previous));
+    const tail = tailSchema.safeParse(previousLine === null ? null : tryParseJson(previousLine));
     if (!tail.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
     return { kind: 'whole', tail: tail.data, offline };
   }
-  return { head: head.data, entries: entries() };
+  return { head: head.data, entries: readEntries() };
 }
 
-export function isSignedBy(uid: string, { signature, ...unsigned }: ExportTail, publicKeys: readonly KeyObject[]): boolean {
-  return signature !== null && publicKeys.some((key) => verify(null, signedMessage(uid, unsigned), key, Buffer.from(signature, 'base64')));
+export function isSignedBy(uid: string, { signature, ...unsignedTail }: ExportTail, publicKeys: readonly KeyObject[]): boolean {
+  return (
+    signature !== null && publicKeys.some((key) => verify(null, signedMessage(uid, unsignedTail), key, Buffer.from(signature, 'base64')))
+  );
 }
 
 /** Yields the lines of a gzipped stream. I/O and zlib errors are thrown. */
 async function* readLines(compressed: Readable): AsyncGenerator<string> {
-  const text = createGunzip();
+  const gunzip = createGunzip();
   // Pipeline errors are thrown by the loop below.
-  void pipeline(compressed, text).catch(() => undefined);
-  text.setEncoding('utf8');
-  let rest = '';
-  for await (const chunk of text) {
-    const pieces = (rest + String(chunk)).split('\n');
-    rest = pieces.pop() ?? '';
+  void pipeline(compressed, gunzip).catch(() => undefined);
+  gunzip.setEncoding('utf8');
+  let partialLine = '';
+  for await (const chunk of gunzip) {
+    const pieces = (partialLine + String(chunk)).split('\n');
+    partialLine = pieces.pop() ?? '';
     yield* pieces;
   }
-  if (rest !== '') yield rest;
+  if (partialLine !== '') yield partialLine;
 }

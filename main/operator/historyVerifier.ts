@@ -17,6 +17,7 @@ import { planImports, unreportedIn } from './offlineSales';
 /** The first wrong entry of a history. */
 export interface Finding {
   readonly slot: Slot;
+  /** A description of what is wrong with the entry. */
   readonly what: string;
   /** The entry as `show` prints it, or as JSON if it is invalid. */
   readonly entry: string;
@@ -68,29 +69,29 @@ export class HistoryVerifier {
   /** Checks the next entry, and returns what is wrong with it, or null. After a finding, the verifier must not be given more entries. */
   verify(input: unknown): Finding | null {
     const parsed = appliedEntrySchema.safeParse(input);
-    if (!parsed.success) return this.finding(input, 'this is not an entry of a log');
+    if (!parsed.success) return this.createFinding(input, 'this is not an entry of a log');
     const entry = parsed.data;
-    if (entry.slot !== this.nextSlot) return this.finding(input, `slot ${entry.slot} is in the place of slot ${this.nextSlot}`);
+    if (entry.slot !== this.nextSlot) return this.createFinding(input, `slot ${entry.slot} is in the place of slot ${this.nextSlot}`);
     const { slot, value, results } = entry;
     if (chainHash(this.hash, slot, value, results) !== entry.hash)
-      return this.finding(entry, 'the chain of hashes breaks here: this entry, its results or its hash were changed');
+      return this.createFinding(entry, 'the chain of hashes breaks here: this entry, its results or its hash were changed');
     let expectedResults: readonly CommandResult[];
     try {
       expectedResults = this.tickets.apply(slot, value);
     } catch (error) {
-      return this.finding(entry, `no correct log has this entry: ${(error as Error).message}`);
+      return this.createFinding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
-    const mismatch = results.findIndex(
+    const mismatchIndex = results.findIndex(
       (result, index) => canonicalJson(withoutMessage(result)) !== canonicalJson(withoutMessage(expectedResults[index])),
     );
-    if (mismatch !== -1 || results.length !== expectedResults.length)
-      return this.finding(
+    if (mismatchIndex !== -1 || results.length !== expectedResults.length)
+      return this.createFinding(
         entry,
-        `the results are wrong: command ${mismatch + 1} has ${canonicalJson(results[mismatch] ?? null)} and should have ${canonicalJson(expectedResults[mismatch] ?? null)}`,
+        `the results are wrong: command ${mismatchIndex + 1} has ${canonicalJson(results[mismatchIndex] ?? null)} and should have ${canonicalJson(expectedResults[mismatchIndex] ?? null)}`,
       );
     this.hash = entry.hash;
     this.nextSlot += 1;
-    for (const result of expectedResults) this.add(result);
+    for (const result of expectedResults) this.addToTotals(result);
     return null;
   }
 
@@ -105,7 +106,7 @@ export class HistoryVerifier {
   addOffline(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
     const { tickets, sales: salesBefore } = this;
     const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
-    for (const result of results) this.add(result);
+    for (const result of results) this.addToTotals(result);
     return {
       added: this.sales - salesBefore,
       notes: results.flatMap((result) => (result.ok && result.op === 'import' ? result.notes : [])),
@@ -138,7 +139,7 @@ export class HistoryVerifier {
     };
   }
 
-  private add(result: CommandResult): void {
+  private addToTotals(result: CommandResult): void {
     if (!result.ok || result.duplicate) return;
     const isReport = result.op === 'settle' || result.op === 'import';
     for (const { total } of isReport ? result.sales : result.op === 'buy' ? [result] : []) {
@@ -155,7 +156,7 @@ export class HistoryVerifier {
     this.refundedCents += total;
   }
 
-  private finding(entry: unknown, what: string): Finding {
+  private createFinding(entry: unknown, what: string): Finding {
     return { slot: this.nextSlot, what, entry: formatEntry(entry, this.currency) };
   }
 }

@@ -16,8 +16,8 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   const emptyLog = new Tickets();
   const sales = new Map<string, ReserveSale>();
   try {
-    const quarantined = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
-    for (const folder of [...quarantined.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
+    const quarantineNames = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
+    for (const folder of [...quarantineNames.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
       const file = path.join(folder, LEDGER);
       const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
       if (tail === 'damaged' && folder === data)

@@ -42,7 +42,8 @@ describe('git add .', () => {
   beforeEach(() => void git('init'));
 
   it('takes nothing of a site, its provisioning files, an installed kiosk or a copied bundle', async () => {
-    for (const to of [[], ['--to', inRoot('stick')]]) expect(await run('site', 'provision', inRoot('site'), '--kiosk', '1', ...to)).toBe(0);
+    for (const targetArgs of [[], ['--to', inRoot('stick')]])
+      expect(await run('site', 'provision', inRoot('site'), '--kiosk', '1', ...targetArgs)).toBe(0);
     for (const command of ['rotate', 'drop-old-keys']) expect(await run('site', command, inRoot('site'))).toBe(0);
     const provisioning = await gatherProvisioning(inRoot('site'), 1);
     expect(provisioning.ok && (await installProvisioning(provisioning.value, inRoot('installed')))).toMatchObject({ ok: true });
@@ -72,27 +73,27 @@ describe('git add .', () => {
 });
 
 describe('a program refuses, and changes no file', () => {
-  async function contents(): Promise<Record<string, string>> {
+  async function readAllFiles(): Promise<Record<string, string>> {
     const entries = await readdir(root, { recursive: true, withFileTypes: true });
     const files = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
     return Object.fromEntries(await Promise.all(files.map(async (file) => [file, await readFile(file, 'latin1')])));
   }
-  const site = (command: string) => () => run('site', command, inRoot('site'));
+  const siteCommand = (command: string) => () => run('site', command, inRoot('site'));
   const fromOtherSite = (name: string) => () =>
     create('other').then(() => cp(inRoot(`other/${name}`), inRoot(`site/${name}`), { recursive: true }));
 
   it.each<[string, () => Promise<unknown>, () => Promise<number>]>([
-    ['provision, if the last bundle is broken', () => createFile('site/certificates/kiosk-2/ca.crt'), site('provision')],
-    ["renew, with another site's authority", fromOtherSite('authority'), site('renew')],
-    ["renew, with another authority's key", fromOtherSite('authority/ca.key'), site('renew')],
-    ["drop-old-keys, with another site's signing key", fromOtherSite('authority/tickets.key'), site('drop-old-keys')],
+    ['provision, if the last bundle is broken', () => createFile('site/certificates/kiosk-2/ca.crt'), siteCommand('provision')],
+    ["renew, with another site's authority", fromOtherSite('authority'), siteCommand('renew')],
+    ["renew, with another authority's key", fromOtherSite('authority/ca.key'), siteCommand('renew')],
+    ["drop-old-keys, with another site's signing key", fromOtherSite('authority/tickets.key'), siteCommand('drop-old-keys')],
     ["create, over another site's public keys", () => createFile('gate/tickets.pub'), () => create('gate')],
     ["backup, over the authority's key", writeSales, () => backup('site/authority/ca.key')],
     ['restore, into a folder with other files', () => writeSales().then(() => createFile('mine/snapshot/photo')), () => restore('mine')],
   ])('%s', async (_, prepare, attempt) => {
     await prepare();
-    const before = await contents();
+    const before = await readAllFiles();
     expect(await attempt()).toBe(1);
-    expect(await contents()).toEqual(before);
+    expect(await readAllFiles()).toEqual(before);
   });
 });

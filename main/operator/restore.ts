@@ -50,15 +50,15 @@ export async function restore(
   if (problem !== null) return refused(problem);
 
   // The audit has consumed the entries, so they are read again.
-  const reopened = await openSource(backup, code);
-  if (!reopened.ok) return reopened;
+  const reopenedSource = await openSource(backup, code);
+  if (!reopenedSource.ok) return reopenedSource;
   const { id, name, host, port, priority } = spec;
   try {
     const generation = await writeDataFolder({
       data,
       uid: site.uid,
       self: { kiosk: id, name, host, port, priority },
-      entries: reopened.value.entries as Restoration['entries'],
+      entries: reopenedSource.value.entries as Restoration['entries'],
       lastSeenTickets: [...soldUpTo].map(([event, upTo]) => ({ event, upTo })),
     });
     return { ok: true, value: { ...generation, offline: auditResult.offline, notes: auditResult.notes } };
@@ -95,15 +95,15 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
   const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {
     const tickets = new Tickets();
-    let round = 0;
-    let soldAt: number | null = null;
+    let maxRound = 0;
+    let lastCommandAt: number | null = null;
     let batch: AppliedEntry[] = [];
     let next = await entries.next();
     for (; !next.done; next = await entries.next()) {
       const entry = next.value;
       tickets.apply(entry.slot, entry.value);
-      round = Math.max(round, entry.ballot.round);
-      soldAt = commandsIn(entry.value).at(-1)?.at ?? soldAt;
+      maxRound = Math.max(maxRound, entry.ballot.round);
+      lastCommandAt = commandsIn(entry.value).at(-1)?.at ?? lastCommandAt;
       batch.push(entry);
       if (batch.length < BATCH_SIZE) continue;
       await store.archive.append(batch);
@@ -115,7 +115,7 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
     const heldBack = tickets.inventory.heldBack(lastSeenTickets);
-    const withReserves = heldBack.map(({ event, upTo }) => {
+    const heldBackWithReserves = heldBack.map(({ event, upTo }) => {
       const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.maxReserves(tickets.memberships.at(-1)!);
       return { event, upTo, inReserves };
     });
@@ -123,10 +123,10 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
       kind: 'recovery',
       generation,
       members: [{ ...self, incarnation }],
-      at: recoveryTime(soldAt, Date.now()),
+      at: recoveryTime(lastCommandAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
-    const ballot: Ballot = { round: round + 1, priority: self.priority, kiosk: self.kiosk, incarnation };
+    const ballot: Ballot = { round: maxRound + 1, priority: self.priority, kiosk: self.kiosk, incarnation };
     const apply = (entryValue: Value) => {
       const results = tickets.apply(tickets.applied + 1, entryValue);
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
@@ -138,7 +138,7 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
     await store.saveSnapshot(tickets.snapshot());
     // Start the journal after the snapshot with a promise, so that this kiosk's next ballot is higher than all earlier ones.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    return { generation, slot, heldBack: withReserves };
+    return { generation, slot, heldBack: heldBackWithReserves };
   } finally {
     await store.close();
   }

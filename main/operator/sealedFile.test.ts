@@ -25,14 +25,16 @@ beforeAll(async () => {
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 
-async function seal(bytes: Buffer, chunk: number, code = CODE): Promise<string> {
+async function seal(bytes: Buffer, chunkSize: number, code = CODE): Promise<string> {
   const file = path.join(root, 'sealed');
-  const chunks = Array.from({ length: Math.ceil(bytes.length / chunk) }, (_, index) => bytes.subarray(index * chunk, (index + 1) * chunk));
+  const chunks = Array.from({ length: Math.ceil(bytes.length / chunkSize) }, (_, index) =>
+    bytes.subarray(index * chunkSize, (index + 1) * chunkSize),
+  );
   await pipeline(Readable.from(chunks), await createEncryptStream(code), createWriteStream(file));
   return file;
 }
 
-async function open(file: string, code = CODE): Promise<Buffer> {
+async function unseal(file: string, code = CODE): Promise<Buffer> {
   const pieces: Buffer[] = [];
   for await (const piece of decryptFile(file, code)) pieces.push(piece);
   return Buffer.concat(pieces);
@@ -43,14 +45,14 @@ describe('an encrypted file', () => {
     for (const length of [0, 1, PIECE_BYTES - 1, PIECE_BYTES, PIECE_BYTES + 1, 3 * PIECE_BYTES, 200_001]) {
       const bytes = randomBytes(length);
       const file = await seal(bytes, 70_001);
-      expect((await open(file)).equals(bytes), `${length} bytes`).toBe(true);
+      expect((await unseal(file)).equals(bytes), `${length} bytes`).toBe(true);
     }
   });
 
   it('opens with its code in any spelling, and with no other code', async () => {
     const file = await seal(Buffer.from('what was sold'), 5);
-    expect(String(await open(file, CODE.toLowerCase().replaceAll('-', ' ')))).toBe('what was sold');
-    await expect(open(file, newCode())).rejects.toThrow('the code does not open');
+    expect(String(await unseal(file, CODE.toLowerCase().replaceAll('-', ' ')))).toBe('what was sold');
+    await expect(unseal(file, newCode())).rejects.toThrow('the code does not open');
     expect((await readFile(file)).includes('what')).toBe(false);
   });
 
@@ -59,31 +61,31 @@ describe('an encrypted file', () => {
     const headerBytes = original.indexOf('\n') + 1;
     const stride = PIECE_BYTES + TAG_BYTES;
     const pieces = [0, 1, 2].map((index) => original.subarray(headerBytes + index * stride, headerBytes + (index + 1) * stride));
-    const last = original.subarray(headerBytes + 3 * stride);
-    const flipped = Buffer.from(original);
-    flipped[headerBytes + 2 * stride + 5]! ^= 1;
-    const relabelled = Buffer.concat([
+    const lastPiece = original.subarray(headerBytes + 3 * stride);
+    const withFlippedBit = Buffer.from(original);
+    withFlippedBit[headerBytes + 2 * stride + 5]! ^= 1;
+    const withChangedHeader = Buffer.concat([
       Buffer.from(original.toString('latin1', 0, headerBytes).replace('"cost":15', '"cost":16'), 'latin1'),
       original.subarray(headerBytes),
     ]);
     const file = path.join(root, 'forged');
     for (const [description, bytes] of [
-      ['a flipped bit', flipped],
-      ['another head', relabelled],
+      ['a flipped bit', withFlippedBit],
+      ['another head', withChangedHeader],
       ['no end', original.subarray(0, original.length - 1)],
       ['no last piece', original.subarray(0, headerBytes + 3 * stride)],
       ['no pieces', original.subarray(0, headerBytes)],
-      ['two pieces exchanged', Buffer.concat([original.subarray(0, headerBytes), pieces[1]!, pieces[0]!, pieces[2]!, last])],
-      ['a piece left out', Buffer.concat([original.subarray(0, headerBytes), pieces[0]!, pieces[2]!, last])],
+      ['two pieces exchanged', Buffer.concat([original.subarray(0, headerBytes), pieces[1]!, pieces[0]!, pieces[2]!, lastPiece])],
+      ['a piece left out', Buffer.concat([original.subarray(0, headerBytes), pieces[0]!, pieces[2]!, lastPiece])],
       ['something behind the end', Buffer.concat([original, Buffer.from('x')])],
     ] as const) {
       await writeFile(file, bytes);
-      await expect(open(file), description).rejects.toThrow(/cut short or was changed|does not open|is cut short/);
+      await expect(unseal(file), description).rejects.toThrow(/cut short or was changed|does not open|is cut short/);
     }
     await writeFile(file, '{"sealed":"quorum-kiosk","format":2}\n');
-    await expect(open(file)).rejects.toThrow('update this program');
+    await expect(unseal(file)).rejects.toThrow('update this program');
     await writeFile(file, '{"sealed":');
-    await expect(open(file)).rejects.toThrow('is cut short');
+    await expect(unseal(file)).rejects.toThrow('is cut short');
   });
 });
 

@@ -40,12 +40,12 @@ function deriveNonce(index: number, isLast: boolean): Buffer {
 /** Encrypts a stream. Each file has its own key, so no nonce is used twice with the same key. */
 export async function createEncryptStream(code: string): Promise<Transform> {
   const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: COST, salt: randomBytes(SALT_BYTES).toString('hex') };
-  const line = `${JSON.stringify(head)}\n`;
+  const headerLine = `${JSON.stringify(head)}\n`;
   const key = await deriveKey(code, head.salt, head.cost);
   let buffered = Buffer.alloc(0);
   let index = 0;
   const encryptPiece = (piece: Buffer, isLast: boolean): Buffer => {
-    const cipher = createCipheriv(CIPHER, key, deriveNonce(index, isLast)).setAAD(Buffer.from(line));
+    const cipher = createCipheriv(CIPHER, key, deriveNonce(index, isLast)).setAAD(Buffer.from(headerLine));
     index += 1;
     return Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
   };
@@ -63,7 +63,7 @@ export async function createEncryptStream(code: string): Promise<Transform> {
       done(null, encryptPiece(buffered, true));
     },
   });
-  transform.push(line);
+  transform.push(headerLine);
   return transform;
 }
 
@@ -80,7 +80,7 @@ export async function isSealed(file: string): Promise<boolean> {
 /** Decrypts a file piece by piece. Throws a SealError if the code is wrong or the file was modified. */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
   let key: Buffer | null = null;
-  let line = '';
+  let headerLine = '';
   let buffered = Buffer.alloc(0);
   let index = 0;
   const decryptPiece = (ciphertext: Buffer, isLast: boolean): Buffer => {
@@ -89,7 +89,7 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
     const isFirst = index === 0;
     try {
       const decipher = createDecipheriv(CIPHER, key, deriveNonce(index, isLast), { authTagLength: TAG_BYTES })
-        .setAAD(Buffer.from(line))
+        .setAAD(Buffer.from(headerLine))
         .setAuthTag(ciphertext.subarray(end));
       index += 1;
       return Buffer.concat([decipher.update(ciphertext.subarray(0, end)), decipher.final()]);
@@ -106,8 +106,8 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
     if (key === null) {
       const end = buffered.indexOf('\n') + 1;
       if (end === 0 && buffered.length < HEAD_MAX_BYTES) continue;
-      line = buffered.toString('latin1', 0, end);
-      const head = headSchema.safeParse(tryParseJson(line)).data;
+      headerLine = buffered.toString('latin1', 0, end);
+      const head = headSchema.safeParse(tryParseJson(headerLine)).data;
       if (head === undefined) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
       key = await deriveKey(code, head.salt, head.cost);
       buffered = buffered.subarray(end);

@@ -41,7 +41,7 @@ export async function openSource(name: string, code: string | null = null): Prom
     return refused(`${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`);
   try {
     const snapshot = await new SnapshotFolder(name).newest();
-    return { ok: true, value: { name, ...owner, head: null, snapshot, entries: folderEntries(name, owner.uid) } };
+    return { ok: true, value: { name, ...owner, head: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
     return refused((error as Error).message);
   }
@@ -53,7 +53,7 @@ export async function readOwner(data: string): Promise<{ readonly uid: string; r
   return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
 }
 
-async function* folderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {
+async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {
   const end = yield* readArchive(data);
   switch (end.kind) {
     case 'end': {

@@ -10,7 +10,7 @@ import { RULES } from './rules';
 
 /** The ballot in which kiosk 2 sends all of its messages in these tests. */
 const BALLOT = ballot(5, 2);
-const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
+const LEARN_RECORD: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
 
 /** Restores an acceptor from `records` and calls `act`. Returns what it sent and wrote, and its promise before and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
@@ -29,11 +29,11 @@ const accept = (acceptor: Acceptor, from = member(2)) =>
 describe.each([
   ['a Prepare', [], prepare, 'promise'],
   ['an Accept', [], accept, 'accepted'],
-  ['an Accept for a slot that is already chosen', [LEARNED], accept, 'accepted'],
-] as const)('%s', (_, records, act, response) => {
+  ['an Accept for a slot that is already chosen', [LEARN_RECORD], accept, 'accepted'],
+] as const)('%s', (_, records, act, responseType) => {
   it('is answered after a write that keeps the promise over a restart', () => {
     expect(run(records, (acceptor) => act(acceptor))).toMatchObject({
-      messages: [{ message: { t: response }, after: 1 }],
+      messages: [{ message: { t: responseType }, after: 1 }],
       promised: BALLOT,
       restored: BALLOT,
     });
@@ -61,12 +61,12 @@ it('a late Accept gets no vote for a slot that was chosen in a higher ballot', (
 });
 
 it('a barrier is confirmed only for a chosen slot, and after that fact is written', () => {
-  const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: batch('a'), chosen: 1 };
-  const barrier = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
-  expect(run([accepted], barrier).messages).toEqual([]);
-  const chosenInMemory = run([LEARNED], (acceptor, core) => {
+  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: batch('a'), chosen: 1 };
+  const sendBarrier = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
+  expect(run([acceptRecord], sendBarrier).messages).toEqual([]);
+  const chosenInMemory = run([LEARN_RECORD], (acceptor, core) => {
     core.savedCommitIndex = 1;
-    barrier(acceptor);
+    sendBarrier(acceptor);
   });
   expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, after: 1 }] });
 });

@@ -56,8 +56,9 @@ export class Bootstrapper {
     }
     const [conflict] = this.conflicts.values();
     if (conflict !== undefined) return conflict;
-    const missing = this.otherMembers().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
-    const awaited = missing.length > 0 ? missing : this.otherMembers().filter((kiosk) => !this.signatures.has(kiosk));
+    const disconnectedMembers = this.otherMembers().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
+    const awaited =
+      disconnectedMembers.length > 0 ? disconnectedMembers : this.otherMembers().filter((kiosk) => !this.signatures.has(kiosk));
     return { kind: 'signing', awaited };
   }
 
@@ -131,9 +132,9 @@ export class Bootstrapper {
 
   private commitIfSigned(signed: Bootstrap): void {
     const { core } = this;
-    const text = canonicalJson(signed);
-    const signatures = this.otherMembers().filter((kiosk) => this.signatures.get(kiosk) === text).length + 1;
-    if (!core.rules.isBootstrapped(signatures, core.config.initialMembers.length)) return;
+    const signedJson = canonicalJson(signed);
+    const signatureCount = this.otherMembers().filter((kiosk) => this.signatures.get(kiosk) === signedJson).length + 1;
+    if (!core.rules.isBootstrapped(signatureCount, core.config.initialMembers.length)) return;
     const ballot = bootstrapBallot(signed);
     core.log.put(1, ballot, signed);
     core.write({ t: 'learn', slot: 1, ballot, value: signed });
@@ -143,6 +144,6 @@ export class Bootstrapper {
 
 /** Returns the ballot of slot 1. It is the same at every node, and lower than the ballot of any election. */
 function bootstrapBallot(bootstrap: Bootstrap): Ballot {
-  const first = bootstrap.members[0]!;
-  return { round: 0, priority: 0, kiosk: first.kiosk, incarnation: first.incarnation };
+  const firstMember = bootstrap.members[0]!;
+  return { round: 0, priority: 0, kiosk: firstMember.kiosk, incarnation: firstMember.incarnation };
 }

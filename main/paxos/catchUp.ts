@@ -107,8 +107,8 @@ export class CatchUp {
 
   /** How many slots this node is behind the leader. A lag of up to PROPOSE_LAG_SLOTS is normal and counts as 0. */
   get lag(): number {
-    const missing = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
-    return missing > PROPOSE_LAG_SLOTS ? missing : 0;
+    const slotsBehind = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
+    return slotsBehind > PROPOSE_LAG_SLOTS ? slotsBehind : 0;
   }
 
   /** The progress of catching up, in parts of a snapshot or in slots. It is null unless this node is far behind. */

@@ -7,7 +7,7 @@ import { FORWARD_RETRY_MS, JOIN_LAG_SLOTS } from './timing';
 import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, type RequestId } from './values';
 
 /** How long a new leader waits for other nodes to resend their pending `add` commands. */
-const ADDITIONS_ARRIVE_MS = 2 * FORWARD_RETRY_MS;
+const ADDITIONS_GRACE_MS = 2 * FORWARD_RETRY_MS;
 
 /** What to propose for a change: a new configuration or, if the members stay the same, commands with an `outcome` to put in a batch. */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
@@ -34,7 +34,7 @@ export function planChange(
   const newest = core.log.configurations.newest;
   if (newest === null || queue.isBeingCancelled(command.requestId)) return null;
   const { members } = newest;
-  const pending = !core.rules.mayChange(leadership.changePending);
+  const isChangePending = !core.rules.mayChange(leadership.changePending);
   const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
   // The application will repeat its first result for this id, so the members must not change a second time.
   if (core.config.hasResult(command)) return withOutcome('already');
@@ -43,42 +43,45 @@ export function planChange(
   switch (change.kind) {
     case 'add': {
       if (member !== undefined) {
-        if (pending) return null;
+        if (isChangePending) return null;
         const neighbour = election.neighbour(change.kiosk);
         const hasLostData = neighbour !== undefined && !sameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
       if (members.length >= MEMBERS_MAX) return withOutcome('not_allowed');
       const newcomer = findReadyNode(core, election, change.kiosk);
-      return pending || newcomer === null ? null : configuration(command, [...members, newcomer]);
+      return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
     }
     case 'remove': {
       if (member === undefined) return planWithdrawal(core, leadership, queue, command);
-      if (pending) return withOutcome('change_pending');
+      if (isChangePending) return withOutcome('change_pending');
       if (members.length === 1) return withOutcome('not_allowed');
       const remainingMembers = members.filter((other) => other !== member);
       if (!keepsHistory(core, election, remainingMembers)) return null;
       const veto = core.config.vetoRemoval(command);
-      return veto === null ? configuration(command, remainingMembers) : withOutcome(veto);
+      return veto === null ? toConfigurationEntry(command, remainingMembers) : withOutcome(veto);
     }
     case 'readmit': {
       if (member === undefined) return withOutcome('unknown_kiosk');
       const newcomer = findReadyNode(core, election, change.kiosk);
       if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
-      if (pending || newcomer === null) return member.kiosk === core.config.self.kiosk ? withOutcome('already') : null;
-      return configuration(command, [...members.filter((other) => other !== member), newcomer]);
+      if (isChangePending || newcomer === null) return member.kiosk === core.config.self.kiosk ? withOutcome('already') : null;
+      return toConfigurationEntry(command, [...members.filter((other) => other !== member), newcomer]);
     }
     case 'leader': {
       if (member === undefined) return withOutcome('unknown_kiosk');
       if (sameIdentity(member, core.config.self)) return withOutcome('already');
-      if (pending) return withOutcome('change_pending');
+      if (isChangePending) return withOutcome('change_pending');
       return findReadyNode(core, election, change.kiosk) === null ? withOutcome('not_allowed') : withOutcome('done');
     }
     case 'address': {
       if (member === undefined) return withOutcome('unknown_kiosk');
       if (member.host === change.host && member.port === change.port) return withOutcome('already');
-      if (pending) return withOutcome('change_pending');
-      return configuration(command, [...members.filter((other) => other !== member), { ...member, host: change.host, port: change.port }]);
+      if (isChangePending) return withOutcome('change_pending');
+      return toConfigurationEntry(command, [
+        ...members.filter((other) => other !== member),
+        { ...member, host: change.host, port: change.port },
+      ]);
     }
   }
 }
@@ -86,7 +89,7 @@ export function planChange(
 /** Plans the removal of a node that is not a member. This withdraws all queued `add` commands for that node, whoever submitted them. */
 function planWithdrawal(core: Core, leadership: Leadership, queue: ChangeQueue, command: ChangeCommand): Plan | null {
   const additions = queue.pendingAdditions(command.change.kiosk);
-  if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
+  if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_GRACE_MS) return null;
   const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
   return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' })), { ...command, outcome }];
 }
@@ -114,6 +117,6 @@ function keepsHistory(core: Core, election: Election, remainingMembers: readonly
   return 2 * withFullHistory.length > remainingMembers.length;
 }
 
-function configuration(command: ChangeCommand, members: readonly Member[]): ConfigurationEntry {
+function toConfigurationEntry(command: ChangeCommand, members: readonly Member[]): ConfigurationEntry {
   return { kind: 'configuration', command, members: [...members].sort((a, b) => a.kiosk - b.kiosk) };
 }

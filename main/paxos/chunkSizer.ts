@@ -6,7 +6,7 @@ import { CHUNK_BYTES, CHUNK_MS, type Millis } from './timing';
  */
 export class ChunkSizer {
   private size = CHUNK_BYTES;
-  private failures = 0;
+  private timeoutCount = 0;
 
   constructor(private readonly maxBytes: number) {}
 
@@ -19,7 +19,7 @@ export class ChunkSizer {
    * @param usualMs how long a small response may take on this link
    */
   onArrival(ms: Millis, usualMs: Millis): void {
-    this.failures = 0;
+    this.timeoutCount = 0;
     const transferMs = ms - usualMs;
     if (transferMs < CHUNK_MS / 2) this.size = Math.min(this.maxBytes, 2 * this.size);
     else if (transferMs > CHUNK_MS) this.size = Math.max(CHUNK_BYTES, this.size / 2);
@@ -27,12 +27,12 @@ export class ChunkSizer {
 
   /** Reports whether a request that was sent `ms` ago is overdue. The limit doubles with each consecutive timeout. */
   isLate(ms: Millis, usualMs: Millis): boolean {
-    return ms >= usualMs + 2 * CHUNK_MS * 2 ** this.failures;
+    return ms >= usualMs + 2 * CHUNK_MS * 2 ** this.timeoutCount;
   }
 
   /** Records a timeout, and falls back to the smallest size. */
   onTimeout(): void {
-    this.failures = Math.min(5, this.failures + 1);
+    this.timeoutCount = Math.min(5, this.timeoutCount + 1);
     this.size = CHUNK_BYTES;
   }
 }

@@ -46,6 +46,7 @@ export class TestReplica {
   readonly records: JournalRecord[] = [];
   readonly applied: { slot: number; value: Value }[] = [];
   readonly reads: string[] = [];
+  /** The snapshots that the replica has asked to install. */
   readonly installs: Snapshot[] = [];
   hasAmnesia = false;
   /** The replica's own state hash if it has found that the majority has a different one, and otherwise null. */
@@ -184,8 +185,8 @@ export function sendInvalidVotes(node: TestReplica): Ballot {
 
 /** Several replicas on a network that delivers every message at the next tick, unless the test takes it from `queue` first. */
 export class TestCluster extends Network {
-  private readonly running = new Map<number, TestReplica>();
-  private readonly latest = new Map<number, TestReplica>();
+  private readonly runningReplicas = new Map<number, TestReplica>();
+  private readonly latestReplicas = new Map<number, TestReplica>();
 
   constructor(initialMembers: readonly number[], kiosks = initialMembers) {
     super(initialMembers);
@@ -194,40 +195,40 @@ export class TestCluster extends Network {
 
   /** Returns a kiosk's replica, even if it has stopped. */
   node(kiosk: number): TestReplica {
-    return this.latest.get(kiosk)!;
+    return this.latestReplicas.get(kiosk)!;
   }
 
   /** Returns everything that a kiosk has written in all of its runs. */
   journal(kiosk: number): JournalRecord[] {
-    const { journal = [], records = [] } = this.latest.get(kiosk) ?? {};
+    const { journal = [], records = [] } = this.latestReplicas.get(kiosk) ?? {};
     return [...journal, ...records];
   }
 
   start(kiosk: number, journal = this.journal(kiosk)): TestReplica {
-    const node = new TestReplica(kiosk, journal, {}, this, [...this.running.keys()]);
-    for (const other of this.running.values()) if (other.kiosk !== kiosk) other.step({ type: 'connected', peer: peer(kiosk) });
-    this.running.set(kiosk, node);
-    this.latest.set(kiosk, node);
+    const node = new TestReplica(kiosk, journal, {}, this, [...this.runningReplicas.keys()]);
+    for (const other of this.runningReplicas.values()) if (other.kiosk !== kiosk) other.step({ type: 'connected', peer: peer(kiosk) });
+    this.runningReplicas.set(kiosk, node);
+    this.latestReplicas.set(kiosk, node);
     return node;
   }
 
   stop(kiosk: number): void {
-    this.running.delete(kiosk);
-    for (const other of this.running.values()) other.step({ type: 'disconnected', kiosk });
+    this.runningReplicas.delete(kiosk);
+    for (const other of this.runningReplicas.values()) other.step({ type: 'disconnected', kiosk });
   }
 
   run(ms: number): void {
     for (const end = this.now + ms; this.now < end; this.now += STEP_MS) {
-      for (const node of this.running.values()) node.tick();
+      for (const node of this.runningReplicas.values()) node.tick();
       for (let hops = 0; this.queue.length > 0 && hops < 100_000; hops += 1) this.deliver(this.queue.shift()!);
     }
   }
 
   deliver({ from, to, message }: Packet): void {
-    this.running.get(to)?.receive(from, message);
+    this.runningReplicas.get(to)?.receive(from, message);
   }
 
   leader(): TestReplica | undefined {
-    return [...this.running.values()].find(({ view }) => view.role === 'leader');
+    return [...this.runningReplicas.values()].find(({ view }) => view.role === 'leader');
   }
 }

@@ -162,15 +162,15 @@ export class Configurations {
    */
   fencedFrom(kiosk: KioskId): Slot | null {
     const includesKiosk = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);
-    const last = this.list.findLastIndex(includesKiosk);
-    if (last === -1 || last === this.list.length - 1) return null;
-    return this.list[last + 1]!.from;
+    const lastIndex = this.list.findLastIndex(includesKiosk);
+    if (lastIndex === -1 || lastIndex === this.list.length - 1) return null;
+    return this.list[lastIndex + 1]!.from;
   }
 
   /** Returns the slot from which this incarnation is no longer a member, or null if it still is or never was. */
   removedFrom(identity: Identity): Slot | null {
-    const last = this.list.findLastIndex((configuration) => isMember(configuration.members, identity));
-    if (last === -1 || last === this.list.length - 1) return null;
-    return this.list[last + 1]!.from;
+    const lastIndex = this.list.findLastIndex((configuration) => isMember(configuration.members, identity));
+    if (lastIndex === -1 || lastIndex === this.list.length - 1) return null;
+    return this.list[lastIndex + 1]!.from;
   }
 }

@@ -21,6 +21,7 @@ export class Core {
   now: Millis = 0;
   /** The last slot that the application has reported as applied. */
   applied: Slot = 0;
+  /** The bootstrap entry that this node has signed, if any. */
   signed: Bootstrap | null;
   /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
@@ -165,7 +166,7 @@ export class Core {
 /** Collects the output of a replica until the driver takes it, and tracks which journal records are on disk. */
 export class Output {
   private writes: WriteRequest[] = [];
-  private deferred: JournalRecord[] = [];
+  private deferredRecords: JournalRecord[] = [];
   private messages: Envelope[] = [];
   private reads: { id: RequestId; index: Slot }[] = [];
   private inFlight: RequestId[] = [];
@@ -176,47 +177,47 @@ export class Output {
    * The times of the writes that are not yet on disk, oldest first. Writes made at the same time share one item, which has the last
    * LSN.
    */
-  private readonly unsynced: { lsn: Lsn; readonly at: Millis }[] = [];
+  private readonly unsyncedWrites: { lsn: Lsn; readonly at: Millis }[] = [];
   private newestLsn: Lsn = 0;
-  private durableTo: Lsn = 0;
+  private durableLsn: Lsn = 0;
 
   get lastLsn(): Lsn {
     return this.newestLsn;
   }
 
   isDurable(lsn: Lsn): boolean {
-    return lsn <= this.durableTo;
+    return lsn <= this.durableLsn;
   }
 
   setDurable(lsn: Lsn): void {
-    if (lsn <= this.durableTo) return;
-    this.durableTo = lsn;
-    while (this.unsynced.length > 0 && this.unsynced[0]!.lsn <= lsn) this.unsynced.shift();
+    if (lsn <= this.durableLsn) return;
+    this.durableLsn = lsn;
+    while (this.unsyncedWrites.length > 0 && this.unsyncedWrites[0]!.lsn <= lsn) this.unsyncedWrites.shift();
   }
 
   /** Returns how long the oldest unsynced record has been waiting, or 0 if there is none. */
   diskDelayMs(now: Millis): Millis {
-    const [oldest] = this.unsynced;
+    const [oldest] = this.unsyncedWrites;
     return oldest === undefined ? 0 : now - oldest.at;
   }
 
   /** Defers a record until the next write or the next tick, which saves a sync. No message may depend on it. */
   writeLater(record: JournalRecord): void {
-    this.deferred.push(record);
+    this.deferredRecords.push(record);
   }
 
   writeDeferred(now: Millis): void {
-    const records = this.deferred;
-    this.deferred = [];
+    const records = this.deferredRecords;
+    this.deferredRecords = [];
     for (const record of records) this.write(record, now);
   }
 
   write(record: JournalRecord, now: Millis): Lsn {
-    if (this.deferred.length > 0) this.writeDeferred(now);
+    if (this.deferredRecords.length > 0) this.writeDeferred(now);
     this.newestLsn += 1;
-    const newest = this.unsynced.at(-1);
+    const newest = this.unsyncedWrites.at(-1);
     if (newest?.at === now) newest.lsn = this.newestLsn;
-    else this.unsynced.push({ lsn: this.newestLsn, at: now });
+    else this.unsyncedWrites.push({ lsn: this.newestLsn, at: now });
     this.writes.push({ lsn: this.newestLsn, record });
     return this.newestLsn;
   }

@@ -17,7 +17,7 @@ class Node {
   count = 0;
   readonly self: Member;
   readonly replica: Replica<Counter>;
-  private readonly seen = new Set<string>();
+  private readonly appliedIds = new Set<string>();
 
   constructor(readonly id: number) {
     this.self = { kiosk: id, incarnation: `disk-${id}`, name: `node ${id}`, host: 'localhost', port: id, priority: 0 };
@@ -37,8 +37,8 @@ class Node {
     for (const { to, message } of messages) network.push(() => nodes.get(to)?.step({ type: 'message', from: this.self, message }));
     for (const command of committed.flatMap(({ value }) => commandsIn<Counter>(value))) {
       // A command that was resent may be chosen twice, but must count only once.
-      if (command.op === 'add' && !this.seen.has(command.requestId)) this.count += command.amount;
-      this.seen.add(command.requestId);
+      if (command.op === 'add' && !this.appliedIds.has(command.requestId)) this.count += command.amount;
+      this.appliedIds.add(command.requestId);
     }
     if (committed.length > 0) this.step({ type: 'applied', slot: committed.at(-1)!.slot });
     if (writes.length > 0) this.step({ type: 'durable', lsn: writes.at(-1)!.lsn });

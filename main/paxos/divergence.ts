@@ -72,19 +72,19 @@ export class DivergenceCheck {
       return null;
     }
     const { voters, rules, config, now } = this.core;
-    const agreeing = new Set<VoterKey>([voterKey(config.self)]);
-    const differing = new Map<string, Set<VoterKey>>();
+    const agreeingVoters = new Set<VoterKey>([voterKey(config.self)]);
+    const votersByState = new Map<string, Set<VoterKey>>();
     // A peer's matching hash proves nothing if it is from before the first slot that differs.
-    const from = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
+    const firstMismatchSlot = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
     for (const [voter, { slot, hash, agrees }] of this.peerHashes) {
       const state = `${slot} ${hash}`;
-      if (!agrees) differing.set(state, (differing.get(state) ?? new Set()).add(voter));
-      else if (slot >= from) agreeing.add(voter);
+      if (!agrees) votersByState.set(state, (votersByState.get(state) ?? new Set()).add(voter));
+      else if (slot >= firstMismatchSlot) agreeingVoters.add(voter);
     }
-    for (const side of differing.values())
+    for (const side of votersByState.values())
       if (rules.quorum(voters, side)) return { kind: 'wrong', own: this.election.hash ?? { slot: 0, hash: 'none' } };
     const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
-    if (rules.quorum(voters, agreeing) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
+    if (rules.quorum(voters, agreeingVoters) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
     // Wait a few rounds before suspending, because the remaining members may be about to give one side a majority.
     return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by: dissenters };

@@ -38,6 +38,7 @@ export interface Neighbour {
   pingedAt: Millis;
   /** The newest heartbeat round that the peer responded to. */
   lastRound: number;
+  /** When the peer last sent a status, a Prepare or an Accept. */
   heardAt: Millis;
   /** The estimate of the peer's round-trip time, which is kept when the link is reopened. */
   readonly roundTrip: RoundTrip;
@@ -74,7 +75,7 @@ export class Election {
   /** The time of the last activity at any node. */
   private activeAt: Millis | null = null;
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
-  private failures = 0;
+  private failedCampaigns = 0;
   private notBefore: Millis = Number.NEGATIVE_INFINITY;
   /** The first round since this node lost its leader. Only responses from that round on can justify a campaign. */
   private leaderlessRound = 0;
@@ -82,6 +83,7 @@ export class Election {
   /** The last result of `reachesMajority`, with the voters and the time until which it is valid. */
   private cachedMajority: { readonly result: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
   readonly time: ClusterTime;
+  /** The state hash that this node reports in its heartbeats. */
   hash: PeerStatus['hash'];
 
   constructor(
@@ -179,11 +181,11 @@ export class Election {
    */
   onActivity(at: Millis = this.core.now): void {
     const { idle: wasIdle } = this;
-    const reached = wasIdle ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
+    const reachablePeers = wasIdle ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
     this.activeAt = Math.max(this.activeAt ?? at, at);
     if (!wasIdle || this.idle) return;
     this.tickAt = this.core.now;
-    for (const neighbour of reached) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
+    for (const neighbour of reachablePeers) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
     this.cachedMajority = null;
     this.startRound();
   }
@@ -208,9 +210,9 @@ export class Election {
   /** Returns the time within which a peer almost always responds. Without an argument, it returns the slowest peer's time. */
   responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
-    let longest = 0;
-    for (const neighbour of neighbours) if (neighbour !== undefined) longest = Math.max(longest, neighbour.roundTrip.timeoutMs);
-    return longest;
+    let longestMs = 0;
+    for (const neighbour of neighbours) if (neighbour !== undefined) longestMs = Math.max(longestMs, neighbour.roundTrip.timeoutMs);
+    return longestMs;
   }
 
   /** Returns the nodes that this one reaches, including itself. */
@@ -363,13 +365,13 @@ export class Election {
    */
   private allowForStall(): void {
     const { now } = this.core;
-    const previous = this.tickAt;
+    const previousTickAt = this.tickAt;
     this.tickAt = now;
     const tickMs = this.idle ? IDLE_TICK_MS : TICK_MS;
-    if (now - previous <= STALL_TICKS * tickMs) return;
-    this.stalledMs += now - previous - tickMs;
+    if (now - previousTickAt <= STALL_TICKS * tickMs) return;
+    this.stalledMs += now - previousTickAt - tickMs;
     for (const neighbour of this.neighbours.values()) {
-      if (previous - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= EXTENSIONS_MAX) continue;
+      if (previousTickAt - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= EXTENSIONS_MAX) continue;
       neighbour.extensions += 1;
       neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.suspectMs(neighbour) + HEARTBEAT_MS);
       this.cachedMajority = null;
@@ -381,7 +383,7 @@ export class Election {
     if (!this.core.bootstrapped || this.core.leaving || this.core.suspended || !this.core.isVoter || this.claim().claims) return false;
     if (this.hasHealthyLeader()) {
       this.leaderlessSince = null;
-      this.failures = 0;
+      this.failedCampaigns = 0;
       return false;
     }
     if (this.core.now < this.notBefore) return false;
@@ -426,8 +428,8 @@ export class Election {
    * "Paxos Made Simple", section 2.4).
    */
   onCampaignFailed(): void {
-    const limitMs = Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** this.failures);
-    this.failures += 1;
+    const limitMs = Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** this.failedCampaigns);
+    this.failedCampaigns += 1;
     this.notBefore = this.core.now + limitMs * this.core.config.random();
   }
 

@@ -60,7 +60,7 @@ export class Leadership {
   private nextSlot: Slot;
   private prepareAt: Millis;
   /** The slot of the newest configuration whose members have been sent a Prepare. */
-  private preparedConfiguration: Slot;
+  private preparedConfigurationSlot: Slot;
   /** Caches the last list of members for which `preparedFor` returned true. */
   private preparedMembers: readonly Member[] | null = null;
   /** The members that have acknowledged the barrier: their commit index on disk is at least `barrierSlot` - 1. See `mayPropose`. */
@@ -91,7 +91,7 @@ export class Leadership {
     this.nextSlot = this.from;
     this.lastAdoptedSlot = log.commitIndex;
     this.scannedTo = log.commitIndex;
-    this.preparedConfiguration = log.configurations.newest?.slot ?? 0;
+    this.preparedConfigurationSlot = log.configurations.newest?.slot ?? 0;
     core.promise(ballot);
     this.promiseLsn = core.out.lastLsn;
     for (const entry of log.range(this.from, log.last)) this.adopt(entry);
@@ -270,10 +270,10 @@ export class Leadership {
     for (const kiosk of peers) this.sentCommitIndexes.set(kiosk, this.core.log.commitIndex);
   }
 
-  private someProposed(test: (value: Value) => boolean): boolean {
+  private someProposed(predicate: (value: Value) => boolean): boolean {
     for (let slot = this.core.applied + 1; slot < this.nextSlot; slot += 1) {
       const value = this.core.log.get(slot)?.value;
-      if (value !== undefined && test(value)) return true;
+      if (value !== undefined && predicate(value)) return true;
     }
     return false;
   }
@@ -336,8 +336,8 @@ export class Leadership {
     if (newValue !== null) return newValue;
     // A new configuration must come into force even if there are no commands, so no-ops fill the log through its first slot.
     const { newest } = this.core.log.configurations;
-    const changing = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
-    return changing && configuration.from <= slot ? NO_OP : null;
+    const isChangePending = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
+    return isChangePending && configuration.from <= slot ? NO_OP : null;
   }
 
   /**
@@ -419,9 +419,9 @@ export class Leadership {
 
   /** Sends Prepare to the members of a newly committed configuration, so that their promises are there before its first slot. */
   private prepareNewMembers(): void {
-    const newest = this.core.log.configurations.newest?.slot ?? 0;
-    if (newest === this.preparedConfiguration) return;
-    this.preparedConfiguration = newest;
+    const newestSlot = this.core.log.configurations.newest?.slot ?? 0;
+    if (newestSlot === this.preparedConfigurationSlot) return;
+    this.preparedConfigurationSlot = newestSlot;
     this.sendPrepares();
   }
 

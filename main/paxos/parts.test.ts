@@ -20,12 +20,12 @@ function change(...kiosks: number[]): Value {
   return { kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) };
 }
 
-const ballots = fc.record({ round: fc.nat(3), priority: fc.nat(2), kiosk: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
+const ballotArbitrary = fc.record({ round: fc.nat(3), priority: fc.nat(2), kiosk: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
 
 describe('ballots', () => {
   it('are totally ordered', () => {
     fc.assert(
-      fc.property(ballots, ballots, ballots, (a, b, c) => {
+      fc.property(ballotArbitrary, ballotArbitrary, ballotArbitrary, (a, b, c) => {
         expect(Math.sign(compareBallots(a, b))).toBe(-Math.sign(compareBallots(b, a)) + 0);
         if (compareBallots(a, b) <= 0 && compareBallots(b, c) <= 0) expect(compareBallots(a, c)).toBeLessThanOrEqual(0);
         expect(compareBallots(ZERO_BALLOT, a)).toBeLessThanOrEqual(0);
@@ -49,7 +49,7 @@ describe('a majority', () => {
 
   it('counts each member once, and nobody else', () => {
     const members = [member(1), member(2), member(3)];
-    const voters = (...all: Member[]) => new Set(all.map(voterKey));
+    const voters = (...identities: Member[]) => new Set(identities.map(voterKey));
     expect(isMajority(members, voters(member(1), member(1), member(4), member(5)))).toBe(false);
     expect(isMajority(members, voters(member(1), member(2, 'another0')))).toBe(false);
     expect(isMajority(members, voters(member(1), member(3)))).toBe(true);
@@ -233,16 +233,16 @@ describe('pages', () => {
       ballot: ballot(1),
       value: batch(`${'x'.repeat(50)}${i}`),
     }));
-    const seen: number[] = [];
+    const pagedSlots: number[] = [];
     for (let from = 0; from < entries.length; ) {
       const { entries: page, more } = takePage(entries.slice(from), PAGE_BYTES);
       expect(page.length).toBeGreaterThan(0);
       expect(page.reduce((sum, { value }) => sum + entryBytes(value), 0)).toBeLessThanOrEqual(PAGE_BYTES);
       expect(more?.slot).toBe(entries[from + page.length]?.slot);
-      seen.push(...page.map(({ slot }) => slot));
+      pagedSlots.push(...page.map(({ slot }) => slot));
       from += page.length;
     }
-    expect(seen).toEqual(entries.map(({ slot }) => slot));
+    expect(pagedSlots).toEqual(entries.map(({ slot }) => slot));
     expect(takePage([], PAGE_BYTES).entries).toEqual([]);
   });
 });

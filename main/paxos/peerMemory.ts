@@ -11,7 +11,7 @@ import type { Identity } from './values';
  * these values when it connects, and stops if its own disk is behind them. The check is best effort and can miss some losses.
  */
 export class PeerMemory {
-  private readonly dirty = new Set<VoterKey>();
+  private readonly dirtyKeys = new Set<VoterKey>();
 
   constructor(private readonly votes: Map<VoterKey, ObservedVote>) {}
 
@@ -25,13 +25,13 @@ export class PeerMemory {
       const { kiosk, incarnation } = from;
       this.votes.set(key, { kiosk, incarnation, ballot: isHigherBallot ? ballot : ZERO_BALLOT, slot: Math.max(slot, previous?.slot ?? 0) });
     }
-    this.dirty.add(key);
+    this.dirtyKeys.add(key);
   }
 
   /** Returns journal records for what has changed since the last call. */
   takeUnsaved(): JournalRecord[] {
-    const records = [...this.dirty].map((key): JournalRecord => ({ t: 'peer', ...this.votes.get(key)! }));
-    this.dirty.clear();
+    const records = [...this.dirtyKeys].map((key): JournalRecord => ({ t: 'peer', ...this.votes.get(key)! }));
+    this.dirtyKeys.clear();
     return records;
   }
 

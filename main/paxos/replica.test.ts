@@ -36,8 +36,8 @@ describe('a replica', () => {
 
   it('that slept stops leading, though its clock did not move, and sells again after a round with a majority', () => {
     const { cluster, leader } = elect();
-    const before = leader.view;
-    expect(before).toMatchObject({ canPropose: true, majority: true });
+    const viewBefore = leader.view;
+    expect(viewBefore).toMatchObject({ canPropose: true, majority: true });
     leader.tick(100);
     const sentBefore = cluster.queue.splice(0);
     leader.step({ type: 'slept' });
@@ -48,7 +48,7 @@ describe('a replica', () => {
     sell(leader, 'awake');
     cluster.run(500);
     expect(leader.sold).toEqual(['awake']);
-    expect(cluster.leader()!.view.ballot.round).toBeGreaterThan(before.ballot.round);
+    expect(cluster.leader()!.view.ballot.round).toBeGreaterThan(viewBefore.ballot.round);
   });
 
   it('ignores a response that took too long, so that it never waits that long for a dead leader', () => {
@@ -62,7 +62,7 @@ describe('a replica', () => {
   it('expects responses to be as slow as the slow ones, even if every other one is fast', () => {
     const node = new TestCluster([1, 2]).node(1);
     const wait = (ms: number) => {
-      for (let waited = 0; waited < ms; waited += 25) node.tick(25);
+      for (let waitedMs = 0; waitedMs < ms; waitedMs += 25) node.tick(25);
     };
     for (let round = 0; round <= 40; round += 1) {
       wait(200);
@@ -210,14 +210,14 @@ describe('a replica', () => {
     const { cluster, leader, follower, other } = elect();
     /** Proposes a command, and delivers everything but heartbeats. Returns the kiosks that were sent a Commit. */
     const commit = (command: Command) => {
-      const notified = new Set<number>();
+      const notifiedKiosks = new Set<number>();
       cluster.node(command.kiosk).propose(command);
       while (cluster.queue.length > 0) {
         const packet = cluster.queue.shift()!;
-        if (packet.message.t === 'commit') notified.add(packet.to);
+        if (packet.message.t === 'commit') notifiedKiosks.add(packet.to);
         if (!['ping', 'pong'].includes(packet.message.t)) cluster.deliver(packet);
       }
-      return [...notified].sort();
+      return [...notifiedKiosks].sort();
     };
     expect(commit(buy('a', follower.kiosk))).toEqual([follower.kiosk]);
     expect([follower.sold, other.sold]).toEqual([['a'], []]);
@@ -250,10 +250,10 @@ describe('a replica', () => {
 
 describe('a replica whose state differs', () => {
   /** Kiosk `corrupt` reports wrong hashes. The cluster sells past slot 64, where the hashes are compared. */
-  function diverge(corrupt: number, stopped?: number): TestCluster {
+  function diverge(corruptKiosk: number, stoppedKiosk?: number): TestCluster {
     const { cluster } = elect();
-    cluster.hash = (kiosk, slot) => (kiosk === corrupt ? 'corrupt' : `state ${slot}`);
-    if (stopped !== undefined) cluster.stop(stopped);
+    cluster.hash = (kiosk, slot) => (kiosk === corruptKiosk ? 'corrupt' : `state ${slot}`);
+    if (stoppedKiosk !== undefined) cluster.stop(stoppedKiosk);
     for (let sale = 0; sale < 70; sale += 1) {
       sell(cluster.node(1), `r${sale}`);
       cluster.run(25);

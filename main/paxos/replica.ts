@@ -108,8 +108,8 @@ export class Replica<A extends App = App> {
         this.routing.onCommitted(command.requestId);
         this.work.onCommitted(command);
         // Whether or not the cancellation succeeds, it settles the outcome of its target.
-        const cancelled = this.core.config.cancels(command);
-        if (cancelled !== null) this.routing.onCommitted(cancelled);
+        const cancelledId = this.core.config.cancels(command);
+        if (cancelledId !== null) this.routing.onCommitted(cancelledId);
       }
     }
     return this.core.out.take(committed) as Ready<A>;
@@ -330,10 +330,10 @@ export class Replica<A extends App = App> {
     if (verdict?.kind === 'wrong') this.core.out.reportDivergence(verdict.own);
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.suspended) this.stepDown();
-    const healthy = this.election.hasHealthyLeader();
+    const hasHealthyLeader = this.election.hasHealthyLeader();
     // Peers do not campaign while this node reports a healthy leader, so tell them of the loss at once.
-    if (this.hadHealthyLeader && !healthy) this.election.broadcastStatus();
-    this.hadHealthyLeader = healthy;
+    if (this.hadHealthyLeader && !hasHealthyLeader) this.election.broadcastStatus();
+    this.hadHealthyLeader = hasHealthyLeader;
   }
 
   private tick(): void {

@@ -19,7 +19,7 @@ export class RoundTrip {
   private gapEndedAt: Millis = Number.NEGATIVE_INFINITY;
   private estimateBeforeGap: Estimate | null = null;
   /** The number of gaps since the last timely response. */
-  private gaps = 0;
+  private gapCount = 0;
 
   /** The time within which almost every response arrives, or 0 before the first one. */
   get timeoutMs(): Millis {
@@ -34,7 +34,7 @@ export class RoundTrip {
    */
   onResponse(now: Millis, startedAt: Millis, stalledMs: Millis, gapMs: Millis): void {
     if (now - this.respondedAt > gapMs) {
-      this.gaps += 1;
+      this.gapCount += 1;
       this.gapEndedAt = now;
       this.estimateBeforeGap = this.estimate;
     }
@@ -42,9 +42,9 @@ export class RoundTrip {
     const ms = Math.max(0, now - startedAt - stalledMs);
     const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
     const isLate = wasHeldUp && ms > gapMs;
-    if (!isLate) this.gaps = 0;
+    if (!isLate) this.gapCount = 0;
     // After SLOW_GAPS gaps in a row, the link really has become slow, and late responses count.
-    else if (this.gaps < SLOW_GAPS) return;
+    else if (this.gapCount < SLOW_GAPS) return;
     // Of the responses that one gap held up, only the newest counts, because it has waited least.
     this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);
   }

@@ -71,8 +71,8 @@ export class Routing {
     for (const { value } of log.range(log.base + 1, log.commitIndex)) {
       for (const command of commandsIn(value)) {
         decidedIds.add(command.requestId);
-        const cancelled = config.cancels(command);
-        if (cancelled !== null) decidedIds.add(cancelled);
+        const cancelledId = config.cancels(command);
+        if (cancelledId !== null) decidedIds.add(cancelledId);
       }
     }
     for (const { value } of log.range(log.commitIndex + 1, log.last)) {
@@ -185,11 +185,11 @@ export class Routing {
     }
     if (target === null) return;
     const { now } = this.core;
-    const due = this.takeDueCommands();
-    if (target === self) for (const { command } of due) this.work.enqueue(command);
-    else this.forward(target, due);
+    const dueCommands = this.takeDueCommands();
+    if (target === self) for (const { command } of dueCommands) this.work.enqueue(command);
+    else this.forward(target, dueCommands);
     for (const [id, queued] of this.reads) {
-      if (!isDue(queued, now)) continue;
+      if (!markSentIfDue(queued, now)) continue;
       if (target === self) this.work.read(id, self);
       else this.core.out.send(target, { t: 'read', id, hops: 0 });
     }
@@ -203,14 +203,14 @@ export class Routing {
     const isBehind = this.catchUp.lag > 0;
     const mayLeave = (queued: QueuedCommand) =>
       (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
-    const newRequests = this.unsent.filter((queued) => this.commands.get(queued.command.requestId) === queued);
-    const due = newRequests.filter(mayLeave);
-    this.unsent = newRequests.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
-    for (const queued of due) queued.sentAt = now;
-    if (now - this.tickedAt < TICK_MS) return due;
+    const unsentCommands = this.unsent.filter((queued) => this.commands.get(queued.command.requestId) === queued);
+    const dueCommands = unsentCommands.filter(mayLeave);
+    this.unsent = unsentCommands.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
+    for (const queued of dueCommands) queued.sentAt = now;
+    if (now - this.tickedAt < TICK_MS) return dueCommands;
     this.tickedAt = now;
-    for (const queued of this.commands.values()) if (mayLeave(queued) && isDue(queued, now)) due.push(queued);
-    return due;
+    for (const queued of this.commands.values()) if (mayLeave(queued) && markSentIfDue(queued, now)) dueCommands.push(queued);
+    return dueCommands;
   }
 
   /** Journals a command before it is sent, if the application requires that. Returns false until the record is on disk. */
@@ -231,10 +231,10 @@ export class Routing {
     queued.inFlight = true;
   }
 
-  private forward(target: KioskId, due: readonly QueuedCommand[]): void {
-    for (const queued of due) this.markInFlight(queued);
-    for (let at = 0; at < due.length; at += FORWARD_COMMANDS_MAX) {
-      const commands = due.slice(at, at + FORWARD_COMMANDS_MAX).map(({ command }) => command);
+  private forward(target: KioskId, dueCommands: readonly QueuedCommand[]): void {
+    for (const queued of dueCommands) this.markInFlight(queued);
+    for (let offset = 0; offset < dueCommands.length; offset += FORWARD_COMMANDS_MAX) {
+      const commands = dueCommands.slice(offset, offset + FORWARD_COMMANDS_MAX).map(({ command }) => command);
       this.core.out.send(target, { t: 'forward', commands, hops: 0 });
     }
   }
@@ -260,7 +260,7 @@ export class Routing {
 const UNSENT = { sentAt: Number.NEGATIVE_INFINITY, retryMs: FORWARD_RETRY_MS };
 
 /** Reports whether a request is due to be sent, and if so marks it as sent. Retries back off exponentially, to spare a slow link. */
-function isDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: Millis): boolean {
+function markSentIfDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: Millis): boolean {
   if (now - queued.sentAt < queued.retryMs) return false;
   if (queued.sentAt !== Number.NEGATIVE_INFINITY) queued.retryMs = Math.min(FORWARD_RETRY_MAX_MS, 2 * queued.retryMs);
   queued.sentAt = now;
@@ -318,8 +318,8 @@ export class WorkQueue implements WorkSource, ChangeQueue {
 
   /** Queues a command, unless it is a duplicate of one that is in flight or was recently committed. */
   enqueue(command: Command): void {
-    const applied = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
-    if (applied !== undefined && isSameAttempt(applied, command)) return;
+    const committedAttempt = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
+    if (committedAttempt !== undefined && isSameAttempt(committedAttempt, command)) return;
     if (this.leadership?.isProposing(command.requestId)) return;
     if (isChange(command)) this.changes.set(command.requestId, command);
     else this.commands.set(command.requestId, command);
@@ -355,7 +355,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
       commands.push(command);
     }
     const now = this.election.time.now;
-    return commands.length > 0 || this.isDue(now) ? { kind: 'batch', at: now, commands } : null;
+    return commands.length > 0 || this.isDeadlineDue(now) ? { kind: 'batch', at: now, commands } : null;
   }
 
   read(id: RequestId, from: KioskId): void {
@@ -368,17 +368,17 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   takeConfirmedReads(): readonly { readonly id: RequestId; readonly from: KioskId; readonly index: Slot }[] {
     const { core, election, leadership } = this;
     if (leadership === null || this.reads.length === 0) return [];
-    const newRequests = leadership.isUpToDate ? this.reads.filter(({ confirmation }) => confirmation === null) : [];
-    if (newRequests.length > 0) {
+    const newReads = leadership.isUpToDate ? this.reads.filter(({ confirmation }) => confirmation === null) : [];
+    if (newReads.length > 0) {
       // The index is taken before the round starts. If a majority then still has no higher promise, no other leader can have committed
       // anything when the read arrived.
       const confirmation = { index: core.log.commitIndex, round: election.startRound() };
-      for (const queued of newRequests) queued.confirmation = confirmation;
+      for (const queued of newReads) queued.confirmation = confirmation;
     }
     const confirmedReads = this.reads.flatMap(({ id, from, confirmation }) => {
       if (confirmation === null) return [];
-      const confirming = election.confirmingVoters(confirmation.round, leadership.ballot);
-      return core.rules.quorum(core.electorate(confirmation.index + 1), confirming) ? [{ id, from, index: confirmation.index }] : [];
+      const confirmingVoters = election.confirmingVoters(confirmation.round, leadership.ballot);
+      return core.rules.quorum(core.electorate(confirmation.index + 1), confirmingVoters) ? [{ id, from, index: confirmation.index }] : [];
     });
     if (confirmedReads.length > 0) this.reads = this.reads.filter((queued) => !confirmedReads.some(({ id }) => id === queued.id));
     return confirmedReads;
@@ -406,7 +406,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   }
 
   /** Reports whether the application's deadline has passed, and no batch is in flight that would advance the log's time anyway. */
-  private isDue(now: number): boolean {
+  private isDeadlineDue(now: number): boolean {
     const deadline = this.core.config.deadline();
     return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;
   }
@@ -416,9 +416,10 @@ export class WorkQueue implements WorkSource, ChangeQueue {
       const plan = planChange(this.core, this.election, this.leadership!, this, command);
       if (plan === null) continue;
       this.changes.delete(id);
-      for (const planned of 'kind' in plan ? [plan.command] : plan) {
-        this.changes.delete(planned.requestId);
-        if (planned.change.kind === 'leader' && planned.outcome === 'done') this.leadership!.handOverTo(planned.change.kiosk);
+      for (const plannedCommand of 'kind' in plan ? [plan.command] : plan) {
+        this.changes.delete(plannedCommand.requestId);
+        if (plannedCommand.change.kind === 'leader' && plannedCommand.outcome === 'done')
+          this.leadership!.handOverTo(plannedCommand.change.kiosk);
       }
       return plan;
     }

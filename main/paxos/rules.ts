@@ -23,13 +23,13 @@ export const RULES = {
   /** A response confirms a read only if its round started after the read arrived. An older one may predate a new leader. */
   confirms: (responseRound: number, readRound: number): boolean => responseRound >= readRound,
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
-  isBootstrapped: (signatures: number, initialMembers: number): boolean => signatures === initialMembers,
+  isBootstrapped: (signatureCount: number, memberCount: number): boolean => signatureCount === memberCount,
   /** A configuration is not proposed while an earlier one is pending. */
   mayChange: (pending: boolean): boolean => !pending,
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose: (installing: boolean): boolean => !installing,
   /** An acceptance counts only in the leader's own ballot. In another ballot it may have been for another value. */
-  acceptanceCounts: (leaderBallot: Ballot, accepted: Ballot): boolean => sameBallot(leaderBallot, accepted),
+  acceptanceCounts: (leaderBallot: Ballot, acceptedBallot: Ballot): boolean => sameBallot(leaderBallot, acceptedBallot),
   /**
    * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
    * committed entries, so the candidate would otherwise fill their slots with no-ops.
@@ -44,16 +44,16 @@ export const RULES = {
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
   /** A leader's commit index proves a follower's value to be chosen only if the follower accepted it in that leader's ballot. */
-  commitCounts: (held: Ballot, leaderBallot: Ballot): boolean => sameBallot(held, leaderBallot),
+  commitCounts: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => sameBallot(acceptedBallot, leaderBallot),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
   withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,
   /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */
-  nextRound: (highestSeen: number): number => highestSeen + 1,
+  nextRound: (highestRound: number): number => highestRound + 1,
   /**
    * The first slot of a new configuration is proposed only when all earlier slots are applied at the leader, and a majority of the new
    * members has acknowledged the barrier.
    */
-  mayGovern: (appliedBelow: boolean, held: boolean): boolean => appliedBelow && held,
+  mayGovern: (hasAppliedEarlierSlots: boolean, isBarrierComplete: boolean): boolean => hasAppliedEarlierSlots && isBarrierComplete,
 };
 
 export type Rules = typeof RULES;

@@ -38,8 +38,8 @@ describe('what a disk holds', () => {
   });
 
   it('S16: does not change while a snapshot is being installed, whatever arrives', () => {
-    const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('held'), chosen: 1 };
-    const node = new TestReplica(1, [BOOTSTRAPPED, accepted]);
+    const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('held'), chosen: 1 };
+    const node = new TestReplica(1, [BOOTSTRAPPED, acceptedRecord]);
     node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
     node.receive(3, { t: 'snapshot-page', slot: 30, hash: 'x', part: 0, parts: 1, kind: 'head', size: 1, at: 0, bytes: new Uint8Array(1) });
     node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('held') }] });
@@ -120,8 +120,8 @@ describe('choosing values, message by message', () => {
     expect(node.applied.at(-1)?.value).toEqual(batch('chosen'));
     expect(node.view.role).not.toBe('leader');
     const commitIndexes = [...node.sent('commit'), ...node.sent('accept')].map(({ chosen }) => chosen);
-    const claims = node.sent('ping').filter(({ status }) => status.claims && status.promised.round === myBallot.round);
-    expect([...commitIndexes, ...claims.map(({ status }) => status.chosen)]).not.toContain(2);
+    const leaderPings = node.sent('ping').filter(({ status }) => status.claims && status.promised.round === myBallot.round);
+    expect([...commitIndexes, ...leaderPings.map(({ status }) => status.chosen)]).not.toContain(2);
   });
 
   it('S6: a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
@@ -154,7 +154,7 @@ describe('choosing values, message by message', () => {
 
   it('S10: a late Prepare of an earlier leader is refused, and a repeated one gets the same answer', () => {
     const node = new TestReplica(3, [BOOTSTRAPPED]);
-    for (let time = 0; time < 2; time += 1) node.receive(2, { t: 'prepare', ballot: ballot(7, 2), from: 2 });
+    for (let attempt = 0; attempt < 2; attempt += 1) node.receive(2, { t: 'prepare', ballot: ballot(7, 2), from: 2 });
     expect(node.sent('promise')).toHaveLength(2);
     expect(node.records.filter(({ t }) => t === 'promise')).toHaveLength(1);
     node.receive(1, { t: 'prepare', ballot: ballot(6, 1), from: 2 });
@@ -273,8 +273,8 @@ describe('a candidate', () => {
   });
 
   it('is never a learner, even if the leader is gone or hands over to it', () => {
-    const offline = new TestReplica(9, [BOOTSTRAPPED]);
-    expect(() => offline.campaign()).toThrow('no campaign');
+    const learner = new TestReplica(9, [BOOTSTRAPPED]);
+    expect(() => learner.campaign()).toThrow('no campaign');
     const successor = new TestReplica(9, [BOOTSTRAPPED]);
     const leaderBallot = ballot(3, 2);
     successor.receive(2, { t: 'prepare', ballot: leaderBallot, from: 2 });
@@ -308,21 +308,21 @@ describe('a leader', () => {
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
     node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
     expect(node.sent('hold').at(-1)).toEqual({ t: 'hold', ballot: myBallot, slot: ALPHA + 1 });
-    const opened = () => node.sent('accept').some(({ entries }) => entries.some(({ slot }) => slot === ALPHA + 2));
+    const hasProposedFirstSlot = () => node.sent('accept').some(({ entries }) => entries.some(({ slot }) => slot === ALPHA + 2));
     node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA });
     node.receive(5, { t: 'held', ballot: ballot(myBallot.round - 1, 1), slot: ALPHA + 1 });
-    expect(opened()).toBe(false);
+    expect(hasProposedFirstSlot()).toBe(false);
     node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA + 1 });
-    expect(opened()).toBe(true);
+    expect(hasProposedFirstSlot()).toBe(true);
   });
 });
 
 describe('an acceptor', () => {
   it('S7: accepts a ballot only from the kiosk and incarnation that it names', () => {
     const node = new TestReplica(1);
-    for (const foreign of [ballot(5, 3), { ...ballot(5, 2), incarnation: 'another0' }]) {
-      node.receive(2, { t: 'prepare', ballot: foreign, from: 2 });
-      node.receive(2, { t: 'accept', ballot: foreign, chosen: 1, entries: [{ slot: 2, value: batch('foreign') }] });
+    for (const foreignBallot of [ballot(5, 3), { ...ballot(5, 2), incarnation: 'another0' }]) {
+      node.receive(2, { t: 'prepare', ballot: foreignBallot, from: 2 });
+      node.receive(2, { t: 'accept', ballot: foreignBallot, chosen: 1, entries: [{ slot: 2, value: batch('foreign') }] });
     }
     expect(node.records).toEqual([]);
     expect([...node.sent('promise'), ...node.sent('accepted')]).toEqual([]);
@@ -335,8 +335,8 @@ describe('a kiosk that learns', () => {
   it('refuses the log of another site', () => {
     const node = new TestReplica(9, []);
     const { slot, ballot: firstBallot, value } = BOOTSTRAPPED;
-    const foreign = { ...value, uid: 'uid00001' } as Value;
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value: foreign }] });
+    const foreignBootstrap = { ...value, uid: 'uid00001' } as Value;
+    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
     expect(node.applied).toEqual([]);
     node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value }] });
     expect(node.applied).toEqual([{ slot, value }]);
@@ -344,35 +344,35 @@ describe('a kiosk that learns', () => {
 
   it('learns from one generation when linked with two, and says which one before it has the log', () => {
     const { slot, ballot: firstBallot, value } = BOOTSTRAPPED;
-    const opened = { slot, ballot: firstBallot, value };
+    const bootstrapEntry = { slot, ballot: firstBallot, value };
     const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
-    const first = new TestReplica(9, []);
-    first.receive(2, { t: 'log-page', chosen: 2, entries: [opened], ...FIRST_LOG });
-    first.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: batch('new') }], ...recoveredLog });
-    first.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
-    expect([first.applied.length, first.sent('snapshot-request').length]).toEqual([1, 0]);
-    first.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
-    expect(first.applied.at(-1)?.value).toEqual(batch('old'));
-    expect(first.view).toMatchObject(FIRST_LOG);
+    const firstNode = new TestReplica(9, []);
+    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...FIRST_LOG });
+    firstNode.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: batch('new') }], ...recoveredLog });
+    firstNode.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
+    expect([firstNode.applied.length, firstNode.sent('snapshot-request').length]).toEqual([1, 0]);
+    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
+    expect(firstNode.applied.at(-1)?.value).toEqual(batch('old'));
+    expect(firstNode.view).toMatchObject(FIRST_LOG);
 
     // A page that only points to a snapshot commits the kiosk to that generation until the snapshot is fetched.
-    const second = new TestReplica(9, []);
-    second.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG });
-    second.receive(3, { t: 'log-page', chosen: 2, entries: [opened], ...recoveredLog });
-    expect(second.applied).toEqual([]);
-    second.step({ type: 'disconnected', kiosk: 2 });
-    expect(second.view).toMatchObject({ generation: 0, recovery: '' });
-    second.receive(3, { t: 'log-page', chosen: 2, entries: [opened], ...recoveredLog });
-    expect(second.view).toMatchObject({ ...recoveredLog, members: [{}, {}, {}] });
-    second.step({ type: 'connected', peer: peer(2) });
-    second.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
-    expect(second.sent('log-page').at(-1)).toMatchObject({ entries: [opened], ...recoveredLog });
-    second.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
+    const secondNode = new TestReplica(9, []);
+    secondNode.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG });
+    secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...recoveredLog });
+    expect(secondNode.applied).toEqual([]);
+    secondNode.step({ type: 'disconnected', kiosk: 2 });
+    expect(secondNode.view).toMatchObject({ generation: 0, recovery: '' });
+    secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...recoveredLog });
+    expect(secondNode.view).toMatchObject({ ...recoveredLog, members: [{}, {}, {}] });
+    secondNode.step({ type: 'connected', peer: peer(2) });
+    secondNode.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
+    expect(secondNode.sent('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
+    secondNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
     const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
-    second.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
-    expect(second.applied.map((entry) => entry.value)).toEqual([value, recovery]);
-    second.step({ type: 'recover', at: 8 });
-    expect(second.view).toMatchObject({ generation: 3, members: [{ kiosk: 9 }] });
+    secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
+    expect(secondNode.applied.map((entry) => entry.value)).toEqual([value, recovery]);
+    secondNode.step({ type: 'recover', at: 8 });
+    expect(secondNode.view).toMatchObject({ generation: 3, members: [{ kiosk: 9 }] });
   });
 
   it('S16: never mixes two snapshots: all parts must belong to the state that the first part names', () => {
@@ -387,8 +387,8 @@ describe('a kiosk that learns', () => {
 
 describe('a recovery', () => {
   it('drops undecided membership changes and keeps everything else it holds', () => {
-    const acceptedEntries = [batch('held'), change('undecided', 1, 2, 3, 4)];
-    const records = acceptedEntries.map(
+    const acceptedValues = [batch('held'), change('undecided', 1, 2, 3, 4)];
+    const records = acceptedValues.map(
       (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }),
     );
     const node = new TestReplica(3, [BOOTSTRAPPED, ...records]);

@@ -36,7 +36,7 @@ export class SnapshotExchange {
   private newest: Snapshot | null = null;
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
   private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; requestedAt: Millis }>();
-  private fetch: Download | null = null;
+  private download: Download | null = null;
   private readonly sizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
   private installingSlot: Slot | null = null;
 
@@ -47,7 +47,7 @@ export class SnapshotExchange {
 
   /** Whether a snapshot is being fetched or installed. No log pages are requested meanwhile. */
   get busy(): boolean {
-    return (this.fetch !== null && this.fetch.from !== null) || this.installingSlot !== null;
+    return (this.download !== null && this.download.from !== null) || this.installingSlot !== null;
   }
 
   get installing(): boolean {
@@ -56,7 +56,7 @@ export class SnapshotExchange {
 
   get progress(): Progress | null {
     if (this.installingSlot !== null) return { have: 1, of: 1 };
-    return this.fetch === null || !this.busy ? null : { have: this.fetch.parts.length, of: Math.max(1, this.fetch.of) };
+    return this.download === null || !this.busy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.of) };
   }
 
   /** Sets the snapshot that is served to peers. */
@@ -67,9 +67,10 @@ export class SnapshotExchange {
   /** Starts or resumes a transfer from this peer, unless one is running. */
   start(from: KioskId): void {
     if (this.busy) return;
-    if (this.fetch === null || this.fetch.slot <= this.core.log.commitIndex) this.fetch = { ...EMPTY_FETCH, parts: [], chunks: [] };
-    this.fetch.from = from;
-    this.requestChunk(this.fetch);
+    if (this.download === null || this.download.slot <= this.core.log.commitIndex)
+      this.download = { ...EMPTY_DOWNLOAD, parts: [], chunks: [] };
+    this.download.from = from;
+    this.requestChunk(this.download);
   }
 
   onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
@@ -94,29 +95,29 @@ export class SnapshotExchange {
   }
 
   onPage(from: Identity, message: MessageOf<'snapshot-page'>): void {
-    if (this.fetch === null || this.fetch.from !== from.kiosk) return;
+    if (this.download === null || this.download.from !== from.kiosk) return;
     if (message.slot <= this.core.log.commitIndex) {
-      this.fetch = null;
+      this.download = null;
       return;
     }
     const { slot, hash, parts: of, kind, part, at, size, bytes } = message;
     // The peer has sent the beginning of another snapshot, so start over with that one.
-    if (slot !== this.fetch.slot && part === 0 && at === 0) this.fetch = { ...this.fetch, slot, hash, of, parts: [], chunks: [] };
-    const { fetch } = this;
+    if (slot !== this.download.slot && part === 0 && at === 0) this.download = { ...this.download, slot, hash, of, parts: [], chunks: [] };
+    const { download } = this;
     // Never mix parts of different snapshots. Two snapshots of the same slot can differ if a node's state has diverged.
-    if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
+    if (slot !== download.slot || of !== download.of || hash !== download.hash) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
-    if (part !== fetch.parts.length || at !== totalLength(fetch.chunks) || bytes.length === 0) return;
-    this.sizer.onArrival(this.core.now - fetch.requestedAt, this.election.responseMs(from.kiosk));
-    fetch.chunks.push(bytes);
-    if (totalLength(fetch.chunks) >= size) fetch.parts.push({ kind, bytes: concat(fetch.chunks.splice(0)) });
-    if (fetch.parts.length < fetch.of) {
-      this.requestChunk(fetch);
+    if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
+    this.sizer.onArrival(this.core.now - download.requestedAt, this.election.responseMs(from.kiosk));
+    download.chunks.push(bytes);
+    if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
+    if (download.parts.length < download.of) {
+      this.requestChunk(download);
       return;
     }
-    this.fetch = null;
-    this.installingSlot = fetch.slot;
-    this.core.out.install({ slot: fetch.slot, hash: fetch.hash, parts: fetch.parts });
+    this.download = null;
+    this.installingSlot = download.slot;
+    this.core.out.install({ slot: download.slot, hash: download.hash, parts: download.parts });
   }
 
   onInstalled(): void {
@@ -124,32 +125,43 @@ export class SnapshotExchange {
   }
 
   onDisconnected(kiosk: KioskId): void {
-    if (this.fetch?.from === kiosk) this.fetch.from = null;
+    if (this.download?.from === kiosk) this.download.from = null;
   }
 
   tick(): void {
     const { now } = this.core;
-    for (const [slot, { requestedAt: askedAt }] of this.pinned) if (now - askedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
-    const { fetch } = this;
-    if (fetch === null || fetch.from === null || !this.sizer.isLate(now - fetch.requestedAt, this.election.responseMs(fetch.from))) return;
+    for (const [slot, { requestedAt }] of this.pinned) if (now - requestedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
+    const { download } = this;
+    if (
+      download === null ||
+      download.from === null ||
+      !this.sizer.isLate(now - download.requestedAt, this.election.responseMs(download.from))
+    )
+      return;
     this.sizer.onTimeout();
-    const source = this.election.neighbour(fetch.from);
-    if (source === undefined || !this.election.reaches(source)) fetch.from = null;
-    else this.requestChunk(fetch);
+    const source = this.election.neighbour(download.from);
+    if (source === undefined || !this.election.reaches(source)) download.from = null;
+    else this.requestChunk(download);
   }
 
   private findSnapshot(slot: Slot): Snapshot | null {
     return this.pinned.get(slot)?.snapshot ?? this.newest;
   }
 
-  private requestChunk(fetch: Download): void {
-    fetch.requestedAt = this.core.now;
-    const at = totalLength(fetch.chunks);
-    this.core.out.send(fetch.from!, { t: 'snapshot-request', slot: fetch.slot, part: fetch.parts.length, at, bytes: this.sizer.bytes });
+  private requestChunk(download: Download): void {
+    download.requestedAt = this.core.now;
+    const at = totalLength(download.chunks);
+    this.core.out.send(download.from!, {
+      t: 'snapshot-request',
+      slot: download.slot,
+      part: download.parts.length,
+      at,
+      bytes: this.sizer.bytes,
+    });
   }
 }
 
-const EMPTY_FETCH = { from: null, slot: 0, hash: '', of: 0, requestedAt: 0 };
+const EMPTY_DOWNLOAD = { from: null, slot: 0, hash: '', of: 0, requestedAt: 0 };
 
 function totalLength(pieces: readonly Uint8Array[]): number {
   return pieces.reduce((sum, { length }) => sum + length, 0);
@@ -157,10 +169,10 @@ function totalLength(pieces: readonly Uint8Array[]): number {
 
 function concat(pieces: readonly Uint8Array[]): Uint8Array {
   const result = new Uint8Array(totalLength(pieces));
-  let at = 0;
+  let offset = 0;
   for (const piece of pieces) {
-    result.set(piece, at);
-    at += piece.length;
+    result.set(piece, offset);
+    offset += piece.length;
   }
   return result;
 }

@@ -27,6 +27,7 @@ export interface ReplicaView<A extends App = App> {
   readonly inForceFrom: Slot;
   readonly inForce: boolean;
   readonly generation: number;
+  /** Names the recovery that began this generation; see `LogId`. */
   readonly recovery: string;
   /** The slot from which this incarnation is no longer a member, or null. */
   readonly removedFrom: Slot | null;
@@ -74,7 +75,7 @@ export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): 
   return {
     role: currentRole(deps),
     ballot: core.promised,
-    leader: leadership !== null ? core.config.self.kiosk : leaderSeen(deps),
+    leader: leadership !== null ? core.config.self.kiosk : findLeader(deps),
     canPropose,
     majority: election.reachesMajority(),
     connected: election.all().map(({ peer }) => peer.kiosk),
@@ -105,7 +106,7 @@ export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): 
   };
 }
 
-function leaderSeen({ core, election }: ReplicaDeps): KioskId | null {
+function findLeader({ core, election }: ReplicaDeps): KioskId | null {
   if (election.hasHealthyLeader()) return core.promised.kiosk;
   return election.servingNeighbour()?.peer.kiosk ?? null;
 }

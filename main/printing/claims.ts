@@ -12,6 +12,7 @@ interface Claim {
   readonly clerk: string;
   readonly tickets: readonly TicketRef[];
   readonly receipt: true | undefined;
+  /** The ids of the print jobs that the claim covers. */
   readonly jobs: readonly string[];
 }
 
@@ -20,7 +21,7 @@ const REFUND_REASONS: ReadonlySet<Reason> = new Set(['already_void', 'cancelled'
 
 /** Claims tickets and receipts before they are printed. The replicated log counts the claims, so only the first print is an original. */
 export class Claims {
-  private readonly pending = new Set<Claim>();
+  private readonly pendingClaims = new Set<Claim>();
 
   constructor(
     private readonly jobs: Jobs,
@@ -33,7 +34,7 @@ export class Claims {
   }
 
   private get nextClaim(): Claim | undefined {
-    return [...this.pending].find(({ sale }) => !needsNetwork(this.deps, sale));
+    return [...this.pendingClaims].find(({ sale }) => !needsNetwork(this.deps, sale));
   }
 
   /** Claims jobs that have the same sale, kind and clerk, and returns those that may now be printed. */
@@ -48,7 +49,7 @@ export class Claims {
     const requestId = `${id}-${randomBytes(4).toString('hex')}`;
     const receipt = kind === 'receipt' ? true : undefined;
     const claim: Claim = { requestId, sale, clerk, tickets, receipt, jobs: remainingJobs.map((job) => job.id) };
-    this.pending.add(claim);
+    this.pendingClaims.add(claim);
     return this.send(claim);
   }
 
@@ -72,7 +73,7 @@ export class Claims {
       for (const job of remainingJobs()) await this.jobs.set(job, { reason: 'no_majority' });
       return [];
     }
-    this.pending.delete(claim);
+    this.pendingClaims.delete(claim);
     if (!response.ok) {
       const change: Partial<PrintJob> =
         response.reason === 'no_majority'
@@ -84,15 +85,15 @@ export class Claims {
       return [];
     }
     const copies = response.op === 'print' ? response.copies : [];
-    const claimed: PrintJob[] = [];
+    const claimedJobs: PrintJob[] = [];
     for (const job of remainingJobs()) {
       const tickets = job.tickets.map((ticket) => ({
         ...ticket,
         copy: copies[claim.tickets.findIndex((other) => isSameTicket(other, ticket))] ?? null,
       }));
       const copy = claim.receipt === true ? (copies[0] ?? null) : null;
-      claimed.push(await this.jobs.set(job, { tickets, copy, reason: null }));
+      claimedJobs.push(await this.jobs.set(job, { tickets, copy, reason: null }));
     }
-    return claimed;
+    return claimedJobs;
   }
 }

@@ -46,7 +46,7 @@ export class Confirmations {
     for (const job of this.jobs.group('unreleased', hasUnusedClaim).list()) {
       if (needsNetwork(this.deps, job.sale)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
-      const missing = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
+      const unprintedCopies = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
       const response = await this.deps.execute({
         op: 'confirm',
         // The request id is derived from the job, so the log ignores a retry instead of releasing a later claim of the same tickets.
@@ -55,7 +55,7 @@ export class Confirmations {
         clerk: job.clerk,
         tickets: tickets.map(({ event, number }) => ({ event, number })),
         ...(job.kind === 'receipt' ? { receipt: true } : {}),
-        missing,
+        missing: unprintedCopies,
       });
       if (!response.ok && isRetryable(response)) return;
       await this.jobs.set(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
@@ -66,12 +66,12 @@ export class Confirmations {
     const now = performance.now();
     if (now < this.retryAt) return;
     const printedJobs = this.jobs.in('done').filter(({ id }) => this.printedAt.has(id));
-    for (const id of new Set(printedJobs.map(({ sale }) => sale))) {
-      if (needsNetwork(this.deps, id)) continue;
-      const saleJobs = printedJobs.filter(({ sale }) => sale === id);
-      const hasUnfinishedJobs = this.jobs.unfinished(id).length > 0;
+    for (const saleId of new Set(printedJobs.map(({ sale }) => sale))) {
+      if (needsNetwork(this.deps, saleId)) continue;
+      const saleJobs = printedJobs.filter(({ sale }) => sale === saleId);
+      const hasUnfinishedJobs = this.jobs.unfinished(saleId).length > 0;
       if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_MS)) continue;
-      if (!(await this.confirm(id, saleJobs))) {
+      if (!(await this.confirm(saleId, saleJobs))) {
         this.retryAt = performance.now() + RETRY_MS;
         return;
       }
@@ -82,20 +82,20 @@ export class Confirmations {
     }
   }
 
-  private async confirm(id: string, jobs: readonly PrintJob[]): Promise<boolean> {
-    const sale = this.deps.sale(id);
+  private async confirm(saleId: string, jobs: readonly PrintJob[]): Promise<boolean> {
+    const sale = this.deps.sale(saleId);
     if (sale === null) return false;
     const tickets = jobs.flatMap((job) => job.tickets).filter((ticket) => findTicketStatus(sale, ticket)?.confirmed === false);
     if (tickets.length === 0) return true;
     const response = await this.deps.execute({
       op: 'confirm',
-      sale: id,
+      sale: saleId,
       clerk: jobs[0]!.clerk,
       tickets: tickets.map(({ event, number }) => ({ event, number })),
     });
     if (response.ok) return true;
     if (isRetryable(response)) return false;
-    this.deps.log(`tickets of sale ${id} could not be confirmed as printed: ${response.message}`);
+    this.deps.log(`tickets of sale ${saleId} could not be confirmed as printed: ${response.message}`);
     return true;
   }
 }

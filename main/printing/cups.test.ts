@@ -13,7 +13,7 @@ describe('a real CUPS', () => {
   skipAllBecause(skipReason);
   let cups: PrivateCups;
   const spooler = new CupsSpooler();
-  let count = 0;
+  let jobCount = 0;
 
   beforeAll(async () => {
     if (skipReason !== null) return;
@@ -27,18 +27,18 @@ describe('a real CUPS', () => {
   beforeEach(async () => {
     await cups.mode('ok');
     await cups.enable('front');
-    await vi.waitFor(async () => expect((await printer('front'))?.state).toBe('ready'), WAIT);
+    await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('ready'), WAIT);
   });
 
   const WAIT = { timeout: 20_000, interval: 50 };
 
-  async function printer(name: string) {
+  async function findPrinter(name: string) {
     return (await spooler.printers())?.find((view) => view.name === name);
   }
 
   async function submit(printerName = 'front'): Promise<string> {
-    count += 1;
-    const name = `test-${count}`;
+    jobCount += 1;
+    const name = `test-${jobCount}`;
     expect(await spooler.submit({ name, printer: printerName, paper: 'ticket', document: PDF })).toEqual({ kind: 'taken' });
     return name;
   }
@@ -72,7 +72,7 @@ describe('a real CUPS', () => {
   it('waits while out of paper, and continues by itself', async () => {
     await cups.mode('paper');
     const name = await submit();
-    await vi.waitFor(async () => expect((await printer('front'))?.state).toBe('out_of_paper'), WAIT);
+    await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('out_of_paper'), WAIT);
     expect((await spooler.find('front', [name]))?.get(name)).toEqual({ state: 'printing' });
     await cups.mode('ok');
     await waitForJobState(name, { state: 'done' });
@@ -81,7 +81,7 @@ describe('a real CUPS', () => {
   it('stops when the printer says so, and prints once it is enabled again', async () => {
     await cups.mode('stop');
     const name = await submit();
-    await vi.waitFor(async () => expect(await printer('front')).toMatchObject({ state: 'stopped', detail: 'the cover is open' }), WAIT);
+    await vi.waitFor(async () => expect(await findPrinter('front')).toMatchObject({ state: 'stopped', detail: 'the cover is open' }), WAIT);
     await cups.mode('ok');
     await cups.enable('front');
     await waitForJobState(name, { state: 'done' });
@@ -89,11 +89,11 @@ describe('a real CUPS', () => {
 
   it('reports a failed job, and one that was cancelled at the printer', async () => {
     await cups.mode('fail');
-    const failed = await submit('back');
-    await waitForJobState(failed, { state: 'failed', reason: 'aborted', detail: expect.stringContaining('fire') as string }, 'back');
+    const failedJob = await submit('back');
+    await waitForJobState(failedJob, { state: 'failed', reason: 'aborted', detail: expect.stringContaining('fire') as string }, 'back');
     await cups.mode('cancel');
-    const cancelled = await submit();
-    await waitForJobState(cancelled, { state: 'failed', reason: 'cancelled', detail: null });
+    const cancelledJob = await submit();
+    await waitForJobState(cancelledJob, { state: 'failed', reason: 'cancelled', detail: null });
   });
 
   it('cancels a job by its name', async () => {
@@ -110,7 +110,7 @@ describe('a real CUPS', () => {
     expect(await spooler.find('front', ['test-1'])).toBeNull();
     expect(await spooler.submit({ name: 'late', printer: 'front', paper: 'ticket', document: PDF })).toMatchObject({ kind: 'refused' });
     await cups.run();
-    await vi.waitFor(async () => expect(await printer('front')).toBeDefined(), WAIT);
+    await vi.waitFor(async () => expect(await findPrinter('front')).toBeDefined(), WAIT);
     expect(await spooler.find('front', ['late'])).toEqual(new Map());
   });
 });

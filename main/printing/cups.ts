@@ -37,9 +37,9 @@ export class CupsSpooler implements Spooler {
     try {
       const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
       if (!statusIsOk(response)) return [];
-      const systemDefault = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
-      const name = toGroups(systemDefault['printer-attributes-tag'])[0]?.['printer-name'];
-      return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, name));
+      const defaultResponse = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
+      const defaultName = toGroups(defaultResponse['printer-attributes-tag'])[0]?.['printer-name'];
+      return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
     } catch (error) {
       if (error instanceof NoResponseError) return null;
       throw error;
@@ -64,12 +64,12 @@ export class CupsSpooler implements Spooler {
   }
 
   async find(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState> | null> {
-    const jobsByName = await this.jobs(printer, names);
+    const jobsByName = await this.findJobs(printer, names);
     return jobsByName === null ? null : new Map([...jobsByName].map(([name, group]) => [name, parseJobState(group)]));
   }
 
   async cancel(printer: string, name: string): Promise<void> {
-    const id = (await this.jobs(printer, [name]))?.get(name)?.['job-id'];
+    const id = (await this.findJobs(printer, [name]))?.get(name)?.['job-id'];
     if (typeof id !== 'number') return;
     await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch((error: unknown) => {
       if (!(error instanceof NoResponseError)) throw error;
@@ -77,7 +77,7 @@ export class CupsSpooler implements Spooler {
   }
 
   /** Looks up jobs by name. Active jobs are queried first, because there are few of them and they usually contain every match. */
-  private async jobs(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, Group> | null> {
+  private async findJobs(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, Group> | null> {
     const jobsByName = new Map<string, Group>();
     try {
       for (const jobFilter of ['not-completed', 'completed']) {
@@ -110,14 +110,14 @@ function parseJobState(group: Group): SpooledState {
   return { state: 'failed', reason: state, detail: attributeText(group['job-printer-state-message']) };
 }
 
-function parsePrinter(group: Group, systemDefault: unknown): readonly PrinterView[] {
+function parsePrinter(group: Group, defaultName: unknown): readonly PrinterView[] {
   const name = group['printer-name'];
   if (typeof name !== 'string') return [];
   return [
     {
       name,
       label: attributeText(group['printer-info']) ?? name.replaceAll('_', ' '),
-      isDefault: name === systemDefault,
+      isDefault: name === defaultName,
       state: printerState(group),
       detail: attributeText(group['printer-state-message']),
     },

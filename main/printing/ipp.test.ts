@@ -37,17 +37,17 @@ afterEach(async () => {
 const query = () => sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': ['printer-name'] });
 
 it('each request has its own connection and is sent as a whole, so that a stopped kiosk leaves no half request', async () => {
-  const pieces: string[] = [];
+  const chunks: string[] = [];
   server.on('connection', (socket) => {
-    socket.once('data', (piece) => {
-      pieces.push(piece.toString('latin1'));
+    socket.once('data', (chunk) => {
+      chunks.push(chunk.toString('latin1'));
       socket.end('HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n');
     });
   });
   for (let attempt = 0; attempt < 3; attempt += 1) await expect(query()).rejects.toThrow('HTTP 503');
-  expect(pieces).toHaveLength(3);
-  for (const piece of pieces) {
-    const [head = '', body = ''] = piece.split('\r\n\r\n');
+  expect(chunks).toHaveLength(3);
+  for (const chunk of chunks) {
+    const [head = '', body = ''] = chunk.split('\r\n\r\n');
     expect(head).toMatch(/^Connection: close$/m);
     expect(body).toHaveLength(Number(/^Content-Length: (\d+)$/m.exec(head)![1]));
   }

@@ -11,7 +11,7 @@ import { withTimeout } from '../timeout';
 const RESPONSE_TIMEOUT_MS = 5_000;
 const SUBMIT_TIMEOUT_MS = 10_000;
 const IPP_PORT = 631;
-const SOCKETS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];
+const SOCKET_PATHS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];
 const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Loads the IPP library on first use, because it is as large as the kiosk's own code. */
@@ -40,7 +40,7 @@ function spoolerAddresses(environment: Readonly<Record<string, string | undefine
     const [, host = CUPS_SERVER, port] = /^(.*?)(?::(\d+))?$/.exec(CUPS_SERVER) ?? [];
     return [{ host, port: port === undefined ? IPP_PORT : Number(port) }];
   }
-  return [...SOCKETS.map((socketPath) => ({ socketPath })), { host: '127.0.0.1', port: IPP_PORT }];
+  return [...SOCKET_PATHS.map((socketPath) => ({ socketPath })), { host: '127.0.0.1', port: IPP_PORT }];
 }
 
 /**
@@ -111,9 +111,9 @@ function userName(): string {
  * Posts a request over a new connection, so that it can't delay another one. The request is written in one piece, so that a kiosk that is
  * stopped never leaves half a request at the spooler.
  */
-async function post(address: Address, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
-  let sent = false;
-  const abort = new AbortController();
+async function post(address: Address, path: string, body: Buffer, timeoutMs: number): Promise<Buffer> {
+  let wasSent = false;
+  const abortController = new AbortController();
   const responseBody = new Promise<Buffer>((resolve, reject) => {
     const request = http.request(
       {
@@ -122,15 +122,15 @@ async function post(address: Address, path: string, body: Buffer, limitMs: numbe
         path,
         headers: { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length },
         agent: false,
-        signal: abort.signal,
+        signal: abortController.signal,
       },
       (response) => {
         const chunks: Buffer[] = [];
-        let bytes = 0;
+        let byteCount = 0;
         response.on('data', (chunk: Buffer) => {
           chunks.push(chunk);
-          bytes += chunk.length;
-          if (bytes > RESPONSE_BYTES_MAX) request.destroy(new Error('EMSGSIZE'));
+          byteCount += chunk.length;
+          if (byteCount > RESPONSE_BYTES_MAX) request.destroy(new Error('EMSGSIZE'));
         });
         response.on('error', reject);
         response.on('end', () => {
@@ -142,7 +142,7 @@ async function post(address: Address, path: string, body: Buffer, limitMs: numbe
     request.on('error', reject);
     request.on('socket', (socket) => {
       const onConnect = () => {
-        sent = true;
+        wasSent = true;
       };
       if (socket.connecting) socket.once('connect', onConnect);
       else onConnect();
@@ -150,10 +150,10 @@ async function post(address: Address, path: string, body: Buffer, limitMs: numbe
     request.end(body);
   });
   try {
-    return await withTimeout(responseBody, limitMs, 'the spooler');
+    return await withTimeout(responseBody, timeoutMs, 'the spooler');
   } catch (error) {
-    abort.abort();
+    abortController.abort();
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new NoResponseError(code ?? message, sent);
+    throw new NoResponseError(code ?? message, wasSent);
   }
 }

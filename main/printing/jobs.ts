@@ -8,10 +8,10 @@ export class JobGroup {
   size = 0;
   private cursor = this.sales.values();
 
-  constructor(private readonly includes: (job: PrintJob) => boolean) {}
+  constructor(private readonly predicate: (job: PrintJob) => boolean) {}
 
-  update(sale: string, all: readonly PrintJob[]): void {
-    const jobs = all.filter(this.includes);
+  update(sale: string, saleJobs: readonly PrintJob[]): void {
+    const jobs = saleJobs.filter(this.predicate);
     this.size += jobs.length - (this.sales.get(sale)?.length ?? 0);
     if (jobs.length > 0) this.sales.set(sale, jobs);
     else this.sales.delete(sale);
@@ -48,7 +48,7 @@ export class Jobs {
   readonly inProgress = this.group('in progress', isInProgress);
   readonly needClerk = this.group('need a clerk', needsClerk);
   /** Jobs that have been added but are not durable yet. */
-  private unsaved: readonly PrintJob[] = [];
+  private unsavedJobs: readonly PrintJob[] = [];
   private lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -60,10 +60,10 @@ export class Jobs {
   }
 
   /** Returns the group with this name, and creates it on first use. A name must always come with the same condition. */
-  group(name: string, includes: (job: PrintJob) => boolean): JobGroup {
+  group(name: string, predicate: (job: PrintJob) => boolean): JobGroup {
     let group = this.groups.get(name);
     if (group === undefined) {
-      group = new JobGroup(includes);
+      group = new JobGroup(predicate);
       for (const [sale, jobs] of this.all.sales) group.update(sale, jobs);
       this.groups.set(name, group);
     }
@@ -74,27 +74,28 @@ export class Jobs {
     return this.all.sales.get(sale) ?? [];
   }
 
+  /** Returns the jobs that are in any of these states. */
   in(...states: readonly PrintState[]): readonly PrintJob[] {
     return this.group(states.join(), ({ state }) => states.includes(state)).list();
   }
 
   get isBusy(): boolean {
-    return this.inProgress.size + this.unsaved.length > 0;
+    return this.inProgress.size + this.unsavedJobs.length > 0;
   }
 
   /** Returns a sale's unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
   unfinished(sale: string): readonly PrintJob[] {
-    return [...this.ofSale(sale).filter(isInProgress), ...this.unsaved.filter((job) => job.sale === sale)];
+    return [...this.ofSale(sale).filter(isInProgress), ...this.unsavedJobs.filter((job) => job.sale === sale)];
   }
 
   /** Resolves once the jobs are durable. Rejects with a message for the clerk if they can't be saved. */
   async add(jobs: readonly PrintJob[]): Promise<void> {
-    this.unsaved = [...this.unsaved, ...jobs];
+    this.unsavedJobs = [...this.unsavedJobs, ...jobs];
     try {
       await this.records.add(jobs);
       this.append(jobs);
     } finally {
-      this.unsaved = this.unsaved.filter((job) => !jobs.includes(job));
+      this.unsavedJobs = this.unsavedJobs.filter((job) => !jobs.includes(job));
     }
     this.onChange();
   }
@@ -162,6 +163,7 @@ export function includesTicket(tickets: readonly TicketRef[], ticket: TicketRef)
 }
 
 interface TicketStatus {
+  /** How many times the ticket has been claimed for printing. */
   readonly claims: number;
   readonly confirmed: boolean;
   readonly void: boolean;

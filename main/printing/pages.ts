@@ -52,12 +52,12 @@ export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly Ticket
 }
 
 /** Renders a job as a document. Its errors have a message for the clerk. */
-export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, document: DocumentPrinter): Promise<Uint8Array> {
+export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDocument: DocumentPrinter): Promise<Uint8Array> {
   const svgs =
     job.kind === 'receipt'
       ? receiptSvgs(sale, deps.site, deps.language, claimNumber(job))
       : job.tickets.map((ticket) => drawTicket(ticket, sale, deps));
-  return document(job.paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[job.paper]);
+  return printDocument(job.paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[job.paper]);
 }
 
 function claimNumber({ sale, copy }: PrintJob): number {
@@ -75,14 +75,14 @@ export function layOutSheets(svgs: readonly string[]): readonly string[] {
   const { widthMm, heightMm } = SIZES.a4;
   const left = (widthMm - TICKETS_PER_ROW * TICKET_WIDTH_MM) / 2;
   const top = (heightMm - (TICKETS_PER_SHEET / TICKETS_PER_ROW) * TICKET_HEIGHT_MM) / 2;
-  const marks: string[] = [];
+  const cutMarks: string[] = [];
   for (let column = 0; column <= TICKETS_PER_ROW; column += 1) {
     const x = left + column * TICKET_WIDTH_MM;
-    for (const y of [top - CUT_MARK_MM, heightMm - top]) marks.push(line(x, y, x, y + CUT_MARK_MM, 'stroke="#000" stroke-width="0.2"'));
+    for (const y of [top - CUT_MARK_MM, heightMm - top]) cutMarks.push(line(x, y, x, y + CUT_MARK_MM, 'stroke="#000" stroke-width="0.2"'));
   }
   for (let row = 0; row <= TICKETS_PER_SHEET / TICKETS_PER_ROW; row += 1) {
     const y = top + row * TICKET_HEIGHT_MM;
-    for (const x of [left - CUT_MARK_MM, widthMm - left]) marks.push(line(x, y, x + CUT_MARK_MM, y, 'stroke="#000" stroke-width="0.2"'));
+    for (const x of [left - CUT_MARK_MM, widthMm - left]) cutMarks.push(line(x, y, x + CUT_MARK_MM, y, 'stroke="#000" stroke-width="0.2"'));
   }
   const pages: string[] = [];
   for (let start = 0; start < svgs.length; start += TICKETS_PER_SHEET) {
@@ -92,7 +92,7 @@ export function layOutSheets(svgs: readonly string[]): readonly string[] {
       return `<svg x="${x}" y="${y}" width="${TICKET_WIDTH_MM}" height="${TICKET_HEIGHT_MM}">${svg.replace(/ width="\d+mm" height="\d+mm"/, '')}</svg>`;
     });
     pages.push(
-      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${widthMm} ${heightMm}" width="${widthMm}mm" height="${heightMm}mm">${marks.join('')}${positionedSvgs.join('')}</svg>`,
+      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${widthMm} ${heightMm}" width="${widthMm}mm" height="${heightMm}mm">${cutMarks.join('')}${positionedSvgs.join('')}</svg>`,
     );
   }
   return pages;

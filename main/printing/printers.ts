@@ -41,8 +41,8 @@ export class Printers {
     if (printer === null) return Number.POSITIVE_INFINITY;
     if (!this.responding) return 0;
     const state = this.systemPrinters.find(({ name }) => name === printer)?.state ?? 'none';
-    const inFlight = this.jobs.in('submitted', 'printing').filter((job) => job.printer === printer).length;
-    return Math.max(0, IN_FLIGHT_MAX[state] - inFlight);
+    const inFlightCount = this.jobs.in('submitted', 'printing').filter((job) => job.printer === printer).length;
+    return Math.max(0, IN_FLIGHT_MAX[state] - inFlightCount);
   }
 
   defaultChoice(): PrintChoice {

@@ -74,9 +74,9 @@ const NAMES = [
 
 /** Finds the texts that run into the paper's margins or overlap another text on their line. Rotated text is skipped. */
 function findOverlaps(svg: string): string[] {
-  const upright = svg.replace(/<g transform="rotate.*?<\/g>/g, '');
+  const unrotatedSvg = svg.replace(/<g transform="rotate.*?<\/g>/g, '');
   const texts = [
-    ...upright.matchAll(
+    ...unrotatedSvg.matchAll(
       /<text x="([\d.]+)" y="([\d.]+)"[^>]*font-size="([\d.]+)"[^>]*letter-spacing="(\d+)" text-anchor="(\w+)"[^>]*>([^<]*)</g,
     ),
   ].map(([, x, y, size, spacing, anchor, content]) => {
@@ -154,8 +154,8 @@ describe('a ticket', () => {
     const svg = ticketSvg({ ...DEPS, sale: SALE, item: { ...item!, eventName }, number: 1, code: 'QK2', copy: 0 });
     expect(extractText(svg).join(' ')).toContain(eventName);
     const longItem = { ...item!, eventName: 'W '.repeat(60) + 'W'.repeat(99) };
-    const longer = ticketSvg({ ...DEPS, sale: SALE, item: longItem, number: 1, code: 'QK2', copy: 0 });
-    expect(extractText(longer).some((word) => /^W.*…$/.test(word))).toBe(true);
+    const truncatedSvg = ticketSvg({ ...DEPS, sale: SALE, item: longItem, number: 1, code: 'QK2', copy: 0 });
+    expect(extractText(truncatedSvg).some((word) => /^W.*…$/.test(word))).toBe(true);
   });
 });
 
@@ -190,11 +190,11 @@ describe('a page', () => {
 
   it('is marked by its claim for a receipt too, and never made without one', async () => {
     const receipt = { ...job, kind: 'receipt' as const, tickets: [] };
-    for (const [copy, marked] of [
+    for (const [copy, isMarked] of [
       [0, false],
       [2, true],
     ] as const)
-      expect(extractText((await render({ ...receipt, copy })).pages[0]!).includes('COPY 2')).toBe(marked);
+      expect(extractText((await render({ ...receipt, copy })).pages[0]!).includes('COPY 2')).toBe(isMarked);
     await expect(async () => render(receipt)).rejects.toThrow(/receipt of sale 7.1 was not claimed/);
   });
 

@@ -19,10 +19,10 @@ import type { Spooler, SubmitResult } from './spooler';
 import { missingTools, PrivateCups } from './testing/cups';
 import { job as queuedJob } from './testing/job';
 
-const execute = promisify(execFile);
+const execFileAsync = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
 const skipReason = missingTools();
-const load = (folder: string) => new Records(path.join(folder, 'printing'), () => undefined).load();
+const loadQueue = (folder: string) => new Records(path.join(folder, 'printing'), () => undefined).load();
 
 function makePdf(text: string): Uint8Array {
   const content = `BT /F1 12 Tf 10 100 Td (${text}) Tj ET`;
@@ -48,8 +48,8 @@ class FakeLog {
   beforeNextRequest: (() => void) | null = null;
   private readonly responses = new Map<string, Response>();
 
-  constructor(tickets: number) {
-    const numbers = Array.from({ length: tickets }, (_, index) => index + 1);
+  constructor(ticketCount: number) {
+    const numbers = Array.from({ length: ticketCount }, (_, index) => index + 1);
     const line = { event: 'match', eventName: 'Match', starts: null, category: 'adult', categoryName: 'Adult', price: 1200 };
     this.sale = {
       sale: '7.1',
@@ -59,8 +59,8 @@ class FakeLog {
       clerk: 'ann',
       at: 0,
       status: 'live',
-      total: 1200 * tickets,
-      payment: { kind: 'card', given: 1200 * tickets, change: 0, rounding: 0 },
+      total: 1200 * ticketCount,
+      payment: { kind: 'card', given: 1200 * ticketCount, change: 0, rounding: 0 },
       shift: null,
       receipts: 0,
       reversals: [],
@@ -95,9 +95,9 @@ class FakeLog {
 
   /** Claims a ticket, and returns the number of its earlier claims. */
   claim(number: number): number {
-    const before = this.item.printed[number - 1]!;
+    const earlierClaims = this.item.printed[number - 1]!;
     this.change({ printed: this.item.printed.map((claims, index) => (index === number - 1 ? claims + 1 : claims)) });
-    return before;
+    return earlierClaims;
   }
 
   change(change: Partial<SaleView['items'][number]>): void {
@@ -157,14 +157,14 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
 });
 
 it.each([false, true])('an order costs the same work, however many jobs are waiting (offline: %s)', async (offline) => {
-  const measure = async (backlog: number) => {
+  const measure = async (backlogSize: number) => {
     let reads = 0;
-    const count = <T extends object>(job: T) => new Proxy(job, { get: (...args) => ++reads && Reflect.get(...args) });
-    const jobs = Array.from({ length: backlog }, (_, index) => ({ ...queuedJob(1), sale: `${index}.2`, state: 'unknown' as const }));
+    const countReads = <T extends object>(job: T) => new Proxy(job, { get: (...args) => ++reads && Reflect.get(...args) });
+    const jobs = Array.from({ length: backlogSize }, (_, index) => ({ ...queuedJob(1), sale: `${index}.2`, state: 'unknown' as const }));
     const printers = vi.fn(async () => []);
     const { sale } = new FakeLog(1);
     const queue = new PrintQueue({
-      saved: { records: { add: async () => {}, save: async () => {} }, jobs: jobs.map(count), choice: null },
+      saved: { records: { add: async () => {}, save: async () => {} }, jobs: jobs.map(countReads), choice: null },
       spooler: { printers, find: async () => null },
       sale: () => ++reads && sale,
       isOffline: () => offline,
@@ -180,10 +180,10 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     // The queue has ended, so this is its only round.
     // biome-ignore lint/complexity/useLiteralKeys: the method is private
     await queue['work']();
-    const { jobs: listed, ...counts } = queue.view();
-    expect(counts).toMatchObject({ needClerk: backlog, inProgress: backlog + 1, blockedSales: offline ? backlog + 1 : 0 });
-    expect(listed.at(-1)!.sale).toBe('1.1');
-    return { reads, listed: listed.length };
+    const { jobs: listedJobs, ...counts } = queue.view();
+    expect(counts).toMatchObject({ needClerk: backlogSize, inProgress: backlogSize + 1, blockedSales: offline ? backlogSize + 1 : 0 });
+    expect(listedJobs.at(-1)!.sale).toBe('1.1');
+    return { reads, listed: listedJobs.length };
   };
   expect(await measure(900)).toEqual(await measure(300));
 });
@@ -202,7 +202,7 @@ afterEach(async () => {
 async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
   queue = new PrintQueue({
     kiosk: 1,
-    saved: await load(folder),
+    saved: await loadQueue(folder),
     ticketFolder: path.join(folder, 'tickets'),
     sale: (id) => (id === log.sale.sale ? log.sale : null),
     isOffline: () => false,
@@ -231,7 +231,8 @@ describe('the print queue of a kiosk that is cut off', () => {
   let disconnectOnOp: string | null;
   let canRender: boolean;
   const add = ({ sale }: FakeLog) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
-  const printed = (fakeLog: FakeLog) => vi.waitFor(() => expect(fakeLog.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
+  const waitUntilPrinted = (fakeLog: FakeLog) =>
+    vi.waitFor(() => expect(fakeLog.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
   beforeEach(async () => {
     [log, ledger, offline, disconnectOnOp, canRender] = [new FakeLog(1), new FakeLog(1), false, null, true];
     ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
@@ -253,10 +254,10 @@ describe('the print queue of a kiosk that is cut off', () => {
   /** Checks that a sale made offline is printed without any request to the replicated log, and then restores the network. */
   async function sellOffline() {
     await vi.waitFor(() => expect(offline).toBe(true), WAIT);
-    const callCount = log.requests.length;
+    const requestCount = log.requests.length;
     await add(ledger);
-    await printed(ledger);
-    expect(log.requests).toHaveLength(callCount);
+    await waitUntilPrinted(ledger);
+    expect(log.requests).toHaveLength(requestCount);
     [offline, disconnectOnOp] = [false, null];
     queue.wake();
   }
@@ -266,14 +267,14 @@ describe('the print queue of a kiosk that is cut off', () => {
     await add(log);
     await vi.waitFor(() => expect(queue.view().jobs).toMatchObject([{ state: 'queued', reason: 'no_majority' }]), WAIT);
     await sellOffline();
-    await printed(log);
+    await waitUntilPrinted(log);
   });
 
   it.each(['print', 'confirm'])('prints past an unanswered %s, and finishes it later with one original', async (op) => {
     disconnectOnOp = op;
     await add(log);
     await sellOffline();
-    await printed(log);
+    await waitUntilPrinted(log);
   });
 
   it('prints past a claim that has to be taken back', async () => {
@@ -285,7 +286,7 @@ describe('the print queue of a kiosk that is cut off', () => {
 });
 
 describe('the print queue on a system that reports nothing about its jobs', () => {
-  const sent: string[] = [];
+  const sentDocuments: string[] = [];
   let submitResult: SubmitResult = { kind: 'taken' };
   let hangs = false;
   let findCalls = 0;
@@ -298,7 +299,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
       return hangs ? null : [{ name: 'front', label: 'Front', isDefault: true, state, detail: null }];
     },
     submit: async ({ document }) => {
-      sent.push(new TextDecoder().decode(document));
+      sentDocuments.push(new TextDecoder().decode(document));
       return submitResult;
     },
     find: async () => {
@@ -310,7 +311,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   const open = () => openQueue({ spooler, render: async (job) => new TextEncoder().encode(describeTickets(job)) });
   beforeEach(async () => {
     log = new FakeLog(2);
-    sent.length = 0;
+    sentDocuments.length = 0;
     submitResult = { kind: 'taken' };
     hangs = false;
     state = 'untold';
@@ -335,8 +336,8 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, false]), WAIT);
     // The other page did not come out.
     await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'copy');
-    await vi.waitFor(() => expect(sent).toHaveLength(3), WAIT);
-    expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1']);
+    await vi.waitFor(() => expect(sentDocuments).toHaveLength(3), WAIT);
+    expect(sentDocuments).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1']);
     await vi.waitFor(() => expect(states().sort()).toEqual(['done', 'unknown']), WAIT);
     await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true]), WAIT);
@@ -360,33 +361,33 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     findCalls = 0;
     queue.wake();
     await queue.end();
-    expect([findCalls, sent.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
+    expect([findCalls, sentDocuments.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
     hangs = false;
     await open();
     await vi.waitFor(() => expect(queue.view().choice.printer).toBe('front'), WAIT);
     await queue.decide(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
     await waitForStates('unknown', 'unknown');
-    expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
+    expect(sentDocuments).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
   it.each(['stopped', 'none'] as const)('claims nothing for a printer in state %s, however often it checks', async (printerState) => {
     state = printerState;
     await add();
-    const before = callCount;
-    await vi.waitFor(() => expect(callCount).toBeGreaterThan(before + 2), WAIT);
+    const callsBefore = callCount;
+    await vi.waitFor(() => expect(callCount).toBeGreaterThan(callsBefore + 2), WAIT);
     expect([log.requests, jobs().map((job) => job.state)]).toEqual([[], ['queued', 'queued']]);
   });
 
   it('of two simultaneous orders for one ticket, the second hears that it is already being printed', async () => {
-    const order = () => add('front', [1]);
-    const [first, second] = await Promise.allSettled([order(), order()]);
+    const orderTicket = () => add('front', [1]);
+    const [first, second] = await Promise.allSettled([orderTicket(), orderTicket()]);
     expect(first.status).toBe('fulfilled');
     expect(second).toMatchObject({ status: 'rejected', reason: { message: expect.stringMatching(/already being printed/) as string } });
     await waitForStates('unknown');
-    expect(sent).toEqual(['ticket 1 copy 0']);
+    expect(sentDocuments).toEqual(['ticket 1 copy 0']);
     // Once the job is no longer in progress, the same ticket may be ordered again.
-    await order();
-    await vi.waitFor(() => expect(sent).toEqual(['ticket 1 copy 0', 'ticket 1 copy 1']), WAIT);
+    await orderTicket();
+    await vi.waitFor(() => expect(sentDocuments).toEqual(['ticket 1 copy 0', 'ticket 1 copy 1']), WAIT);
   });
 
   it.each(['tickets', 'receipt'] as const)('tapping twice on %s that did not come out prints one original', async (kind) => {
@@ -395,11 +396,11 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...content, printer: 'front', paper: 'ticket' });
     await waitForStates('failed');
     submitResult = { kind: 'taken' };
-    sent.length = 0;
+    sentDocuments.length = 0;
     await queue.choose({ printer: 'front', paper: 'ticket' });
     await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
     await waitForStates('unknown');
-    expect(sent).toHaveLength(1);
+    expect(sentDocuments).toHaveLength(1);
     expect(kind === 'receipt' ? jobs()[0]!.copy : jobs()[0]!.tickets[0]!.copy).toBe(0);
   });
 
@@ -416,7 +417,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
 
   it('a job removed while it is being claimed stays removed, also after a restart', async () => {
     let droppedId = '';
-    const dropped = new Promise<void>((resolve, reject) => {
+    const dropDecision = new Promise<void>((resolve, reject) => {
       queue.subscribe(({ jobs: [first, second] }) => {
         if (droppedId !== '' || first?.state !== 'rendering' || second?.state !== 'queued') return;
         droppedId = second.id;
@@ -424,12 +425,12 @@ describe('the print queue on a system that reports nothing about its jobs', () =
       });
     });
     await add();
-    await dropped;
+    await dropDecision;
     await waitForStates('unknown');
     await queue.end();
     await open();
     expect(jobs().map(({ id }) => id)).not.toContain(droppedId);
-    expect([sent, log.item.printed]).toEqual([['ticket 1 copy 0'], [1, 0]]);
+    expect([sentDocuments, log.item.printed]).toEqual([['ticket 1 copy 0'], [1, 0]]);
   });
 
   it.each([
@@ -489,15 +490,15 @@ describe('the print queue with a real CUPS', () => {
   const open = (render = async (job: PrintJobView) => makePdf(describeTickets(job))) => openQueue({ spooler: new CupsSpooler(), render });
   const waitForPrinter = (printer: string, state: PrinterState) =>
     vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)?.state).toBe(state), WAIT);
-  const printed = async () => {
+  const printedTexts = async () => {
     const pages: string[] = [];
-    for (const page of await cups.pages()) pages.push((await execute('pdftotext', [page, '-'])).stdout.trim());
+    for (const page of await cups.pages()) pages.push((await execFileAsync('pdftotext', [page, '-'])).stdout.trim());
     return pages.sort();
   };
   /** Reads the saved jobs from a copy of the queue's folder, because loading rewrites the file. */
   const loadSavedJobs = async () => {
     await cp(path.join(folder, 'printing'), path.join(folder, 'copy/printing'), { recursive: true });
-    return (await load(path.join(folder, 'copy'))).jobs;
+    return (await loadQueue(path.join(folder, 'copy'))).jobs;
   };
 
   it('prints each ticket as its own job, claimed before and confirmed afterwards', async () => {
@@ -505,7 +506,7 @@ describe('the print queue with a real CUPS', () => {
     const ids = await add();
     expect(ids).toHaveLength(3);
     await waitForStates('done', 'done', 'done');
-    expect(await printed()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 3 copy 0']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 3 copy 0']);
     const names = (await cups.pages()).map((page) => /-(qk-1-\w+-\d+)\.pdf$/.exec(page)![1]);
     expect(names.sort()).toEqual([...ids].sort());
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, true]), WAIT);
@@ -523,7 +524,7 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('done', 'done', 'done');
     await add('front', [2]);
     await vi.waitFor(
-      async () => expect(await printed()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1', 'ticket 3 copy 0']),
+      async () => expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1', 'ticket 3 copy 0']),
       WAIT,
     );
   });
@@ -538,7 +539,7 @@ describe('the print queue with a real CUPS', () => {
     expect(states().at(-1)).toBe('queued');
     await cups.mode('ok');
     await waitForStates(...Array<'done'>(8).fill('done'));
-    expect(await printed()).toHaveLength(8);
+    expect(await printedTexts()).toHaveLength(8);
   });
 
   it('stopped: nothing is claimed until the queue runs again, and the waiting page is then printed', async () => {
@@ -552,7 +553,7 @@ describe('the print queue with a real CUPS', () => {
     await cups.mode('ok');
     await cups.enable('front');
     await waitForStates('done', 'done');
-    expect(await printed()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
   it('failed or cancelled: the clerk is asked, and a page printed again is a copy', async () => {
@@ -560,18 +561,18 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add('back', [1]);
     await waitForStates('failed');
-    const [failed] = jobs();
-    expect(failed).toMatchObject({ reason: 'aborted', detail: expect.stringContaining('fire') });
+    const [failedJob] = jobs();
+    expect(failedJob).toMatchObject({ reason: 'aborted', detail: expect.stringContaining('fire') });
     await cups.mode('cancel');
     await add('front', [2]);
     await waitForStates('failed', 'failed');
     await cups.mode('ok');
     await queue.choose({ printer: 'front', paper: 'ticket' });
-    await queue.decide(failed!.id, 'copy');
-    await vi.waitFor(async () => expect(await printed()).toEqual(['ticket 1 copy 1']), WAIT);
+    await queue.decide(failedJob!.id, 'copy');
+    await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
-    const cancelled = jobs().find(({ reason }) => reason === 'cancelled')!;
-    await queue.decide(cancelled.id, 'printed');
+    const cancelledJob = jobs().find(({ reason }) => reason === 'cancelled')!;
+    await queue.decide(cancelledJob.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, false]), WAIT);
   });
 
@@ -580,11 +581,11 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add('front', [1]);
     await waitForPrinter('front', 'stopped');
-    expect(await printed()).toEqual([]);
+    expect(await printedTexts()).toEqual([]);
     await cups.mode('ok');
     await cups.enable('front');
     await waitForStates('done');
-    expect(await printed()).toEqual(['ticket 1 copy 0']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
   });
 
   it('if the kiosk dies while its pages are at the printer, it finds them by name and sends nothing again', async () => {
@@ -596,7 +597,7 @@ describe('the print queue with a real CUPS', () => {
     await cups.mode('ok');
     await open();
     await waitForStates('done');
-    expect(await printed()).toEqual(['ticket 1 copy 0']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
     await vi.waitFor(() => expect(log.item.confirmed[0]).toBe(true), WAIT);
     expect(log.requests.map(({ op }) => op)).toEqual(['print', 'confirm']);
   });
@@ -620,38 +621,38 @@ describe('the print queue with a real CUPS', () => {
     const [job] = jobs();
     expect(job).toMatchObject({ reason: 'vanished' });
     await expect(queue.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
-    expect(await printed()).toEqual([]);
+    expect(await printedTexts()).toEqual([]);
     await queue.choose({ printer: 'front', paper: 'ticket' });
     await queue.decide(job!.id, 'copy');
     await waitForStates('done');
-    expect(await printed()).toEqual(['ticket 1 copy 1']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 1']);
   });
 
   it('if the kiosk dies before it sent a page, nothing is printed by itself, and its next print is no copy', async () => {
-    let fail = (_reason: Error): void => undefined;
-    await new Promise<void>((rendering) => {
+    let failRender = (_reason: Error): void => undefined;
+    await new Promise<void>((onRendering) => {
       void open(
         () =>
           new Promise((_, reject) => {
-            fail = reject;
-            rendering();
+            failRender = reject;
+            onRendering();
           }),
       ).then(() => add('front', [1]));
     });
     // Copy the queue's files as a power cut at this moment would leave them.
     const diskCopy = path.join(folder, 'left');
-    await execute('cp', ['-r', path.join(folder, 'printing'), diskCopy]);
-    fail(new Error('the renderer is gone'));
+    await execFileAsync('cp', ['-r', path.join(folder, 'printing'), diskCopy]);
+    failRender(new Error('the renderer is gone'));
     await queue.end();
     await rm(path.join(folder, 'printing'), { recursive: true });
-    await execute('mv', [diskCopy, path.join(folder, 'printing')]);
+    await execFileAsync('mv', [diskCopy, path.join(folder, 'printing')]);
     await open();
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
     await queue.choose({ printer: 'front', paper: 'ticket' });
     await queue.decide(jobs()[0]!.id, 'copy');
     await waitForStates('done');
-    expect(await printed()).toEqual(['ticket 1 copy 0']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
   });
 
   it('without a majority nothing is printed, and a claim without an answer is repeated with the same id', async () => {
@@ -659,7 +660,7 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add('front', [1]);
     await waitForStates('done');
-    expect(await printed()).toEqual(['ticket 1 copy 0']);
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
     const [first, second, third, fourth] = log.requests.map(({ id }) => id);
     expect(second).not.toBe(first);
     expect([third, fourth]).toEqual([second, second]);
@@ -668,13 +669,13 @@ describe('the print queue with a real CUPS', () => {
 
   it('a receipt is claimed too: the first is the original and later ones are copies, at every kiosk', async () => {
     await open(async (job) => makePdf(`${job.kind} copy ${job.copy}`));
-    const receipt = () => queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'ticket' });
-    await receipt();
-    await expect(receipt()).rejects.toThrow(/receipt of sale 7.1 is already being printed/);
+    const printReceipt = () => queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'ticket' });
+    await printReceipt();
+    await expect(printReceipt()).rejects.toThrow(/receipt of sale 7.1 is already being printed/);
     await waitForStates('done');
-    await receipt();
+    await printReceipt();
     await waitForStates('done', 'done');
-    expect(await printed()).toEqual(['receipt copy 0', 'receipt copy 1']);
+    expect(await printedTexts()).toEqual(['receipt copy 0', 'receipt copy 1']);
     // A receipt claims and confirms no tickets, and its job is deleted from disk once it has been printed.
     expect(log.requests.map(({ op }) => op)).toEqual(['print', 'print']);
     expect(log.item.printed).toEqual([0, 0, 0]);
@@ -686,7 +687,7 @@ describe('the print queue with a real CUPS', () => {
     await queue.choose({ printer: 'front', paper: 'ticket' });
     await queue.decide(jobs().at(-1)!.id, 'copy');
     await waitForStates('done', 'done', 'done');
-    expect(await printed()).toContain('receipt copy 3');
+    expect(await printedTexts()).toContain('receipt copy 3');
   });
 
   it('a voided sale is not printed, and the clerk is no longer asked about it', async () => {
@@ -694,7 +695,7 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add('front', [1]);
     await waitForStates();
-    expect(await printed()).toEqual([]);
+    expect(await printedTexts()).toEqual([]);
   });
 
   it('the clerk is no longer asked about tickets that another kiosk has printed', async () => {
@@ -742,6 +743,6 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add();
     await queue.finish(30_000);
-    expect(await printed()).toHaveLength(3);
+    expect(await printedTexts()).toHaveLength(3);
   });
 });

@@ -42,7 +42,7 @@ export class PrintQueue {
   private readonly confirmations: Confirmations;
   private choice: PrintChoice | null;
   private version = 0;
-  private published: Omit<PrintQueueView, 'version'> | null = null;
+  private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
   private timer: NodeJS.Timeout | null = null;
   private currentRound: Promise<void> | null = null;
@@ -118,9 +118,10 @@ export class PrintQueue {
     if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
     if (unfinishedJobs.some(({ tickets: queued }) => queued.some((ticket) => includesTicket(uniqueTickets, ticket))))
       throw appError('print_under_way', sale.sale);
-    const size = printer === null ? Math.max(1, uniqueTickets.length) : TICKETS_PER_JOB[paper];
-    const parts: (readonly TicketRef[])[] = [];
-    for (let start = 0; start < uniqueTickets.length; start += size) parts.push(uniqueTickets.slice(start, start + size));
+    const ticketsPerJob = printer === null ? Math.max(1, uniqueTickets.length) : TICKETS_PER_JOB[paper];
+    const batches: (readonly TicketRef[])[] = [];
+    for (let start = 0; start < uniqueTickets.length; start += ticketsPerJob)
+      batches.push(uniqueTickets.slice(start, start + ticketsPerJob));
     const base = {
       sale: sale.sale,
       clerk,
@@ -132,22 +133,22 @@ export class PrintQueue {
       file: null,
       at: Date.now(),
     };
-    const order = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
-    const jobs: PrintJob[] = parts.map((part, index) => ({
+    const orderId = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
+    const jobs: PrintJob[] = batches.map((batch, index) => ({
       ...base,
-      id: parts.length === 1 ? order : `${order}-${index}`,
+      id: batches.length === 1 ? orderId : `${orderId}-${index}`,
       kind: 'tickets',
       copy: null,
-      tickets: part.map(({ event, number }) => ({ event, number, copy: null })),
+      tickets: batch.map(({ event, number }) => ({ event, number, copy: null })),
     }));
-    if (receipt) jobs.push({ ...base, id: order, kind: 'receipt', tickets: [], copy: null });
+    if (receipt) jobs.push({ ...base, id: orderId, kind: 'receipt', tickets: [], copy: null });
     this.recentSales = [...this.recentSales, sale.sale].slice(-RECENT_ORDERS_LISTED);
     await this.jobs.add(jobs);
     // Printing these tickets again supersedes their earlier failed or unknown jobs.
-    const superseded = this.jobs
+    const supersededJobs = this.jobs
       .ofSale(sale.sale)
       .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)));
-    for (const job of superseded) await this.remove(job);
+    for (const job of supersededJobs) await this.remove(job);
     this.wake();
     return jobs.map(({ id }) => id);
   }
@@ -161,6 +162,7 @@ export class PrintQueue {
     return result;
   }
 
+  /** Saves the printer and paper that the clerk has selected. */
   async choose(choice: PrintChoice): Promise<void> {
     await this.records.saveChoice(choice);
     this.choice = choice;
@@ -252,8 +254,8 @@ export class PrintQueue {
    * checks only the sales of `waitingJobs` and the sales that are next in line for each printer.
    */
   private async prune(waitingJobs: readonly PrintJob[]): Promise<void> {
-    const next = [...this.jobs.printers].flatMap((printer) => this.nextGroup(printer));
-    const sales = new Set([...waitingJobs, ...next].map(({ sale }) => sale));
+    const nextJobs = [...this.jobs.printers].flatMap((printer) => this.nextGroup(printer));
+    const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
       const sale = this.deps.sale(job.sale);
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
@@ -288,15 +290,15 @@ export class PrintQueue {
   private nextGroup(printer: string | null): readonly PrintJob[] {
     // A job stays in this group while it is being claimed, so it keeps its place if the claim fails.
     const printerJobs = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
-    const oldest = this.deps.isOffline()
+    const oldestJobs = this.deps.isOffline()
       ? this.unblockedJobs()
       : printerJobs.list(this.jobs.in('rendering', 'submitted', 'printing').length + 1);
-    const queued = oldest.filter((job) => job.state === 'queued' && job.printer === printer && !needsNetwork(this.deps, job.sale));
-    const [first] = queued;
+    const queuedJobs = oldestJobs.filter((job) => job.state === 'queued' && job.printer === printer && !needsNetwork(this.deps, job.sale));
+    const [first] = queuedJobs;
     if (first === undefined) return [];
     const capacity = this.printers.freeCapacity(printer);
     return (
-      queued
+      queuedJobs
         .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
         // Receipt jobs are sent one at a time, because a claim covers only one receipt.
         .slice(0, first.kind === 'receipt' ? Math.min(1, capacity) : capacity)
@@ -313,16 +315,16 @@ export class PrintQueue {
 
   /** Renders claimed jobs and submits them. Once a job is saved as submitted, only the spooler knows its outcome. */
   private async renderAndSubmit(jobs: readonly PrintJob[]): Promise<void> {
-    for (const claimed of jobs) {
-      const sale = this.deps.sale(claimed.sale);
+    for (const claimedJob of jobs) {
+      const sale = this.deps.sale(claimedJob.sale);
       if (sale === null) continue;
       // Some tickets may have been refunded while the claim was in flight.
-      const tickets = claimed.tickets.filter((ticket) => !isVoid(sale, ticket));
-      if (claimed.kind === 'tickets' && tickets.length === 0) {
-        await this.remove(claimed);
+      const tickets = claimedJob.tickets.filter((ticket) => !isVoid(sale, ticket));
+      if (claimedJob.kind === 'tickets' && tickets.length === 0) {
+        await this.remove(claimedJob);
         continue;
       }
-      const job = tickets.length === claimed.tickets.length ? claimed : await this.jobs.set(claimed, { tickets });
+      const job = tickets.length === claimedJob.tickets.length ? claimedJob : await this.jobs.set(claimedJob, { tickets });
       let document: Uint8Array;
       try {
         document = await this.deps.render(job, sale);
@@ -330,19 +332,19 @@ export class PrintQueue {
         await this.jobs.set(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
         continue;
       }
-      const submitted = await this.jobs.set(job, { state: 'submitted' });
-      if (submitted.printer === null) {
-        const result = await writePdf(this.deps.ticketFolder, submitted, document);
-        if (!result.ok) await this.jobs.set(submitted, { state: 'failed', reason: 'not_written', detail: result.detail });
+      const submittedJob = await this.jobs.set(job, { state: 'submitted' });
+      if (submittedJob.printer === null) {
+        const result = await writePdf(this.deps.ticketFolder, submittedJob, document);
+        if (!result.ok) await this.jobs.set(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
         else {
-          await this.jobs.set(submitted, { state: 'done', file: result.file });
+          await this.jobs.set(submittedJob, { state: 'done', file: result.file });
           await this.confirmations.add(job);
         }
         continue;
       }
-      const { id: name, printer, paper } = submitted;
+      const { id: name, printer, paper } = submittedJob;
       const response = await this.deps.spooler.submit({ name, printer: printer!, paper, document });
-      if (response.kind === 'refused') await this.jobs.set(submitted, { state: 'failed', reason: 'not_taken', detail: response.detail });
+      if (response.kind === 'refused') await this.jobs.set(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
     }
     this.wakeRequested ||= jobs.length > 0;
   }
@@ -382,8 +384,8 @@ export class PrintQueue {
   private buildView(): Omit<PrintQueueView, 'version'> {
     const choice = this.choice ?? this.printers.defaultChoice();
     const { needClerk, inProgress } = this.jobs;
-    const listed = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.in('done')];
-    const sales = new Set([...listed.map(({ sale }) => sale), ...this.recentSales]);
+    const listedJobs = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.in('done')];
+    const sales = new Set([...listedJobs.map(({ sale }) => sale), ...this.recentSales]);
     return {
       jobs: [...sales].flatMap((sale) => this.ofSale(sale)).sort((a, b) => a.at - b.at),
       needClerk: needClerk.size,
@@ -396,8 +398,8 @@ export class PrintQueue {
 
   private publish(): void {
     const view = this.buildView();
-    if (isDeepStrictEqual(view, this.published)) return;
-    this.published = view;
+    if (isDeepStrictEqual(view, this.publishedView)) return;
+    this.publishedView = view;
     this.version += 1;
     for (const listener of this.listeners) listener({ version: this.version, ...view });
   }

@@ -17,16 +17,16 @@ const ITEMS_PER_PAGE = 5;
 /** Draws the receipt of a sale on ticket-sized pages. `copy` is 0 for the original, and n for COPY n. */
 export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language, copy: number): readonly string[] {
   const texts = CATALOGUES[language].paper;
-  const count = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));
-  return Array.from({ length: count }, (_, page) => {
+  const pageCount = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));
+  return Array.from({ length: pageCount }, (_, page) => {
     const items = sale.items.slice(page * ITEMS_PER_PAGE, (page + 1) * ITEMS_PER_PAGE);
     const parts = [
       box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
       drawHeader(sale, site, texts, copy),
       ...items.map((item, index) => drawItem(item, 400 + index * ITEM_HEIGHT, site, texts)),
-      page === count - 1 ? drawTotals(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
+      page === pageCount - 1 ? drawTotals(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
       text(MARGIN, HEIGHT - 44, 20, texts.noTaxInvoice, { weight: 400 }),
-      count === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, texts.page(page + 1, count), { anchor: 'end', weight: 500 }),
+      pageCount === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, texts.page(page + 1, pageCount), { anchor: 'end', weight: 500 }),
       sale.status === 'live' ? '' : voidStamp(texts),
     ];
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${parts.join('')}</svg>`;
@@ -36,7 +36,7 @@ export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language
 function drawHeader(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: number): string {
   const place = site.place || site.id;
   const mark = texts.copy(copy).toUpperCase();
-  const width = measureText(mark) * 30 + mark.length * 2 + 40;
+  const markWidth = measureText(mark) * 30 + mark.length * 2 + 40;
   const right = WIDTH - MARGIN;
   return [
     fittedText(MARGIN, 110, place, CONTENT_WIDTH, 52, 26, { weight: 800 }),
@@ -47,23 +47,23 @@ function drawHeader(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: n
     // The COPY mark is white on black, so that it can be seen across the counter.
     copy === 0
       ? ''
-      : box(right - width, 217, width, 50, `rx="25" fill="${INK}"`) +
-        text(right - width / 2, 253, 30, mark, { anchor: 'middle', weight: 800, spacing: 2, fill: PAPER }),
+      : box(right - markWidth, 217, markWidth, 50, `rx="25" fill="${INK}"`) +
+        text(right - markWidth / 2, 253, 30, mark, { anchor: 'middle', weight: 800, spacing: 2, fill: PAPER }),
     fittedText(MARGIN, 298, `${texts.kiosk} ${sale.kiosk} · ${texts.clerk}: ${sale.clerk}`, CONTENT_WIDTH, 27, 20, {}),
     line(MARGIN, 328, WIDTH - MARGIN, 328, `stroke="${INK}" stroke-width="2"`),
   ].join('');
 }
 
 function drawItem(item: SaleView['items'][number], y: number, site: TicketSite, texts: PrintTexts): string {
-  const n = item.tickets.length;
-  const sum = formatAmount(n * item.price, site.currency, texts);
+  const ticketCount = item.tickets.length;
+  const lineTotal = formatAmount(ticketCount * item.price, site.currency, texts);
   const price = ` · ${formatAmount(item.price, site.currency, texts)}`;
   const category = fitText(item.categoryName, CONTENT_WIDTH - measureText(price) * 23, 23, 23).content;
   return [
-    fittedText(MARGIN, y, `${n} × ${item.eventName}`, CONTENT_WIDTH - measureText(sum) * 30 - GAP, 30, 20, { weight: 700 }),
-    text(WIDTH - MARGIN, y, 30, sum, { anchor: 'end', weight: 700 }),
+    fittedText(MARGIN, y, `${ticketCount} × ${item.eventName}`, CONTENT_WIDTH - measureText(lineTotal) * 30 - GAP, 30, 20, { weight: 700 }),
+    text(WIDTH - MARGIN, y, 30, lineTotal, { anchor: 'end', weight: 700 }),
     text(MARGIN, y + 35, 23, `${category}${price}`, { weight: 400 }),
-    fittedText(MARGIN, y + 66, texts.tickets(ticketRanges(item.tickets), n), CONTENT_WIDTH, 23, 16, { weight: 400 }),
+    fittedText(MARGIN, y + 66, texts.tickets(ticketRanges(item.tickets), ticketCount), CONTENT_WIDTH, 23, 16, { weight: 400 }),
   ].join('');
 }
 

@@ -128,6 +128,6 @@ function breakLines(words: readonly string[], width: number): string[] {
 }
 
 export function escapeXml(content: string): string {
-  const visible = [...content].filter((character) => character >= ' ' || character === '\t').join('');
-  return visible.replace(/[<>&"']/g, (character) => `&#${character.charCodeAt(0)};`);
+  const printableText = [...content].filter((character) => character >= ' ' || character === '\t').join('');
+  return printableText.replace(/[<>&"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

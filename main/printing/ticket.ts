@@ -54,15 +54,15 @@ export function ticketSvg(drawing: TicketDrawing): string {
 /** Draws the black header with the event's name, large enough to be read across a counter. */
 function drawHeader({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): string {
   const place = (site.place || site.id).toUpperCase();
-  const live = sale.status === 'live';
-  const mark = (live ? (copy === 0 ? texts.admit : texts.copy(copy)) : texts.void).toUpperCase();
-  const isHighlighted = !live || copy > 0;
-  const width = isHighlighted ? measureText(mark) * 30 + mark.length * 3 + 40 : measureText(mark) * 25 + mark.length * 3;
+  const isLive = sale.status === 'live';
+  const mark = (isLive ? (copy === 0 ? texts.admit : texts.copy(copy)) : texts.void).toUpperCase();
+  const isHighlighted = !isLive || copy > 0;
+  const markWidth = isHighlighted ? measureText(mark) * 30 + mark.length * 3 + 40 : measureText(mark) * 25 + mark.length * 3;
   const pill = isHighlighted
-    ? box(WIDTH - MARGIN - width, 46, width, 56, `rx="28" fill="${PAPER}"`) +
-      text(WIDTH - MARGIN - width / 2, 85, 30, mark, { anchor: 'middle', weight: 800, spacing: 3 })
+    ? box(WIDTH - MARGIN - markWidth, 46, markWidth, 56, `rx="28" fill="${PAPER}"`) +
+      text(WIDTH - MARGIN - markWidth / 2, 85, 30, mark, { anchor: 'middle', weight: 800, spacing: 3 })
     : text(WIDTH - MARGIN, 85, 25, mark, { anchor: 'end', weight: 600, spacing: 3, fill: PAPER });
-  const placeWidth = CONTENT_WIDTH - width - 20;
+  const placeWidth = CONTENT_WIDTH - markWidth - 20;
   const title = wrapText(item.eventName, CONTENT_WIDTH, 270, 84, 36);
   // The title is centred vertically in the space below the first line.
   const firstBaseline = 130 + (250 - title.lines.length * title.leading) / 2 + title.size * 0.85;
@@ -81,15 +81,15 @@ function drawDetails({ item, site }: TicketDrawing, texts: PrintTexts): string {
   const date = item.starts === null ? texts.open : formatDate(item.starts, site.timeZone, texts);
   const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, texts);
   const price = formatPrice(item.price, site.currency, texts);
-  const right = 530;
+  const rightColumnX = 530;
   const field = (x: number, y: number, name: string, value: string, width: number, weight: number) =>
     text(x, y, 22, name.toUpperCase(), { weight: 500, spacing: 3 }) + fittedText(x, y + 56, value, width, 46, 22, { weight });
   return [
-    field(MARGIN, 456, texts.date, date, right - MARGIN - 20, 700),
-    time === '' ? '' : field(right, 456, texts.time, time, WIDTH - MARGIN - right, 700),
+    field(MARGIN, 456, texts.date, date, rightColumnX - MARGIN - 20, 700),
+    time === '' ? '' : field(rightColumnX, 456, texts.time, time, WIDTH - MARGIN - rightColumnX, 700),
     line(MARGIN, 545, WIDTH - MARGIN, 545, `stroke="${INK}" stroke-width="2"`),
-    field(MARGIN, 590, texts.category, item.categoryName, right - MARGIN - 20, 700),
-    field(right, 590, texts.price, price, WIDTH - MARGIN - right, 800),
+    field(MARGIN, 590, texts.category, item.categoryName, rightColumnX - MARGIN - 20, 700),
+    field(rightColumnX, 590, texts.price, price, WIDTH - MARGIN - rightColumnX, 800),
   ].join('');
 }
 

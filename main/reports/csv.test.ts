@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CsvTable } from './csv';
 
-function text(...rows: Parameters<CsvTable['add']>[0]): string {
+function toCsv(...rows: Parameters<CsvTable['add']>[0]): string {
   const table = new CsvTable(['a', 'b'], { decimalComma: false, currency: 'USD', timeZone: 'America/Los_Angeles' });
   table.add(rows);
   return table.text();
@@ -9,29 +9,29 @@ function text(...rows: Parameters<CsvTable['add']>[0]): string {
 
 describe('a CSV file', () => {
   it('begins with a byte order mark, and has line ends as in RFC 4180', () => {
-    expect(text(['x', 1], ['ü', 2])).toBe('\uFEFFa,b\r\nx,1\r\nü,2\r\n');
+    expect(toCsv(['x', 1], ['ü', 2])).toBe('\uFEFFa,b\r\nx,1\r\nü,2\r\n');
   });
 
   it('quotes commas, quotes and line ends', () => {
-    expect(text(['a\rb', 'c'])).toContain('\r\n"a\rb",c\r\n');
-    expect(text(['a,b', 'say "no"'], ['two\nlines', 'plain'])).toContain('"a,b","say ""no"""\r\n"two\nlines",plain\r\n');
+    expect(toCsv(['a\rb', 'c'])).toContain('\r\n"a\rb",c\r\n');
+    expect(toCsv(['a,b', 'say "no"'], ['two\nlines', 'plain'])).toContain('"a,b","say ""no"""\r\n"two\nlines",plain\r\n');
   });
 
-  it.each(['=1+1', '+1', '-1', '@SUM(A1)', '\tx', '\rx'])('has no formula for %j', (typed) => {
-    expect(text([typed, '']).split('a,b\r\n')[1]).toMatch(/^"?'/);
+  it.each(['=1+1', '+1', '-1', '@SUM(A1)', '\tx', '\rx'])('has no formula for %j', (input) => {
+    expect(toCsv([input, '']).split('a,b\r\n')[1]).toMatch(/^"?'/);
   });
 
-  it.each(['＝1+1', '＋1', '－1', '＠SUM(A1)'])('has no formula for %j in Japanese spreadsheets', (typed) => {
-    expect(text([typed, '']).split('a,b\r\n')[1]).toMatch(/^'/);
+  it.each(['＝1+1', '＋1', '－1', '＠SUM(A1)'])('has no formula for %j in Japanese spreadsheets', (input) => {
+    expect(toCsv([input, '']).split('a,b\r\n')[1]).toMatch(/^'/);
   });
 
   it('has no formula after other separators of cells', () => {
-    expect(text(["Mum's;=cmd|' /C calc'!A0", ''])).toContain("\r\nMum's;'=cmd");
-    expect(text(['two\n=1+1', ''])).toContain(`\r\n"two\n'=1+1",`);
+    expect(toCsv(["Mum's;=cmd|' /C calc'!A0", ''])).toContain("\r\nMum's;'=cmd");
+    expect(toCsv(['two\n=1+1', ''])).toContain(`\r\n"two\n'=1+1",`);
   });
 
   it('does not change names', () => {
-    for (const name of ['Ann-Marie', 'a@b.example', '1+1', 'x = y; z', 'Çelik']) expect(text([name, 'b'])).toContain(`\r\n${name},b\r\n`);
+    for (const name of ['Ann-Marie', 'a@b.example', '1+1', 'x = y; z', 'Çelik']) expect(toCsv([name, 'b'])).toContain(`\r\n${name},b\r\n`);
   });
 
   it('keeps ages from being dates, and ids from being formulas', () => {
@@ -41,7 +41,7 @@ describe('a CSV file', () => {
   });
 
   it('has money as numbers, also negative ones', () => {
-    expect(text([{ cents: 123_405 }, { cents: -5 }])).toContain('1234.05,-0.05');
+    expect(toCsv([{ cents: 123_405 }, { cents: -5 }])).toContain('1234.05,-0.05');
   });
 
   it('is one for a German spreadsheet: separator, decimal mark, local time, and ids that stay text', () => {

@@ -17,7 +17,7 @@ export interface CsvFormat {
 /** Builds a CSV file (RFC 4180) for spreadsheets. Text that a spreadsheet would evaluate as a formula is escaped. */
 export class CsvTable {
   private readonly parts: string[] = [BYTE_ORDER_MARK];
-  private count = -1;
+  private rowCount = -1;
 
   constructor(
     header: readonly string[],
@@ -28,11 +28,11 @@ export class CsvTable {
 
   /** Number of lines without the header. */
   get rows(): number {
-    return this.count;
+    return this.rowCount;
   }
 
   add(rows: readonly (readonly CsvCell[])[]): void {
-    this.count += rows.length;
+    this.rowCount += rows.length;
     this.parts.push(rows.map((row) => `${row.map((cell) => this.quote(cell)).join(this.separator)}${LINE_END}`).join(''));
   }
 
@@ -53,7 +53,7 @@ export class CsvTable {
   private cellText(cell: CsvCell): string {
     const { decimalComma, currency, timeZone } = this.format;
     if (typeof cell === 'number') return String(cell);
-    if (typeof cell === 'string') return DATE.test(cell) ? `\t${cell}` : escapeFormula(cell);
+    if (typeof cell === 'string') return DATE_PATTERN.test(cell) ? `\t${cell}` : escapeFormula(cell);
     if ('id' in cell) return asText(cell.id);
     if ('at' in cell) return new Date(wallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
     const amount = plainMoney(cell.cents, currency);
@@ -62,7 +62,7 @@ export class CsvTable {
 }
 
 /** Matches text that a spreadsheet would turn into a date, such as the age range `6-12`. */
-const DATE = /^\d+\s?[-/.]\s?\d+/;
+const DATE_PATTERN = /^\d+\s?[-/.]\s?\d+/;
 
 /** Prefixes an invisible tab to an id that a spreadsheet would convert, such as sale 12.10 to the number 12.1, or "mar-4" to a date. */
 function asText(id: string): string {

@@ -5,7 +5,7 @@ import { appError } from '../../shared/i18n/messages';
 import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
 
 /** The maximum number of files with the same base name. */
-const NAMES_MAX = 1_000;
+const SAME_NAME_FILES_MAX = 1_000;
 
 /** Writes a CSV export. @throws Error with a message for the clerk */
 export async function writeExport(folder: string, { name, text, rows }: CsvFile): Promise<ExportedFile> {
@@ -17,17 +17,17 @@ export async function writeWithUniqueName(folder: string, name: string, contents
   try {
     await makeFolder(folder, FOLDER_MODE);
     const { name: base, ext } = path.parse(path.basename(name));
-    for (let copy = 1; copy <= NAMES_MAX; copy += 1) {
+    for (let copy = 1; copy <= SAME_NAME_FILES_MAX; copy += 1) {
       const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
-      if (await writeNew(file, contents)) return file;
+      if (await createIfAbsent(file, contents)) return file;
     }
   } catch (error) {
     throw appError('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
   }
-  throw appError('export_crowded', NAMES_MAX, folder);
+  throw appError('export_crowded', SAME_NAME_FILES_MAX, folder);
 }
 
-async function writeNew(file: string, contents: string | Uint8Array): Promise<boolean> {
+async function createIfAbsent(file: string, contents: string | Uint8Array): Promise<boolean> {
   try {
     await createDurably(file, contents);
     return true;

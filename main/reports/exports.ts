@@ -27,7 +27,7 @@ const SHIFT_COLUMNS = [
   ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
 ] as const;
 
-const PAGE_SALES = 200;
+const SALES_PER_PAGE = 200;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
 
@@ -73,7 +73,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
   const table = createTable(SALE_COLUMNS, texts, deps);
   let before: number | null = null;
   do {
-    const page: SearchPage = await deps.search({ ...query, limit: PAGE_SALES, ...(before === null ? {} : { before }) });
+    const page: SearchPage = await deps.search({ ...query, limit: SALES_PER_PAGE, ...(before === null ? {} : { before }) });
     table.add(page.sales.flatMap((sale) => toCsvRows(sale, texts)));
     before = page.next;
     // Let other work run between pages.
@@ -86,12 +86,12 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
 function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
-    const reversed = sale.reversals.flatMap((reversal) =>
+    const refundedGroups = sale.reversals.flatMap((reversal) =>
       reversal.items
         .filter(({ event, category }) => event === item.event && category === item.category)
         .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), reversal })),
     );
-    return [{ tickets: liveTickets, reversal: null }, ...reversed]
+    return [{ tickets: liveTickets, reversal: null }, ...refundedGroups]
       .filter(({ tickets }) => tickets.length > 0)
       .map(({ tickets, reversal }) => [
         { id: sale.sale },
@@ -118,8 +118,8 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
 }
 
 function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, texts: CsvTexts): CsvCell[][] {
-  const row = (by: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
-    texts.groups[by],
+  const row = (group: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
+    texts.groups[group],
     key,
     name,
     figures.sales,

@@ -47,12 +47,12 @@ function apply(tickets: Tickets, command: Command): void {
   tickets.apply(tickets.applied + 1, batch(command));
 }
 
-function applySales(specs: readonly Partial<SaleSpec>[], tickets = openOffice()): Tickets {
+function applySales(specs: readonly Partial<SaleSpec>[], tickets = createTickets()): Tickets {
   for (const [index, saleSpec] of specs.entries()) {
     const {
       n = 1,
       two = false,
-      event: value = 'match',
+      event: eventId = 'match',
       category = 'adult',
       kiosk = 1,
       clerk = 0,
@@ -61,18 +61,18 @@ function applySales(specs: readonly Partial<SaleSpec>[], tickets = openOffice())
       end,
     } = saleSpec;
     const base = { kiosk, clerk: CLERKS[clerk]!, issued: 0, at };
-    const items = [{ event: value, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
+    const items = [{ event: eventId, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
     const slot = tickets.applied + 1;
     apply(tickets, { op: 'buy', requestId: `r${slot}`, ...base, items, payment: { kind: payment } });
     // The sale is voided or cancelled an hour later, by another clerk at another kiosk.
-    const later = { kiosk: 9, clerk: 'max', issued: 0, at: at + HOUR_MS };
-    if (end === 'void') apply(tickets, { op: 'void', requestId: `v${index}`, ...later, sale: `${slot}.1` });
-    if (end === 'cancel') apply(tickets, { op: 'cancel', requestId: `c${index}`, ...later, target: `r${slot}` });
+    const reversalFields = { kiosk: 9, clerk: 'max', issued: 0, at: at + HOUR_MS };
+    if (end === 'void') apply(tickets, { op: 'void', requestId: `v${index}`, ...reversalFields, sale: `${slot}.1` });
+    if (end === 'cancel') apply(tickets, { op: 'cancel', requestId: `c${index}`, ...reversalFields, target: `r${slot}` });
   }
   return tickets;
 }
 
-function openOffice(capacity = 1_000): Tickets {
+function createTickets(capacity = 1_000): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(event('match', capacity), event('gala', capacity)));
   return tickets;
@@ -164,8 +164,8 @@ describe('a search', () => {
     const tickets = applySales([
       { n: 2, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 5, payment: 'card', end: 'live' },
     ]);
-    const find = async (text: string, rest = {}) =>
-      (await searchSales({ text, limit: 9, ...rest }, searchDeps(tickets))).sales.map(({ sale }) => sale);
+    const find = async (text: string, filters = {}) =>
+      (await searchSales({ text, limit: 9, ...filters }, searchDeps(tickets))).sales.map(({ sale }) => sale);
     for (const text of ['2.1', 'r2', 'code 2.1', '1', '2']) expect(await find(text)).toEqual(['2.1']);
     // A code with a wrong secret is forged, and must not lead to a sale.
     for (const text of ['3.1', 'r3', 'code 3.1', 'code 2.1 7', '3', '0', 'x']) expect(await find(text)).toEqual([]);
@@ -174,14 +174,14 @@ describe('a search', () => {
   });
 
   it('finds the sale with a given id only if it also matches the other criteria', async () => {
-    const tickets = openOffice();
+    const tickets = createTickets();
     apply(tickets, { op: 'shift', requestId: 's1', ...ANN, action: { kind: 'open', float: 0 } });
     const items = [{ event: 'gala', category: 'adult', n: 1 }];
     apply(tickets, { op: 'buy', requestId: 'r3', kiosk: 1, clerk: 'ann', issued: 0, at: 5, items, payment: { kind: 'card' }, shift: 1 });
     // A ticket number must give the same results, although it is found by scanning all sales.
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
-      const count = async (rest: object) =>
-        (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...rest }, searchDeps(tickets))).sales.length;
+      const countMatches = async (filters: object) =>
+        (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...filters }, searchDeps(tickets))).sales.length;
       for (const [matching, mismatching] of [
         [{ event: 'gala' }, { event: 'match' }],
         [{ kiosk: 1 }, { kiosk: 2 }],
@@ -192,41 +192,41 @@ describe('a search', () => {
         [{ from: 5 }, { from: 6 }],
         [{ to: 6 }, { to: 5 }],
       ]) {
-        expect(await count(matching!), `${text} ${JSON.stringify(matching)}`).toBe(1);
-        expect(await count(mismatching!), `${text} ${JSON.stringify(mismatching)}`).toBe(0);
+        expect(await countMatches(matching!), `${text} ${JSON.stringify(matching)}`).toBe(1);
+        expect(await countMatches(mismatching!), `${text} ${JSON.stringify(mismatching)}`).toBe(0);
       }
     }
   });
 
   it('reads a bounded number of rows per turn of the event loop, and decodes only the matches', async () => {
-    const SALES = 20_000;
+    const SALE_COUNT = 20_000;
     const ROWS_PER_TURN = 5_000;
     /** The extra row reads that a query is allowed: enough for a binary search and for decoding the sale that it finds. */
     const LOOKUP_ROWS = 30;
-    const tickets = openOffice(1_000_000);
-    for (let slot = 2; slot < 2 + SALES / 100; slot += 1) {
+    const tickets = createTickets(1_000_000);
+    for (let slot = 2; slot < 2 + SALE_COUNT / 100; slot += 1) {
       const sender = (index: number) => ({ kiosk: 1 + (index % 5), clerk: CLERKS[index % 2]!, at: slot * 1_000 });
       const commands = Array.from({ length: 100 }, (_, index) => buy(`k1-9f3a77cc01:${slot}-${index}`, '2 match', sender(index)));
       tickets.apply(slot, batch(...commands));
     }
     // Decoding a sale reads its row a second time.
-    const read = vi.spyOn(Rows.prototype, 'read');
-    onTestFinished(() => read.mockRestore());
-    for (const [name, query, count, scanned] of [
+    const readSpy = vi.spyOn(Rows.prototype, 'read');
+    onTestFinished(() => readSpy.mockRestore());
+    for (const [name, query, count, scannedRows] of [
       ['the newest page', {}, 50, 100],
-      ['the oldest ticket', { text: '1' }, 1, SALES],
-      ['a ticket that nobody has', { text: '999999' }, 0, SALES],
-      ['a clerk who sold nothing', { clerk: 'çelik' }, 0, SALES],
-      ['an event of which nothing was sold', { event: 'gala' }, 0, SALES],
+      ['the oldest ticket', { text: '1' }, 1, SALE_COUNT],
+      ['a ticket that nobody has', { text: '999999' }, 0, SALE_COUNT],
+      ['a clerk who sold nothing', { clerk: 'çelik' }, 0, SALE_COUNT],
+      ['an event of which nothing was sold', { event: 'gala' }, 0, SALE_COUNT],
       ['a sale', { text: '50.50' }, 1, 0],
       ['a request', { text: 'k1-9f3a77cc01:70-3' }, 1, 0],
     ] as const) {
-      let total = 0;
-      let mostPerTurn = 0;
+      let totalReads = 0;
+      let maxReadsPerTurn = 0;
       const endTurn = () => {
-        total += read.mock.calls.length;
-        mostPerTurn = Math.max(mostPerTurn, read.mock.calls.length);
-        read.mockClear();
+        totalReads += readSpy.mock.calls.length;
+        maxReadsPerTurn = Math.max(maxReadsPerTurn, readSpy.mock.calls.length);
+        readSpy.mockClear();
       };
       let turn = setImmediate(function onTurn() {
         endTurn();
@@ -235,27 +235,27 @@ describe('a search', () => {
       const { sales } = await searchSales({ limit: 50, ...query }, searchDeps(tickets)).finally(() => clearImmediate(turn));
       endTurn();
       expect(sales, name).toHaveLength(count);
-      expect(total, name).toBeGreaterThan(0);
-      expect(total, name).toBeLessThanOrEqual(scanned + LOOKUP_ROWS);
-      expect(mostPerTurn, name).toBeLessThanOrEqual(ROWS_PER_TURN + LOOKUP_ROWS);
+      expect(totalReads, name).toBeGreaterThan(0);
+      expect(totalReads, name).toBeLessThanOrEqual(scannedRows + LOOKUP_ROWS);
+      expect(maxReadsPerTurn, name).toBeLessThanOrEqual(ROWS_PER_TURN + LOOKUP_ROWS);
     }
   });
 });
 
 describe('an open screen', () => {
   const sale: SaleSpec = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'cash', end: 'live' };
-  /** Builds a sales history: one sale for the gala, followed by `sales` sales for the match, one per hour. */
-  const season = (sales: number) =>
+  /** Builds a sales history: one sale for the gala, followed by `saleCount` sales for the match, one per hour. */
+  const createSeason = (saleCount: number) =>
     applySales(
-      [{ ...sale, event: 'gala' }, ...Array.from({ length: sales }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))],
-      openOffice(10_000),
+      [{ ...sale, event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))],
+      createTickets(10_000),
     );
 
   it('repeats its queries after a sale with work that does not depend on the history', async () => {
     const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(Sums.prototype, 'add')];
     onTestFinished(() => void vi.restoreAllMocks());
-    const measure = async (sales: number) => {
-      const tickets = season(sales);
+    const measure = async (saleCount: number) => {
+      const tickets = createSeason(saleCount);
       tickets.inventory.pools[1]!.cancelled = true;
       const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
       const reports = new Reports({ ...searchDeps(tickets), history, salesTotals: createTotals(() => tickets) } as never);
@@ -271,7 +271,7 @@ describe('an open screen', () => {
       vi.clearAllMocks();
       expect(await runQueries()).toMatchObject([
         { sales: [{ sale: '2.1' }] },
-        { totals: { sales: sales + 2 } },
+        { totals: { sales: saleCount + 2 } },
         { sales: 1 },
         [{ slot: 1 }],
       ]);
@@ -284,7 +284,7 @@ describe('an open screen', () => {
     [{ status: 'void' }, { op: 'void', sale: '150.1' }],
     [{ payment: 'card' }, { op: 'payment', sale: '150.1', payment: { kind: 'card' } }],
   ] as const)('finds an old sale that has come to match %o', async (filter, change) => {
-    const tickets = season(300);
+    const tickets = createSeason(300);
     const search = async () => (await searchSales({ ...filter, limit: 60 }, searchDeps(tickets))).sales;
     expect(await search()).toEqual([]);
     apply(tickets, { ...ANN, requestId: 'change', ...change });
@@ -298,8 +298,8 @@ describe('reports', () => {
       { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' },
     ]);
     const totals = createTotals(() => tickets);
-    const netSales = async (from: SalesTotals, event?: string) => {
-      const { sales, backSales } = (await from.report({ event })).totals;
+    const netSales = async (salesTotals: SalesTotals, event?: string) => {
+      const { sales, backSales } = (await salesTotals.report({ event })).totals;
       return sales - backSales;
     };
     for (const [event, number, expected] of [
@@ -308,8 +308,8 @@ describe('reports', () => {
       ['gala', 2, [0, 0, 0]],
     ] as const) {
       apply(tickets, { op: 'void', requestId: event + number, ...ANN, sale: '2.1', tickets: [{ event, number }] });
-      for (const from of [totals, createTotals(() => tickets)])
-        expect([await netSales(from), await netSales(from, 'gala'), await netSales(from, 'match')]).toEqual(expected);
+      for (const salesTotals of [totals, createTotals(() => tickets)])
+        expect([await netSales(salesTotals), await netSales(salesTotals, 'gala'), await netSales(salesTotals, 'match')]).toEqual(expected);
     }
   });
 
@@ -319,16 +319,16 @@ describe('reports', () => {
         fc.array(saleSpec, { maxLength: 12 }),
         fc.array(saleSpec, { maxLength: 6 }),
         fc.boolean(),
-        async (first, second, usesSnapshot) => {
-          let tickets = applySales(first);
+        async (earlierSales, laterSales, usesSnapshot) => {
+          let tickets = applySales(earlierSales);
           const salesTotals = createTotals(() => tickets);
           await salesTotals.report({});
           // Sometimes a snapshot replaces the state.
           if (usesSnapshot) tickets = new Tickets(tickets.snapshot());
-          applySales(second, tickets);
+          applySales(laterSales, tickets);
           const report = await salesTotals.report({});
           const sales = listSales(tickets).filter(({ status }) => status !== 'cancelled');
-          const voids = sales.filter(({ status }) => status === 'void');
+          const voidedSales = sales.filter(({ status }) => status === 'void');
           const figures = (sold: readonly SaleView[], refunded: readonly SaleView[]) => ({
             sales: sold.length,
             tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
@@ -337,14 +337,14 @@ describe('reports', () => {
             backTickets: refunded.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
             backCents: refunded.reduce((sum, { total }) => sum + total, 0),
           });
-          expect(report.totals).toEqual(figures(sales, voids));
+          expect(report.totals).toEqual(figures(sales, voidedSales));
           for (const kiosk of [1, 2, 3, 9])
             expect(report.kiosks.find((row) => row.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
               kiosk,
               name: `Gate ${kiosk}`,
               ...figures(
                 sales.filter((sale) => sale.kiosk === kiosk),
-                voids.filter((sale) => sale.reversals[0]?.kiosk === kiosk),
+                voidedSales.filter((sale) => sale.reversals[0]?.kiosk === kiosk),
               ),
             });
           for (const clerk of [...CLERKS, 'max'])
@@ -359,13 +359,13 @@ describe('reports', () => {
               payment,
               ...figures(
                 sales.filter((sale) => sale.payment.kind === payment),
-                voids.filter((sale) => sale.payment.kind === payment),
+                voidedSales.filter((sale) => sale.payment.kind === payment),
               ),
             });
           for (const { from, sales: count } of report.hours)
             expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
           const ticketCount = report.events.reduce((sum, { tickets: n, categories }) => {
-            expect(categories.reduce((value, category) => value + category.tickets, 0)).toBe(n);
+            expect(categories.reduce((subtotal, category) => subtotal + category.tickets, 0)).toBe(n);
             return sum + n;
           }, 0);
           expect(ticketCount).toBe(report.totals.tickets);
@@ -385,7 +385,7 @@ describe('reports', () => {
   });
 
   it('show the tickets left, and the names of kiosks and clerks', async () => {
-    const tickets = openOffice(50);
+    const tickets = createTickets(50);
     apply(tickets, {
       op: 'clerk',
       requestId: 'a',
@@ -436,14 +436,14 @@ describe('reports', () => {
 
   it('count the repeated hour at the end of summer time separately', async () => {
     const hours = new Hours(() => 'America/Los_Angeles');
-    const at = (utc: string) => hours.hourStart(Date.parse(utc));
-    expect(at('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
-    expect(at('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));
-    const sold = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ at: Date.parse(utc) }));
-    const tickets = applySales(sold);
+    const hourStart = (utc: string) => hours.hourStart(Date.parse(utc));
+    expect(hourStart('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
+    expect(hourStart('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));
+    const saleSpecs = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ at: Date.parse(utc) }));
+    const tickets = applySales(saleSpecs);
     const salesTotals = createTotals(() => tickets, 'America/Los_Angeles');
     const report = await salesTotals.report({});
-    expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(sold.map((sale) => [sale.at - HOUR_MS / 2, 1]));
+    expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(saleSpecs.map((sale) => [sale.at - HOUR_MS / 2, 1]));
     // That day has 25 hours and all three sales.
     const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
     expect((await salesTotals.report(day)).totals.sales).toBe(3);
@@ -451,12 +451,12 @@ describe('reports', () => {
     const kolkata = createTotals(() => tickets, 'Asia/Kolkata');
     const midnight = Date.parse('2026-11-01T00:00:00+05:30');
     expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(
-      sold.map(() => HOUR_MS / 2),
+      saleSpecs.map(() => HOUR_MS / 2),
     );
   });
 
   it('contain the shift, and who voided a sale, who approved it, and why', async () => {
-    const tickets = openOffice();
+    const tickets = createTickets();
     const items = [{ event: 'match', category: 'adult', n: 2 }];
     apply(tickets, { op: 'shift', requestId: 's1', ...ANN, at: 1_000, action: { kind: 'open', float: 10_000 } });
     apply(tickets, { op: 'buy', requestId: 'r3', ...ANN, at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
@@ -532,12 +532,12 @@ describe('reports', () => {
       '',
     ]);
     expect(await exportCsv({ what: 'shifts' }, 'en', deps)).toMatchObject({ rows: 0 });
-    const german = (await exportCsv({ what: 'sales', query: {} }, 'de', deps)).text.split('\r\n');
-    expect(german[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund$/);
-    expect(german[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
-    const table = (await exportCsv({ what: 'report', query: {} }, 'de', deps)).text;
-    expect(table).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
-    expect(table).toMatch(/\r\nZahlungsart;card;Karte;/);
+    const germanLines = (await exportCsv({ what: 'sales', query: {} }, 'de', deps)).text.split('\r\n');
+    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund$/);
+    expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
+    const germanReport = (await exportCsv({ what: 'report', query: {} }, 'de', deps)).text;
+    expect(germanReport).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
+    expect(germanReport).toMatch(/\r\nZahlungsart;card;Karte;/);
     expect((await exportCsv({ what: 'shifts' }, 'de', deps)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });

@@ -2,12 +2,12 @@ import type { Tickets } from '../tickets';
 
 /** Caches the result of the last query. An open screen repeats its query after each sale, which would otherwise reread all sales. */
 export class LastResult<T> {
-  private readonly last = new WeakMap<Tickets, { readonly key: string; readonly value: T }>();
+  private readonly cache = new WeakMap<Tickets, { readonly key: string; readonly value: T }>();
 
   /** Returns the cached value if `tickets` is the same object as last time and `inputs` are equal as JSON. Otherwise calls `create`. */
   get(tickets: Tickets, inputs: readonly unknown[], create: () => T): T {
     const key = JSON.stringify(inputs);
-    if (this.last.get(tickets)?.key !== key) this.last.set(tickets, { key, value: create() });
-    return this.last.get(tickets)!.value;
+    if (this.cache.get(tickets)?.key !== key) this.cache.set(tickets, { key, value: create() });
+    return this.cache.get(tickets)!.value;
   }
 }

@@ -26,7 +26,7 @@ export interface ReportsDeps extends Pick<SearchDeps, 'unreported'> {
 /** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `requests/routes.ts`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
-  private readonly changes = new Map<Slot, LoggedCommand | undefined>();
+  private readonly changeCommands = new Map<Slot, LoggedCommand | undefined>();
 
   constructor(private readonly deps: ReportsDeps) {}
 
@@ -74,8 +74,8 @@ export class Reports {
   }
 
   private async commandAt(slot: Slot) {
-    const [entry] = this.changes.has(slot) ? [] : await this.deps.history.range(slot, slot);
-    if (entry?.slot === slot) this.changes.set(slot, entry.commands[0]);
-    return this.changes.get(slot);
+    const [entry] = this.changeCommands.has(slot) ? [] : await this.deps.history.range(slot, slot);
+    if (entry?.slot === slot) this.changeCommands.set(slot, entry.commands[0]);
+    return this.changeCommands.get(slot);
   }
 }

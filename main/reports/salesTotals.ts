@@ -45,7 +45,7 @@ export class SalesTotals {
   private countedState: Tickets | null = null;
   private nextSale = 0;
   private nextReversal = 0;
-  private corrections = 0;
+  private correctionCount = 0;
   private queue: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: TotalsDeps) {}
@@ -54,7 +54,7 @@ export class SalesTotals {
   report(query: ReportQuery): Promise<SalesReport> {
     const report = this.queue.then(async () => {
       await this.catchUp();
-      return this.addUp(query);
+      return this.buildReport(query);
     });
     this.queue = report.then(
       () => undefined,
@@ -64,14 +64,14 @@ export class SalesTotals {
   }
 
   private async catchUp(): Promise<void> {
-    for (let remaining = ROWS_PER_TURN; ; remaining -= 1) {
+    for (let rowsLeft = ROWS_PER_TURN; ; rowsLeft -= 1) {
       const tickets = this.deps.tickets();
-      if (tickets !== this.countedState || tickets.sales.corrections !== this.corrections) this.restart(tickets);
-      if (this.nextSale < tickets.sales.count) this.count(tickets);
+      if (tickets !== this.countedState || tickets.sales.corrections !== this.correctionCount) this.restart(tickets);
+      if (this.nextSale < tickets.sales.count) this.countSale(tickets);
       else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
       else return;
-      if (remaining > 0) continue;
-      remaining = ROWS_PER_TURN;
+      if (rowsLeft > 0) continue;
+      rowsLeft = ROWS_PER_TURN;
       await setImmediate();
     }
   }
@@ -81,12 +81,12 @@ export class SalesTotals {
     this.cells = new Map();
     this.sums = null;
     this.countedState = tickets;
-    this.corrections = tickets.sales.corrections;
+    this.correctionCount = tickets.sales.corrections;
     this.nextSale = tickets.sales.first;
     this.nextReversal = 0;
   }
 
-  private count(tickets: Tickets): void {
+  private countSale(tickets: Tickets): void {
     const facts = tickets.sales.facts(this.nextSale);
     this.nextSale += 1;
     if (facts !== null) this.add(facts, facts, 1);
@@ -104,9 +104,9 @@ export class SalesTotals {
       const refundedIndexes = refunds
         .slice(0, refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === reversal.ticketIndexes[0]) + 1)
         .flatMap(({ ticketIndexes }) => ticketIndexes);
-      const refunded = selectLines(facts.lines, (index) => reversal.ticketIndexes.includes(index));
+      const refundedLines = selectLines(facts.lines, (index) => reversal.ticketIndexes.includes(index));
       this.add(
-        { ...facts, lines: refunded },
+        { ...facts, lines: refundedLines },
         reversal,
         'back',
         selectLines(facts.lines, (index) => !refundedIndexes.includes(index)),
@@ -117,39 +117,39 @@ export class SalesTotals {
   /**
    * Adds a sale (`side` 1), removes one (-1), or adds a refund ('back').
    * @param origin the time, kiosk and clerk of the sale or the refund
-   * @param remaining the tickets that the customer keeps after a refund
+   * @param remainingLines the tickets that the customer keeps after a refund
    */
   private add(
     { payment, lines }: SaleFacts,
     origin: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
     side: 1 | -1 | 'back',
-    remaining: readonly Line[] = [],
+    remainingLines: readonly Line[] = [],
   ): void {
     const hour = this.deps.hours.hourStart(origin.at);
     for (const line of lines) {
       const { event, category, tickets, cents } = line;
-      const change = emptyCell({ hour, event, category, kiosk: origin.kiosk, clerk: origin.clerk, payment });
-      const cell = this.cell(change);
+      const delta = emptyCell({ hour, event, category, kiosk: origin.kiosk, clerk: origin.clerk, payment });
+      const cell = this.getOrCreateCell(delta);
       for (const scope of SCOPES) {
         const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
-        const sales = lines.find(inScope) === line && !remaining.some(inScope) ? 1 : 0;
-        const figures = change.figures[scope];
+        const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
+        const figures = delta.figures[scope];
         if (side === 'back') {
-          figures.backSales += sales;
+          figures.backSales += saleCount;
           figures.backTickets += tickets;
           figures.backCents += cents;
         } else {
-          figures.sales += side * sales;
+          figures.sales += side * saleCount;
           figures.tickets += side * tickets;
           figures.cents += side * cents;
         }
         addFigures(cell.figures[scope], figures);
       }
-      this.sums?.add(change);
+      this.sums?.add(delta);
     }
   }
 
-  private cell(dimensions: Omit<Cell, 'figures'>): Cell {
+  private getOrCreateCell(dimensions: Omit<Cell, 'figures'>): Cell {
     const key = `${dimensions.hour} ${dimensions.event} ${dimensions.category} ${dimensions.kiosk} ${dimensions.payment} ${dimensions.clerk}`;
     const existing = this.cells.get(key);
     if (existing !== undefined) return existing;
@@ -158,7 +158,7 @@ export class SalesTotals {
     return cell;
   }
 
-  private async addUp({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
+  private async buildReport({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
@@ -170,11 +170,11 @@ export class SalesTotals {
       }
     }
     const { totals, events, categories, hours, kiosks, clerks, payments } = this.sums!;
-    const states = tickets.events();
+    const eventStates = tickets.events();
     return {
       applied,
       totals: { ...totals },
-      events: states.flatMap(({ id, name, capacity, remaining }, index) => {
+      events: eventStates.flatMap(({ id, name, capacity, remaining }, index) => {
         if (onlyEvent !== undefined && index !== onlyEvent) return [];
         const categoryRows = tickets.event(index).categories.map((category, categoryIndex) => ({
           category: category.id,
@@ -219,21 +219,22 @@ export class Sums {
   }
 }
 
-/** Returns a sale's lines with only the tickets that `isWanted` selects. Ticket indexes are counted across all lines. */
-function selectLines(lines: SaleFacts['lines'], isWanted: (index: number) => boolean): SaleFacts['lines'] {
-  let first = 0;
-  const parts = lines.map((line) => {
-    const start = first;
-    first += line.tickets;
-    const tickets = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isWanted).length;
-    return { ...line, tickets, cents: (line.cents / line.tickets) * tickets };
+/** Returns a sale's lines with only the tickets that `isSelected` selects. Ticket indexes are counted across all lines. */
+function selectLines(lines: SaleFacts['lines'], isSelected: (index: number) => boolean): SaleFacts['lines'] {
+  let nextIndex = 0;
+  const selectedLines = lines.map((line) => {
+    const start = nextIndex;
+    nextIndex += line.tickets;
+    const ticketCount = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isSelected).length;
+    return { ...line, tickets: ticketCount, cents: (line.cents / line.tickets) * ticketCount };
   });
-  return parts.filter(({ tickets }) => tickets > 0);
+  return selectedLines.filter(({ tickets }) => tickets > 0);
 }
 
 class Groups<K> {
   private readonly byKey = new Map<K, MutableFigures>();
 
+  /** Returns the figures for a key, and creates them on first use. */
   of(key: K): MutableFigures {
     const existing = this.byKey.get(key);
     if (existing !== undefined) return existing;
@@ -247,8 +248,8 @@ class Groups<K> {
   }
 
   /** Returns the groups that have sales or refunds, sorted by key. */
-  list(order: (a: K, b: K) => number): [K, Figures][] {
-    return [...this.byKey].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => order(a, b));
+  list(compare: (a: K, b: K) => number): [K, Figures][] {
+    return [...this.byKey].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => compare(a, b));
   }
 }
 

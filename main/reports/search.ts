@@ -7,10 +7,10 @@ import { SaleMatcher, type Tickets } from '../tickets';
 import { LastResult } from './lastResult';
 
 /** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
-const SLICE_ROWS = 5_000;
+const ROWS_PER_TURN = 5_000;
 /** Rows are searched in aligned blocks of this size, so that a repeated search can skip the blocks without a match. */
 const BLOCK_ROWS = 100;
-const NUMBER = /^\d{1,7}$/;
+const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
 
 /** The ranges of rows in which the last search found nothing. Each maps the row after a range to the first row of that range. */
 const lastGaps = new LastResult<Map<number, number>>();
@@ -34,21 +34,21 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     next,
     tookMs: performance.now() - startedAt,
   });
-  const { text = '', event, before, until = 0, limit, ...rest } = query;
+  const { text = '', event, before, until = 0, limit, ...filters } = query;
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return toPage([], null);
-  if (text !== '' && !NUMBER.test(text)) {
+  if (text !== '' && !TICKET_NUMBER_PATTERN.test(text)) {
     const sale = findByText(text, tickets, readCode);
     return toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
-  const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
+  const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
   // These counters invalidate the cached gaps, because only a refund or a corrected payment can make an old row start to match.
-  const changes = [rest.status && tickets.reversals.count, rest.payment && tickets.sales.corrections];
-  const gaps = lastGaps.get(tickets, [text, event, rest, changes], () => new Map());
+  const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
+  const gaps = lastGaps.get(tickets, [text, event, filters, changeCounters], () => new Map());
   const matches: SaleView[] = [];
   let next = Math.min(before ?? Number.POSITIVE_INFINITY, tickets.sales.count);
   let gapEnd: number | null = null;
-  for (let blocks = 1; next > until && matches.length < limit; blocks += 1) {
+  for (let blockCount = 1; next > until && matches.length < limit; blockCount += 1) {
     const from = Math.max(until, gaps.get(next) ?? Math.floor((next - 1) / BLOCK_ROWS) * BLOCK_ROWS);
     const page = gaps.has(next) ? { sales: [], next: from } : tickets.sales.search(matcher, next, limit - matches.length, next - from);
     matches.push(...page.sales.map((sale) => tickets.view(sale)));
@@ -56,7 +56,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     else if (next % BLOCK_ROWS === 0) gapEnd ??= next;
     next = page.next ?? 0;
     if (gapEnd !== null) gaps.set(gapEnd, next);
-    if (blocks % (SLICE_ROWS / BLOCK_ROWS) === 0) await setImmediate();
+    if (blockCount % (ROWS_PER_TURN / BLOCK_ROWS) === 0) await setImmediate();
   }
   return toPage(matches, next || null);
 }
@@ -71,7 +71,7 @@ function findByText(text: string, tickets: Tickets, readCode: (text: string) => 
 
 /** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so the indexes of `Tickets` lack it. */
 function matchesText({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
-  if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
+  if (TICKET_NUMBER_PATTERN.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
   if (['', sale, requestId].includes(text)) return true;
   const code = readCode(text);
   return code.ok && code.sale === sale;

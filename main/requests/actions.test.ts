@@ -12,7 +12,7 @@ const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
 const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'match', category: 'adult', n: 1 }], secret: 1 };
 const CANCEL: Command = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
-const DONE = { ok: true } as Response;
+const SUCCESS = { ok: true } as Response;
 const allVisible = () => true;
 const refusal = (reason: Reason): Response => ({ ok: false, op: 'shift', reason, message: '' });
 
@@ -29,76 +29,79 @@ afterEach(() => {
 const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 
 /** Creates the outbox as a new process would. Its retries get the given responses in order. */
-function start(...retries: Response[]) {
-  const resubmit = vi.fn<Resubmit>(async () => retries.shift()!);
+function start(...retryResponses: Response[]) {
+  const resubmit = vi.fn<Resubmit>(async () => retryResponses.shift()!);
   const actions = new Actions(file, resubmit, () => undefined);
   actions.restore();
   const run = (command: Command, send: () => Response | Promise<Response>) =>
     actions.run(command.requestId, command, async () => (await actions.save(command)) ?? send());
   /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
-  const inFlight = (command: Command) =>
-    new Promise<(response: Response) => Promise<Response>>((sent) => {
+  const startInFlight = (command: Command) =>
+    new Promise<(response: Response) => Promise<Response>>((onSent) => {
       const outcome = run(
         command,
         () =>
           new Promise((respond) =>
-            sent((response) => {
+            onSent((response) => {
               respond(response);
               return outcome;
             }),
           ),
       );
     });
-  return { actions, resubmit, run, inFlight };
+  return { actions, resubmit, run, inFlight: startInFlight };
 }
 
 it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
-  const { actions, inFlight } = start();
-  const respond = await inFlight(PAY_OUT);
+  const { actions, inFlight: startInFlight } = start();
+  const respond = await startInFlight(PAY_OUT);
   expect(readSaved()).toEqual([PAY_OUT]);
   actions.acknowledge('a', allVisible);
-  await respond(DONE);
+  await respond(SUCCESS);
   actions.acknowledge('a', (clerk) => clerk === 'bob');
   expect(actions.view(allVisible).actions).toEqual([]);
   vi.advanceTimersByTime(DELAYED_MS);
-  expect(actions.view(allVisible).actions).toMatchObject([{ command: { requestId: 'a' }, response: DONE }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ command: { requestId: 'a' }, response: SUCCESS }]);
   expect(actions.view(() => false).actions).toEqual([]);
   actions.acknowledge('a', allVisible);
   expect(actions.view(allVisible).actions).toEqual([]);
   await expect.poll(readSaved).toEqual([]);
 });
 
-it.each([DONE, refusal('no_shift')])('after a timeout, retries the same command until the log responds with %j', async (finalResponse) => {
-  const { resubmit, inFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
-  const outcome = (await inFlight(PAY_OUT))(refusal('timeout'));
-  await vi.advanceTimersByTimeAsync(RETRY_MS - 1);
-  expect(resubmit).toHaveBeenCalledTimes(1);
-  await vi.advanceTimersByTimeAsync(3 * RETRY_MS);
-  expect(await outcome).toBe(finalResponse);
-  expect(resubmit.mock.calls.map(([command]) => command)).toEqual(Array(4).fill(PAY_OUT));
-});
+it.each([SUCCESS, refusal('no_shift')])(
+  'after a timeout, retries the same command until the log responds with %j',
+  async (finalResponse) => {
+    const { resubmit, inFlight: startInFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
+    const outcome = (await startInFlight(PAY_OUT))(refusal('timeout'));
+    await vi.advanceTimersByTimeAsync(RETRY_MS - 1);
+    expect(resubmit).toHaveBeenCalledTimes(1);
+    await vi.advanceTimersByTimeAsync(3 * RETRY_MS);
+    expect(await outcome).toBe(finalResponse);
+    expect(resubmit.mock.calls.map(([command]) => command)).toEqual(Array(4).fill(PAY_OUT));
+  },
+);
 
 it('continues after a restart, even if the outcome was known but not seen', async () => {
-  await start().run(PAY_OUT, () => DONE);
-  const { actions, resubmit } = start(DONE);
-  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: DONE }]);
+  await start().run(PAY_OUT, () => SUCCESS);
+  const { actions, resubmit } = start(SUCCESS);
+  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: SUCCESS }]);
   expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, true, expect.anything());
 });
 
 it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
-  await start().run(PAY_OUT, () => DONE);
+  await start().run(PAY_OUT, () => SUCCESS);
   const { actions } = start(refusal('expired'));
   await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
 });
 
 it('says that nothing was done only when no restart can send the command', async () => {
-  const { run, inFlight } = start(DONE);
+  const { run, inFlight: startInFlight } = start(SUCCESS);
   expect(await run(PAY_OUT, () => refusal('no_majority'))).toMatchObject({ reason: 'no_majority' });
   expect(readSaved()).toEqual([]);
-  const respond = await inFlight(BUY);
+  const respond = await startInFlight(BUY);
   rmSync(file);
   mkdirSync(file);
-  expect(await respond(refusal('no_majority'))).toBe(DONE);
+  expect(await respond(refusal('no_majority'))).toBe(SUCCESS);
 });
 
 it('warns if it cannot read what an earlier process has saved', () => {
@@ -126,54 +129,54 @@ it('sends nothing that it cannot save', async () => {
 });
 
 it('gives a repeated id the first outcome, and refuses an open action under a new id', async () => {
-  const { run, inFlight } = start();
-  const respond = await inFlight(PAY_OUT);
+  const { run, inFlight: startInFlight } = start();
+  const respond = await startInFlight(PAY_OUT);
   const send = vi.fn();
-  const repeated = run(PAY_OUT, send);
+  const repeatedOutcome = run(PAY_OUT, send);
   expect(await run({ ...PAY_OUT, clerk: 'bob' }, send)).toMatchObject({ reason: 'id_reused' });
   expect(await run({ ...PAY_OUT, requestId: 'again' }, send)).toMatchObject({ said: { code: 'still_checking' } });
-  await respond(DONE);
-  expect(await repeated).toBe(DONE);
+  await respond(SUCCESS);
+  expect(await repeatedOutcome).toBe(SUCCESS);
   expect(send).not.toHaveBeenCalled();
-  await inFlight(BUY);
-  expect(await run({ ...BUY, requestId: 'next-customer' }, () => DONE)).toBe(DONE);
+  await startInFlight(BUY);
+  expect(await run({ ...BUY, requestId: 'next-customer' }, () => SUCCESS)).toBe(SUCCESS);
 });
 
 it.each([
-  [DONE, refusal('cancelled')],
-  [refusal('printed'), DONE],
+  [SUCCESS, refusal('cancelled')],
+  [refusal('printed'), SUCCESS],
 ])('a sale that succeeds while it is being cancelled waits for the cancellation (S22): %j', async (cancellation, expected) => {
-  const { actions, inFlight } = start(refusal('cancelled'));
-  const [sell, cancel] = [await inFlight(BUY), await inFlight(CANCEL)];
-  const outcome = sell(DONE);
+  const { actions, inFlight: startInFlight } = start(refusal('cancelled'));
+  const [respondToBuy, respondToCancel] = [await startInFlight(BUY), await startInFlight(CANCEL)];
+  const outcome = respondToBuy(SUCCESS);
   await vi.advanceTimersByTimeAsync(DELAYED_MS);
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true, response: null }]);
-  await cancel(cancellation);
+  await respondToCancel(cancellation);
   expect(await outcome).toEqual(expected);
   await expect.poll(readSaved).toEqual([BUY]);
 });
 
 it('shows a cancellation only once it is on disk', async () => {
-  const { actions, inFlight } = start();
-  await inFlight(BUY);
+  const { actions, inFlight: startInFlight } = start();
+  await startInFlight(BUY);
   vi.advanceTimersByTime(DELAYED_MS);
-  const sent = inFlight(CANCEL);
+  const pendingSend = startInFlight(CANCEL);
   await Promise.resolve();
   expect(actions.openCommand('c')).toBe(CANCEL);
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: false }]);
-  await sent;
+  await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true }]);
 });
 
 it('refuses a request that throws before it is saved, and frees its id', async () => {
   const { actions, run } = start();
   expect(await actions.run('a', PAY_OUT, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
-  expect(await run(PAY_OUT, () => DONE)).toBe(DONE);
+  expect(await run(PAY_OUT, () => SUCCESS)).toBe(SUCCESS);
 });
 
 it('retries a saved command whose attempts throw, because it may have been sent', async () => {
   vi.useRealTimers();
-  const { run, resubmit } = start(DONE);
+  const { run, resubmit } = start(SUCCESS);
   resubmit.mockRejectedValueOnce(new Error('bug'));
-  expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(DONE);
+  expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(SUCCESS);
 });

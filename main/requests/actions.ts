@@ -32,6 +32,7 @@ interface Action {
   durable: boolean;
   /** True until the command has been written to disk for the first time. */
   unsaved?: boolean;
+  /** Whether the action is listed in the view, because it is slow, has reported progress or was restored from disk. */
   delayed: boolean;
   progress: ProgressResponse | null;
   response: Response | null;
@@ -48,7 +49,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   warning: LocalizedMessage | null = null;
   private readonly byId = new Map<RequestId, Action>();
   private version = 0;
-  private writing: Promise<unknown> = Promise.resolve();
+  private lastWrite: Promise<unknown> = Promise.resolve();
   /** The queued write, if any. Changes made before it starts are coalesced into it. */
   private nextWrite: Promise<string | null> | null = null;
 
@@ -90,11 +91,11 @@ export class Actions extends EventEmitter<{ change: [] }> {
     if (this.repeatsOpenAction(command)) return refuse('no_majority', messageFields('still_checking'));
     Object.assign(action, { command, durable: true, unsaved: true });
     setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAYED_MS).unref();
-    const failure = await this.write();
-    if (failure !== null) action.durable = false;
+    const errorCode = await this.write();
+    if (errorCode !== null) action.durable = false;
     else action.unsaved = false;
     if (command.op === 'cancel') this.notify();
-    return failure === null ? null : refuse('faulty', messageFields('action_unsaved', failure));
+    return errorCode === null ? null : refuse('faulty', messageFields('action_unsaved', errorCode));
   }
 
   /** Returns the command of an action whose outcome is still unknown, or null. */
@@ -214,11 +215,11 @@ export class Actions extends EventEmitter<{ change: [] }> {
 
   /** Replaces the file after all earlier writes. Resolves with the system's error code, or with null on success. */
   private write(): Promise<string | null> {
-    const commands = () => [...this.byId.values()].filter(({ durable }) => durable).map(({ command }) => command);
-    this.nextWrite ??= this.writing
+    const durableCommands = () => [...this.byId.values()].filter(({ durable }) => durable).map(({ command }) => command);
+    this.nextWrite ??= this.lastWrite
       .then(() => {
         this.nextWrite = null;
-        return writeDurably(this.file, JSON.stringify(commands()));
+        return writeDurably(this.file, JSON.stringify(durableCommands()));
       })
       .then(
         () => null,
@@ -227,7 +228,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
           return error.code ?? error.name;
         },
       );
-    this.writing = this.nextWrite;
+    this.lastWrite = this.nextWrite;
     return this.nextWrite;
   }
 }
@@ -237,10 +238,10 @@ export class Actions extends EventEmitter<{ change: [] }> {
  * may have been an old copy, but the clerk has to know that they may have taken effect.
  */
 function hasQuarantinedActions(file: string): boolean {
-  const base = path.join(path.dirname(file), QUARANTINE_FOLDER);
+  const quarantineFolder = path.join(path.dirname(file), QUARANTINE_FOLDER);
   try {
-    const newest = Math.max(...readdirSync(base).map(Number).filter(Number.isInteger));
-    return readFileSync(path.join(base, String(newest), path.basename(file)), 'utf8') !== '[]';
+    const newestNumber = Math.max(...readdirSync(quarantineFolder).map(Number).filter(Number.isInteger));
+    return readFileSync(path.join(quarantineFolder, String(newestNumber), path.basename(file)), 'utf8') !== '[]';
   } catch {
     return false;
   }

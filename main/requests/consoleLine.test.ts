@@ -6,11 +6,11 @@ import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
 import { formatResponse } from '../client/format';
 import { runLine } from './consoleLine';
 
-const APPLIED = 25_000;
+const LAST_APPLIED_SLOT = 25_000;
 
 const PAGE_SIZE = 90;
 
-function showResponse(request: Extract<Request, { op: 'show' }>, applied = APPLIED, firstSlot = 1): ShowResponse {
+function showResponse(request: Extract<Request, { op: 'show' }>, applied = LAST_APPLIED_SLOT, firstSlot = 1): ShowResponse {
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const from = Math.max(1, firstSlot, request.from ?? applied - limit + 1);
   const to = Math.min(from + limit - 1, from + PAGE_SIZE - 1, applied);
@@ -22,7 +22,7 @@ function showResponse(request: Extract<Request, { op: 'show' }>, applied = APPLI
   return { ok: true, op: 'show', confirmed: true, state, log, firstSlot, ...(to < applied ? { nextSlot: to + 1 } : {}) };
 }
 
-async function outputLines(line: string, applied = APPLIED, firstSlot = 1): Promise<string[]> {
+async function outputLines(line: string, applied = LAST_APPLIED_SLOT, firstSlot = 1): Promise<string[]> {
   const execute = async (request: Request): Promise<Response> => {
     if (request.op !== 'show') throw new Error(request.op);
     return showResponse(request, applied, firstSlot);
@@ -32,18 +32,18 @@ async function outputLines(line: string, applied = APPLIED, firstSlot = 1): Prom
 
 describe('a console line', () => {
   it('prints each step of a change once, before the answer', async () => {
-    const done: Response = { ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, members: [1, 2, 3, 4], inForce: 9 } as Response;
+    const response: Response = { ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, members: [1, 2, 3, 4], inForce: 9 } as Response;
     const { text, ok } = await runLine(
       async (_, onProgress) => {
         for (const percent of [80, 80, 100])
           onProgress({ ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, progress: 'catching_up', percent } as never);
-        return done;
+        return response;
       },
       'add_kiosk 4',
       'USD',
     );
     expect(ok).toBe(true);
-    expect(text.split('\n')).toEqual([expect.stringContaining('80'), expect.stringContaining('100'), formatResponse(done, 'USD')]);
+    expect(text.split('\n')).toEqual([expect.stringContaining('80'), expect.stringContaining('100'), formatResponse(response, 'USD')]);
   });
 
   it("is refused with the client's message, and the kiosk is not asked", async () => {
@@ -60,10 +60,10 @@ describe('a console line', () => {
   it('shows the same part of the log as the client, and says what it leaves out of a long one', async () => {
     expect(await outputLines('show', 40)).toHaveLength(41);
     expect((await outputLines('show', 40)).at(-1)).toMatch(/^40 /);
-    const newest = await outputLines('show');
-    expect(newest).toHaveLength(SHOW_ENTRIES_MAX + 2);
-    expect(newest[1]).toMatch(/^15001 /);
-    expect(newest.at(-1)).toBe('(the newest 10000 slots; for earlier ones: show --from 1)');
+    const newestLines = await outputLines('show');
+    expect(newestLines).toHaveLength(SHOW_ENTRIES_MAX + 2);
+    expect(newestLines[1]).toMatch(/^15001 /);
+    expect(newestLines.at(-1)).toBe('(the newest 10000 slots; for earlier ones: show --from 1)');
     expect((await outputLines('show --from 1')).at(-1)).toBe('(more: show --from 10001)');
     expect((await outputLines('show --from 24000')).at(-1)).toMatch(/^25000 /);
     // Entries that were not requested, or that this kiosk never had, are not reported as omitted.
@@ -71,6 +71,6 @@ describe('a console line', () => {
       [24_998, 24_999, 25_000].map((slot) => expect.stringMatching(`^${slot} `)),
     );
     expect((await outputLines('show --from 5 --last 2')).slice(1)).toHaveLength(2);
-    expect((await outputLines('show', APPLIED, 20_000)).at(-1)).toMatch(/^25000 /);
+    expect((await outputLines('show', LAST_APPLIED_SLOT, 20_000)).at(-1)).toMatch(/^25000 /);
   });
 });

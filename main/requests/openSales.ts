@@ -13,7 +13,7 @@ const REMOTE_OFFER_DELAY_MS = 30_000;
 
 /** Tracks the "open" sales: those with tickets that a clerk at this kiosk still has to print, or may print for another kiosk. */
 export class OpenSales {
-  private current: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
+  private currentView: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
   private timer: NodeJS.Timeout | undefined;
   private offerTimer: NodeJS.Timeout | undefined;
   /** When each unprinted sale of another kiosk will be offered here, by the monotonic clock. */
@@ -30,7 +30,7 @@ export class OpenSales {
   }
 
   view(): OpenSalesView {
-    return this.current;
+    return this.currentView;
   }
 
   private refreshSoon(): void {
@@ -50,13 +50,13 @@ export class OpenSales {
     const localSales = new Map(
       [...unindexedSales, ...indexedSales.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]),
     );
-    const next = {
-      version: this.current.version,
+    const nextView = {
+      version: this.currentView.version,
       unprinted: [...localSales.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
       elsewhere: this.findRemoteSales(indexedSales, view),
     };
-    if (isDeepStrictEqual(next, this.current)) return;
-    this.current = { ...next, version: next.version + 1 };
+    if (isDeepStrictEqual(nextView, this.currentView)) return;
+    this.currentView = { ...nextView, version: nextView.version + 1 };
     this.onChange();
   }
 
@@ -66,22 +66,22 @@ export class OpenSales {
     if (sale?.status !== 'live') return false;
     const jobs = this.queue.ofSale(id).filter(({ kind }) => kind === 'tickets');
     if (jobs.some(needsClerk)) return true;
-    const queued = jobs.filter((job) => isInProgress(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
+    const queuedTickets = jobs.filter((job) => isInProgress(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
     return sale.items.some(
       ({ event, cancelled, tickets, confirmed, states }) =>
         !cancelled &&
-        tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !includesTicket(queued, { event, number })),
+        tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !includesTicket(queuedTickets, { event, number })),
     );
   }
 
   /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `REMOTE_OFFER_DELAY_MS`. */
-  private findRemoteSales(unprinted: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
+  private findRemoteSales(unprintedSales: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
     const now = performance.now();
-    const sales = unprinted.filter(({ kiosk }) => kiosk !== view.kiosk.id);
+    const sales = unprintedSales.filter(({ kiosk }) => kiosk !== view.kiosk.id);
     this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + REMOTE_OFFER_DELAY_MS]));
-    const upcoming = [...this.offerAt.values()].filter((at) => at > now);
+    const upcomingOfferTimes = [...this.offerAt.values()].filter((at) => at > now);
     clearTimeout(this.offerTimer);
-    if (upcoming.length > 0) this.offerTimer = setTimeout(() => this.refreshSoon(), Math.min(...upcoming) - now);
+    if (upcomingOfferTimes.length > 0) this.offerTimer = setTimeout(() => this.refreshSoon(), Math.min(...upcomingOfferTimes) - now);
     return sales
       .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
       .filter(({ sale, away }) => away || this.offerAt.get(sale)! <= now)

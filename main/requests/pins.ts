@@ -2,7 +2,7 @@ import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import type { PinHash } from '../../shared/domain/clerks';
 
 /** The base-2 logarithm of scrypt's cost parameter N. At this cost, one hash takes about 50 ms and 16 MB. */
-const COST = 14;
+const LOG2_COST = 14;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;
 /** This many wrong PINs in a row cause no delay, to allow for typos. */
@@ -13,7 +13,7 @@ const MAX_BACKOFF_MS = 5 * 60_000;
 
 export async function hashPin(pin: string): Promise<PinHash> {
   const salt = randomBytes(SALT_BYTES);
-  return { cost: COST, salt: salt.toString('hex'), key: (await deriveKey(pin, salt, COST)).toString('hex') };
+  return { cost: LOG2_COST, salt: salt.toString('hex'), key: (await deriveKey(pin, salt, LOG2_COST)).toString('hex') };
 }
 
 export async function verifyPin(pin: string, { cost, salt, key }: PinHash): Promise<boolean> {

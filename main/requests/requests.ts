@@ -68,9 +68,9 @@ export class Requests implements KioskService {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     if (clerk === undefined || !isChanging(request)) return this.attempt(request, actor, onProgress);
     const { op, id = this.submitter.newId() } = request;
-    const response = await this.actions.run(id, { op, clerk }, (report) =>
+    const response = await this.actions.run(id, { op, clerk }, (reportProgress) =>
       this.attempt({ ...request, id }, actor, (progress) => {
-        report(progress);
+        reportProgress(progress);
         onProgress?.(progress);
       }),
     );
@@ -200,8 +200,8 @@ export class Requests implements KioskService {
     // When selling from a hold, an item that names no event defaults to the hold's event.
     const event = request.hold === undefined ? undefined : engine.tickets.inventory.hold(request.hold)?.pool.spec.id;
     const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
-    const resolved = engine.tickets.resolve(items, base.at, previousItems);
-    if (!resolved.ok) return refusalFactory('buy', requestId)('bad_request', resolved.refusal);
+    const resolution = engine.tickets.resolve(items, base.at, previousItems);
+    if (!resolution.ok) return refusalFactory('buy', requestId)('bad_request', resolution.refusal);
     // A retry keeps the first payment unless the client gives another.
     const payment = request.payment ?? pendingBuy?.payment;
     const expects = request.expects ?? pendingBuy?.expects;
@@ -209,7 +209,7 @@ export class Requests implements KioskService {
     const command: BuyCommand = {
       op: 'buy',
       ...base,
-      items: [...resolved.items],
+      items: [...resolution.items],
       ...(payment === undefined ? {} : { payment }),
       ...(expects === undefined ? {} : { expects }),
       ...(hold === undefined ? {} : { hold }),
@@ -266,9 +266,9 @@ export class Requests implements KioskService {
     const sale = tickets.sale(command.sale);
     // If the same request was also sold offline from the reserve, the log will cancel this sale once the offline one is reported.
     const isReplaced = escrow.ledger.unreported().some(({ requestId }) => requestId === sale?.requestId);
-    const cancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
+    const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
     // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
-    if (cancelled && tickets.knownResult(command) === null)
+    if (isBeingCancelled && tickets.knownResult(command) === null)
       return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
     return this.submitter.submit(command, timeoutMs);
   }
@@ -296,10 +296,10 @@ export class Requests implements KioskService {
     const { deps, submitter } = this;
     if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
-    const resolved = deps.engine.tickets.resolve([{ n, event }], base.at);
-    if (!resolved.ok) return refusalFactory('hold', base.requestId)('bad_request', resolved.refusal);
+    const resolution = deps.engine.tickets.resolve([{ n, event }], base.at);
+    if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
     const time = until.includes('T') ? until : nextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
-    return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolved.items[0]!.event, until: time } }, timeoutMs);
+    return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } }, timeoutMs);
   }
 
   /** Returns the event that an earlier attempt of this request chose, if there was one. */

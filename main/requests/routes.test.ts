@@ -14,9 +14,9 @@ beforeEach(reset);
 
 /** The items of every fake sale. The second ticket has been claimed for printing, and so has the receipt of every sale except 2.1. */
 const ITEMS = [{ event: 'match', tickets: [1, 2], printed: [0, 1] }];
-const CLAIMED = [{ event: 'match', number: 2 }];
-const TICKETS = '/data/tickets/sale.pdf';
-const JOB = { sale: '2.1', kind: 'tickets', tickets: CLAIMED, file: TICKETS };
+const CLAIMED_TICKETS = [{ event: 'match', number: 2 }];
+const TICKET_FILE = '/data/tickets/sale.pdf';
+const JOB = { sale: '2.1', kind: 'tickets', tickets: CLAIMED_TICKETS, file: TICKET_FILE };
 const JOBS = [
   { ...JOB, id: 'own', clerk: 'ann' },
   { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
@@ -73,8 +73,8 @@ async function allowedRoles(name: string, argument: unknown): Promise<string> {
     const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => roles.push(role) } })(name, argument);
     if (!roles.includes(role)) expect(reply).toMatchObject({ ok: false, error: { code: session.state === role ? role : 'no_permission' } });
   }
-  const clerks = `${PERMISSIONS.join(' ')} none`;
-  return roles.join(' ').replace(`${clerks} locked signed_out`, 'anyone').replace(clerks, 'clerk');
+  const clerkRoles = `${PERMISSIONS.join(' ')} none`;
+  return roles.join(' ').replace(`${clerkRoles} locked signed_out`, 'anyone').replace(clerkRoles, 'clerk');
 }
 
 describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
@@ -94,7 +94,7 @@ const order = (overrides: object) => ({ sale: '2.1', printer: null, paper: 'tick
 it.each([
   ['print', order({ receipt: true }), 'sell reprint'],
   ['print', order({ receipt: true, sale: '3.1' }), 'reprint'],
-  ['print', order({ tickets: CLAIMED }), 'reprint'],
+  ['print', order({ tickets: CLAIMED_TICKETS }), 'reprint'],
   ['print', order({}), 'reprint'],
   ['printAnswer', { id: 'other', answer: 'copy' }, 'reprint'],
   ['printAnswer', { id: 'other', answer: 'printed' }, 'sell reprint'],
@@ -114,9 +114,9 @@ it('a setting cannot hide behind one that anyone may change', async () => {
 });
 
 it('a change without a request id does not compile', () => {
-  type Sent = RouteArgument<KioskRoutes['execute']>;
-  expectTypeOf<{ op: 'void'; sale: string; id: string }>().toExtend<Sent>();
-  expectTypeOf<{ op: 'void'; sale: string }>().not.toExtend<Sent>();
+  type ExecuteArgument = RouteArgument<KioskRoutes['execute']>;
+  expectTypeOf<{ op: 'void'; sale: string; id: string }>().toExtend<ExecuteArgument>();
+  expectTypeOf<{ op: 'void'; sale: string }>().not.toExtend<ExecuteArgument>();
 });
 
 it('only the rows of the table are routes', async () => {
@@ -151,8 +151,8 @@ it('opens only files that the kiosk has saved, and never at a locked counter', a
   const session = signedIn('sell');
   for (const file of ['/bin/sh', '/data/tickets/../../bin/sh', ''])
     expect(await routerFor(session)('openFile', file)).toEqual({ ok: false, error: localized('file_not_opened', file) });
-  expect(await routerFor(session, routesFor(session, 'counter'))('openFile', TICKETS)).toMatchObject({ ok: false });
+  expect(await routerFor(session, routesFor(session, 'counter'))('openFile', TICKET_FILE)).toMatchObject({ ok: false });
   expect(electronState.calls).toEqual([]);
-  expect(await routerFor(session)('openFile', TICKETS)).toMatchObject({ ok: true });
-  expect(electronState.calls).toEqual([`open ${TICKETS}`]);
+  expect(await routerFor(session)('openFile', TICKET_FILE)).toMatchObject({ ok: true });
+  expect(electronState.calls).toEqual([`open ${TICKET_FILE}`]);
 });

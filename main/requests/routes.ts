@@ -45,17 +45,21 @@ export interface RouteDeps {
 /** The route table of a kiosk's window. The page takes its types from it. */
 export type KioskRoutes = ReturnType<typeof startRoutes> & ReturnType<typeof runningRoutes>;
 
-const CLERK: Actor = { kind: 'clerk', approval: null };
+const CLERK_ACTOR: Actor = { kind: 'clerk', approval: null };
 
 const noArgument = z.void();
-const pageRequest = requestSchema.refine(
+const pageRequestSchema = requestSchema.refine(
   (request) => !isChanging(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
 /** A printer of null means "PDF to a folder". */
-const printChoice = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
+const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
 /** Without `tickets`, all tickets of the sale are printed. */
-const printOrder = printChoice.extend({ sale: saleIdSchema, tickets: ticketsSchema.optional(), receipt: z.boolean().optional() });
+const printOrderSchema = printChoiceSchema.extend({
+  sale: saleIdSchema,
+  tickets: ticketsSchema.optional(),
+  receipt: z.boolean().optional(),
+});
 
 const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
   language: 'anyone',
@@ -100,10 +104,10 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
-  const clerk = () => session.clerk!.id;
+  const currentClerkId = () => session.clerk!.id;
   /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
-    owner === clerk() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
+    owner === currentClerkId() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   const findSale = (id: string) => {
     const sale = service.sale(id);
     if (sale === null) throw appError('not_committed', id);
@@ -112,10 +116,10 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
   /** Returns the access rule for a print: sellers may print originals, but a copy needs the reprint permission. */
   const printAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const { items = [], receipts = 0 } = service.sale(id) ?? {};
-    const claimed = items.flatMap(({ event, tickets: numbers, printed }) =>
+    const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
     );
-    const isCopy = receipt ? receipts > 0 : claimed.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
+    const isCopy = receipt ? receipts > 0 : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
   const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
@@ -127,15 +131,15 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     lock: route('anyone', noArgument, () => session.lock()),
 
     /** Executes a request. Any clerk may call this route, because the session checks each command's own permission (shared/commands). */
-    execute: route('clerk', pageRequest, (request) => service.handle(request, CLERK)),
+    execute: route('clerk', pageRequestSchema, (request) => service.handle(request, CLERK_ACTOR)),
     /** Like `execute`, with a manager's PIN. Only `stop` is also accepted at a locked or signed-out screen. */
     approve: route(
       ({ request }) => (request.op === 'stop' ? 'anyone' : 'clerk'),
-      z.strictObject({ request: pageRequest, approval: signInSchema }),
+      z.strictObject({ request: pageRequestSchema, approval: signInSchema }),
       ({ request, approval }) => service.handle(request, { kind: 'clerk', approval }),
     ),
     console: route(['kiosks'], z.string().max(2_000), (line) =>
-      runLine((request, onProgress) => service.handle(request, CLERK, onProgress), line, service.currency),
+      runLine((request, onProgress) => service.handle(request, CLERK_ACTOR, onProgress), line, service.currency),
     ),
     actions: route('clerk', noArgument, () => actions.view(isVisible)),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
@@ -162,18 +166,21 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       ['sell', 'reports'],
       z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
       ({ before, limit }) =>
-        reports.shifts(before, limit).filter((shift) => shift.clerk === clerk() || allows(session.view(), ['reports'])),
+        reports.shifts(before, limit).filter((shift) => shift.clerk === currentClerkId() || allows(session.view(), ['reports'])),
     ),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
-      const clerkId = clerk();
+      const clerkId = currentClerkId();
       const result = await writeExport(exportFolder, await reports.exportCsv(query, pages().language));
       lastExport = { file: result.file, clerk: clerkId };
       return result;
     }),
     /** Saves the report that is on screen as a PDF with the given name, and returns the file's path. */
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
-      lastExport = { clerk: clerk(), file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
+      lastExport = {
+        clerk: currentClerkId(),
+        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()),
+      };
       return lastExport.file;
     }),
     openFile: route(
@@ -186,9 +193,9 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       async (file) => {
         // Open only the kiosk's own tickets and exports, because any other path could start a program. In kiosk mode, open nothing, because
         // even a PDF viewer would let the clerk escape to the desktop.
-        const allowed =
-          mode !== 'counter' && (jobOfFile(file) !== undefined || (file === lastExport?.file && clerk() === lastExport.clerk));
-        if (!allowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
+        const isAllowed =
+          mode !== 'counter' && (jobOfFile(file) !== undefined || (file === lastExport?.file && currentClerkId() === lastExport.clerk));
+        if (!isAllowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
       },
     ),
 
@@ -205,8 +212,8 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(
       ({ sale, tickets, receipt }) => printAccess(sale, tickets, receipt),
-      printOrder,
-      (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: clerk() }),
+      printOrderSchema,
+      (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: currentClerkId() }),
     ),
     printAnswer: route(
       ({ id, answer: decision }) => {
@@ -219,7 +226,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_DECISIONS) }),
       ({ id, answer: decision }) => queue.decide(id, decision),
     ),
-    printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
+    printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.choose(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
     /** Returns the details of the open sales. The page requests them only while the list is visible. */

@@ -22,8 +22,8 @@ const OPEN_COMMANDS: Readonly<Record<string, object>> = {
 /** A kiosk that carries out every permitted request at once. */
 async function createKiosk(demo = false) {
   const tickets = new Tickets();
-  const gift = { ...event('gift', 100), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
-  tickets.apply(1, bootstrap(event('match', 100), gift));
+  const freeEvent = { ...event('gift', 100), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
+  tickets.apply(1, bootstrap(event('match', 100), freeEvent));
   const fake = {
     now: 0,
     changes: 0,
@@ -32,12 +32,12 @@ async function createKiosk(demo = false) {
     catchUp: null as null | (() => void),
     executed: [] as { request: Request; approver?: string }[],
   };
-  let counter = 0;
-  const execute = async (allowed: { request: Request; approver?: string }): Promise<Response> => {
-    const { request } = allowed;
-    fake.executed.push(allowed);
-    const requestId = 'id' in request && request.id !== undefined ? request.id : `x${counter}`;
-    counter += 1;
+  let requestCount = 0;
+  const execute = async (authorization: { request: Request; approver?: string }): Promise<Response> => {
+    const { request } = authorization;
+    fake.executed.push(authorization);
+    const requestId = 'id' in request && request.id !== undefined ? request.id : `x${requestCount}`;
+    requestCount += 1;
     if (fake.offline) return refusalFactory(request.op, requestId)('no_majority', messageFields('stopped'));
     const command = await toCommand(request, requestId, tickets);
     if (command === null) return { ok: true, op: 'help', text: '' };
@@ -62,9 +62,9 @@ async function createKiosk(demo = false) {
     },
   });
   const run = async (request: Request, approval: { clerk: string; pin: string } | null = null) => {
-    const allowed = await session.check(request, approval);
-    if ('ok' in allowed) return allowed;
-    const response = await execute(allowed);
+    const authorization = await session.check(request, approval);
+    if ('ok' in authorization) return authorization;
+    const response = await execute(authorization);
     session.onResponse(response);
     return response;
   };
@@ -99,29 +99,29 @@ async function toCommand(request: Request, requestId: string, tickets: Tickets):
   }
 }
 
-const add = (target: string, pin: string, permissions: readonly Permission[] = ['sell']): Request => ({
+const addClerk = (target: string, pin: string, permissions: readonly Permission[] = ['sell']): Request => ({
   op: 'clerk',
   action: { kind: 'add', target, name: target, permissions: [...permissions], pin },
 });
-const buy: Request = { op: 'buy', items: [{ n: 1 }] };
+const buyRequest: Request = { op: 'buy', items: [{ n: 1 }] };
 const openShift: Request = { op: 'shift', action: { kind: 'open', float: 0 } };
 
 /** A site with a manager (mia, 1111) and a clerk (ann, 2222), nobody signed in. */
 async function createStaffedKiosk() {
-  const site = await createKiosk();
-  await site.run(add('mia', '1111', PERMISSIONS));
-  await site.run(add('ann', '2222'));
-  site.session.signOut();
-  site.fake.executed.length = 0;
-  return site;
+  const kiosk = await createKiosk();
+  await kiosk.run(addClerk('mia', '1111', PERMISSIONS));
+  await kiosk.run(addClerk('ann', '2222'));
+  kiosk.session.signOut();
+  kiosk.fake.executed.length = 0;
+  return kiosk;
 }
 
 describe('a site without clerks', () => {
   it('can be set up by anybody, and signs in the first manager', async () => {
     const { session, run } = await createKiosk();
     expect(session.view()).toMatchObject({ state: 'set_up', clerk: { id: 'operator' } });
-    expect(await run(buy)).toMatchObject({ ok: true });
-    expect(await run(add('mia', '1111', PERMISSIONS))).toMatchObject({ ok: true });
+    expect(await run(buyRequest)).toMatchObject({ ok: true });
+    expect(await run(addClerk('mia', '1111', PERMISSIONS))).toMatchObject({ ok: true });
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'mia' }, shift: null, clerks: [{ id: 'mia' }] });
     expect(JSON.stringify(session.view())).not.toContain('salt');
   });
@@ -131,22 +131,22 @@ describe('a kiosk that knows no clerks', () => {
   it('allows only looking, cancelling and closing until a majority confirms that there are none', async () => {
     const { fake, run } = await createKiosk();
     fake.offline = true;
-    for (const request of [openShift, add('eve', '1111', PERMISSIONS)])
+    for (const request of [openShift, addClerk('eve', '1111', PERMISSIONS)])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/does not know yet/) });
     // If the majority is lost for good, that confirmation never comes, so the refusal of `recover` points to the command-line client.
-    const recovered = await run({ op: 'recover', site: 'test' });
-    expect(recovered).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/command-line client/) });
+    const recoverResponse = await run({ op: 'recover', site: 'test' });
+    expect(recoverResponse).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/command-line client/) });
     expect(fake.executed).toEqual([]);
     for (const op of ['status', 'show', 'stop', 'exit'] as const) await run({ op });
     await run({ op: 'cancel', target: 'x1' });
     // The session lets a buy through, which is safe because it can't succeed without a majority.
-    expect(await run(buy)).toMatchObject({ ok: false, reason: 'no_majority' });
+    expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(fake.executed.map(({ request }) => request.op)).toEqual(['status', 'show', 'stop', 'exit', 'cancel', 'buy']);
     fake.offline = false;
-    expect(await run(buy)).toMatchObject({ ok: true });
+    expect(await run(buyRequest)).toMatchObject({ ok: true });
     // After one confirmed read no other is needed, because new clerks would arrive through the log.
     fake.offline = true;
-    expect(await run(buy)).toMatchObject({ ok: false, reason: 'no_majority' });
+    expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
   });
 
   it('asks the majority as soon as it reaches a leader, before the first sale', async () => {
@@ -155,7 +155,7 @@ describe('a kiosk that knows no clerks', () => {
     session.learn();
     await expect.poll(() => session.unsure).toBe(false);
     fake.offline = true;
-    expect(await run(buy)).toMatchObject({ ok: false, reason: 'no_majority' });
+    expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
   });
 
   it('cannot be used to get round the clerks that the other kiosks know', async () => {
@@ -172,7 +172,7 @@ describe('a kiosk that knows no clerks', () => {
         } as never),
       );
     };
-    expect(await run(buy)).toMatchObject({ ok: false, reason: 'signed_out' });
+    expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(fake.executed).toEqual([]);
     expect(session.view().state).toBe('signed_out');
   });
@@ -182,7 +182,7 @@ describe('signing in', () => {
   it('needs the right PIN, and nothing is allowed before', async () => {
     const { session, run, fake } = await createStaffedKiosk();
     expect(session.view()).toMatchObject({ state: 'signed_out', clerk: null });
-    expect(await run(buy)).toMatchObject({ ok: false, reason: 'signed_out' });
+    expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(await run({ op: 'show' })).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(await session.signIn('ann', '1111')).toMatchObject({ ok: false, reason: 'wrong_pin' });
     expect(await session.signIn('eve', '1111')).toMatchObject({ ok: false, reason: 'unknown_clerk' });
@@ -206,8 +206,8 @@ describe('signing in', () => {
 
   it('has to wait after some wrong PINs, also if many are tried at once', async () => {
     const { session, fake } = await createStaffedKiosk();
-    const tries = await Promise.all(Array.from({ length: 8 }, (_, index) => session.signIn('ann', `000${index}`)));
-    expect(tries.map((first) => (first.ok ? '' : first.reason))).toEqual([...Array(3).fill('wrong_pin'), ...Array(5).fill('wait')]);
+    const results = await Promise.all(Array.from({ length: 8 }, (_, index) => session.signIn('ann', `000${index}`)));
+    expect(results.map((result) => (result.ok ? '' : result.reason))).toEqual([...Array(3).fill('wrong_pin'), ...Array(5).fill('wait')]);
     // Even the correct PIN is refused during the backoff.
     expect(await session.signIn('ann', '2222')).toMatchObject({ ok: false, reason: 'wait', waitMs: 5_000 });
     expect(await session.signIn('mia', '1111')).toEqual({ ok: true });
@@ -230,10 +230,10 @@ describe('a clerk', () => {
   it('sells in their own name, and only with an open shift', async () => {
     const { session, run, tickets } = await createStaffedKiosk();
     await session.signIn('ann', '2222');
-    expect(await run(buy)).toMatchObject({ ok: false, reason: 'no_shift' });
+    expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_shift' });
     expect(await run(openShift)).toMatchObject({ ok: true, shift: 1 });
     expect(session.view().shift).toMatchObject({ shift: 1, clerk: 'ann' });
-    const response = await run({ ...buy, clerk: 'mia' } as Request);
+    const response = await run({ ...buyRequest, clerk: 'mia' } as Request);
     expect(tickets.sale(response.ok && response.op === 'buy' ? response.sale : '')).toMatchObject({ clerk: 'ann' });
   });
 
@@ -241,22 +241,22 @@ describe('a clerk', () => {
     const { session, run, fake } = await createStaffedKiosk();
     await session.signIn('ann', '2222');
     await run(openShift);
-    const response = await run(buy);
-    const undo: Request = { op: 'void', sale: response.ok && response.op === 'buy' ? response.sale : '', reason: 'rain' };
-    expect(await run(undo)).toMatchObject({ ok: false, reason: 'not_permitted', needs: 'void' });
-    expect(await run(undo, { clerk: 'mia', pin: '2222' })).toMatchObject({ ok: false, reason: 'wrong_pin' });
-    expect(await run(undo, { clerk: 'ann', pin: '2222' })).toMatchObject({ ok: false, reason: 'not_permitted' });
-    expect(await run(undo, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
+    const response = await run(buyRequest);
+    const voidRequest: Request = { op: 'void', sale: response.ok && response.op === 'buy' ? response.sale : '', reason: 'rain' };
+    expect(await run(voidRequest)).toMatchObject({ ok: false, reason: 'not_permitted', needs: 'void' });
+    expect(await run(voidRequest, { clerk: 'mia', pin: '2222' })).toMatchObject({ ok: false, reason: 'wrong_pin' });
+    expect(await run(voidRequest, { clerk: 'ann', pin: '2222' })).toMatchObject({ ok: false, reason: 'not_permitted' });
+    expect(await run(voidRequest, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
     expect(fake.executed.at(-1)).toMatchObject({ request: { op: 'void', clerk: 'ann' }, approver: 'mia' });
     // An undo needs no manager. The session passes it on, and the log checks that it is the clerk's own sale from the last minute.
-    expect(await run({ ...undo, undo: true })).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await run({ ...voidRequest, undo: true })).toMatchObject({ ok: false, reason: 'already_void' });
     for (const request of [
       { op: 'event', action: { kind: 'close', event: 'match' } },
       { op: 'change', change: 'remove', kiosk: 2 },
       { op: 'recover', site: 'x' },
       { op: 'exit' },
       { op: 'shift', action: { kind: 'close', shift: 7, counted: 0 } },
-      add('eve', '3333'),
+      addClerk('eve', '3333'),
     ] satisfies Request[])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
     expect(allows(session.view(), ['sell'])).toBe(true);
@@ -265,13 +265,17 @@ describe('a clerk', () => {
 
   it('can return cash only from their own open drawer, which is checked before a manager has to come', async () => {
     const { session, run, tickets, fake } = await createStaffedKiosk();
-    const undo = async (kind: 'cash' | 'card', eventId: string) => {
+    const sellAndBuildVoid = async (kind: 'cash' | 'card', eventId: string) => {
       const response = await run({ op: 'buy', items: [{ n: 1, event: eventId }], payment: { kind } });
       return { op: 'void', sale: response.ok && response.op === 'buy' ? response.sale : '' } as const;
     };
     await session.signIn('mia', '1111');
     await run(openShift);
-    const [cash, card, free] = [await undo('cash', 'match'), await undo('card', 'match'), await undo('cash', 'gift')];
+    const [cash, card, free] = [
+      await sellAndBuildVoid('cash', 'match'),
+      await sellAndBuildVoid('card', 'match'),
+      await sellAndBuildVoid('cash', 'gift'),
+    ];
     fake.executed.length = 0;
     await session.signIn('ann', '2222');
     const drawerRefusal = { ok: false, op: 'void', reason: 'no_shift', said: { code: 'cash_back_drawer', values: ['ann'] } };
@@ -291,7 +295,7 @@ describe('a clerk', () => {
     const { session, run, tickets } = await createStaffedKiosk();
     await session.signIn('ann', '2222');
     await run(openShift);
-    const response = await run(buy);
+    const response = await run(buyRequest);
     const sale = response.ok && response.op === 'buy' ? response.sale : '';
     const refund = run({ op: 'void', sale }, { clerk: 'mia', pin: '1111' });
     const closeAction = { kind: 'close', shift: 1, counted: 0 } as const;
@@ -307,14 +311,14 @@ describe('a clerk', () => {
   it('can change only their own PIN', async () => {
     const { session, run } = await createStaffedKiosk();
     await session.signIn('ann', '2222');
-    const renew = (target: string): Request => ({ op: 'clerk', action: { kind: 'change', target, pin: '4444' } });
-    expect(await run(renew('mia'))).toMatchObject({ ok: false, reason: 'not_permitted' });
+    const changePin = (target: string): Request => ({ op: 'clerk', action: { kind: 'change', target, pin: '4444' } });
+    expect(await run(changePin('mia'))).toMatchObject({ ok: false, reason: 'not_permitted' });
     // A clerk who changes their own PIN may not change any other field in the same request.
     for (const extraFields of [{ permissions: [...PERMISSIONS] }, { name: 'Mia' }, { active: true }]) {
       const request: Request = { op: 'clerk', action: { kind: 'change', target: 'ann', pin: '4444', ...extraFields } };
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
     }
-    expect(await run(renew('ann'))).toMatchObject({ ok: true });
+    expect(await run(changePin('ann'))).toMatchObject({ ok: true });
     expect(session.view().state).toBe('signed_out');
     expect(await session.signIn('ann', '2222')).toMatchObject({ ok: false });
     expect(await session.signIn('ann', '4444')).toEqual({ ok: true });
@@ -322,19 +326,19 @@ describe('a clerk', () => {
 });
 
 describe('leaving kiosk mode', () => {
-  const stop: Request = { op: 'stop' };
+  const stopRequest: Request = { op: 'stop' };
 
   it("needs a manager's PIN, whether nobody or a clerk is signed in or the screen is locked", async () => {
     const { fake, session, run } = await createStaffedKiosk();
-    for (const before of ['nobody', 'ann', 'locked'] as const) {
-      if (before === 'ann') await session.signIn('ann', '2222');
-      if (before === 'locked') session.lock();
-      expect(await run(stop), before).toMatchObject({ ok: false });
-      expect(await run(stop, { clerk: 'mia', pin: '9999' }), before).toMatchObject({ ok: false, reason: 'wrong_pin' });
-      expect(await run(stop, { clerk: 'ann', pin: '2222' }), before).toMatchObject({ ok: false, reason: 'not_permitted' });
-      expect(fake.executed, before).toEqual([]);
-      expect(await run(stop, { clerk: 'mia', pin: '1111' }), before).toMatchObject({ ok: true });
-      expect(fake.executed.splice(0), before).toEqual([{ request: stop, approver: 'mia' }]);
+    for (const sessionState of ['nobody', 'ann', 'locked'] as const) {
+      if (sessionState === 'ann') await session.signIn('ann', '2222');
+      if (sessionState === 'locked') session.lock();
+      expect(await run(stopRequest), sessionState).toMatchObject({ ok: false });
+      expect(await run(stopRequest, { clerk: 'mia', pin: '9999' }), sessionState).toMatchObject({ ok: false, reason: 'wrong_pin' });
+      expect(await run(stopRequest, { clerk: 'ann', pin: '2222' }), sessionState).toMatchObject({ ok: false, reason: 'not_permitted' });
+      expect(fake.executed, sessionState).toEqual([]);
+      expect(await run(stopRequest, { clerk: 'mia', pin: '1111' }), sessionState).toMatchObject({ ok: true });
+      expect(fake.executed.splice(0), sessionState).toEqual([{ request: stopRequest, approver: 'mia' }]);
     }
     expect(session.view().state).toBe('locked');
   });
@@ -342,7 +346,7 @@ describe('leaving kiosk mode', () => {
   it('is refused to a signed-in manager who types a wrong PIN', async () => {
     const { fake, session, run } = await createStaffedKiosk();
     await session.signIn('mia', '1111');
-    expect(await run(stop, { clerk: 'mia', pin: '9999' })).toMatchObject({ ok: false, reason: 'wrong_pin' });
+    expect(await run(stopRequest, { clerk: 'mia', pin: '9999' })).toMatchObject({ ok: false, reason: 'wrong_pin' });
     expect(fake.executed).toEqual([]);
   });
 });
@@ -355,7 +359,7 @@ describe('a demo', () => {
     fake.offline = false;
     expect(await session.beginDemo()).toBe(true);
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1, float: 10_000 }, demo: true });
-    expect(await run(buy)).toMatchObject({ ok: true });
+    expect(await run(buyRequest)).toMatchObject({ ok: true });
     session.signOut();
     const { applied } = tickets;
     expect(await session.beginDemo()).toBe(true);
@@ -368,8 +372,8 @@ describe('a demo', () => {
 
 describe('PINs', () => {
   it('are hashed with a salt', async () => {
-    const [first, other] = await Promise.all([hashPin('4711'), hashPin('4711')]);
-    expect(first).not.toEqual(other);
+    const [first, second] = await Promise.all([hashPin('4711'), hashPin('4711')]);
+    expect(first).not.toEqual(second);
     expect(await verifyPin('4711', first)).toBe(true);
     expect(await verifyPin('4712', first)).toBe(false);
     expect(JSON.stringify(first)).not.toContain('4711');
@@ -377,8 +381,8 @@ describe('PINs', () => {
 
   it('cost twice as much time after each wrong one, up to five minutes', () => {
     const throttle = new PinThrottle(() => 0);
-    const waits = Array.from({ length: 12 }, () => throttle.recordAttempt('ann', false) / 1_000);
-    expect(waits).toEqual([0, 0, 0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
+    const waitSeconds = Array.from({ length: 12 }, () => throttle.recordAttempt('ann', false) / 1_000);
+    expect(waitSeconds).toEqual([0, 0, 0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
     expect(throttle.recordAttempt('ann', true)).toBe(0);
     expect(throttle.waitMs('ann')).toBe(0);
   });

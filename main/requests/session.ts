@@ -157,17 +157,17 @@ export class ClerkSession {
    */
   async beginDemo(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
-    const command = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
+    const runAsOperator = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
     if (this.deps.engine.tickets.clerks.get(id) === undefined) {
       // All kiosks of the demo use one request id, so only one clerk is created.
-      const response = await command({
+      const response = await runAsOperator({
         op: 'clerk',
         action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
         id: 'demo-clerk',
       });
       if (!response.ok) return false;
     }
-    if (this.findShift(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
+    if (this.findShift(id) === null && !(await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
     this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
     this.deps.feed.changedUrgently();
     return true;

@@ -15,13 +15,13 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 describe('settings of the window', () => {
   it('begin with the defaults, and are saved when changed', async () => {
     const file = path.join(folder, 'window.db');
-    const first = await SettingsFile.open(folder, () => undefined);
-    expect(first.get()).toEqual(DEFAULT_SETTINGS);
+    const settings = await SettingsFile.open(folder, () => undefined);
+    expect(settings.get()).toEqual(DEFAULT_SETTINGS);
     const defaults = { ...DEFAULT_SETTINGS, printsAtOnce: true };
     expect((await SettingsFile.open(folder, () => undefined, defaults)).get()).toEqual(defaults);
-    const latest = { language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null } as const;
-    await Promise.all([first.set({ ...DEFAULT_SETTINGS, theme: 'dark' }), first.set(latest)]);
-    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual(latest);
+    const latestSettings = { language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null } as const;
+    await Promise.all([settings.set({ ...DEFAULT_SETTINGS, theme: 'dark' }), settings.set(latestSettings)]);
+    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual(latestSettings);
     expectMode(await stat(file), 0o600);
   });
 

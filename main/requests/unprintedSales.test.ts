@@ -22,10 +22,10 @@ function openSite() {
     apply,
     sell: (kiosk: number, items = '2 match') => apply(buy('', items, { kiosk })),
     /** Claims both tickets of a sale, and confirms this many. */
-    print(sale: string, confirmed = 2) {
+    print(sale: string, confirmedCount = 2) {
       const tickets = engine.tickets.sale(sale)!.items[0]!.tickets.map((number) => ({ event: 'match', number }));
       apply({ op: 'print', sale, tickets });
-      apply({ op: 'confirm', sale, tickets: tickets.slice(0, confirmed) });
+      apply({ op: 'confirm', sale, tickets: tickets.slice(0, confirmedCount) });
     },
     listSales: () => index.list().map(({ sale }) => sale),
   };
@@ -35,14 +35,14 @@ describe('unprinted sales (S23)', () => {
   it.each([true, false])('stay listed until they are printed, given back or for a cancelled event (listed before: %s)', (listedBefore) => {
     const { apply, sell, print, listSales } = openSite();
     const sales = [sell(1), sell(2), sell(1), sell(1), sell(1, '1 gala'), sell(3, '1 gala + 1 match')] as const;
-    const [, halfPrinted, printed, voided, , mixed] = sales;
+    const [, halfPrintedSale, printedSale, voidedSale, , mixedSale] = sales;
     if (listedBefore) expect(listSales()).toEqual(sales.toReversed());
     apply({ op: 'cancel', target: 'r2' });
-    print(halfPrinted, 1);
-    print(printed);
-    apply({ op: 'void', sale: voided });
+    print(halfPrintedSale, 1);
+    print(printedSale);
+    apply({ op: 'void', sale: voidedSale });
     apply({ op: 'event', action: { kind: 'cancel', event: 'gala' } });
-    expect(listSales()).toEqual([mixed, halfPrinted]);
+    expect(listSales()).toEqual([mixedSale, halfPrintedSale]);
   });
 
   it('are found in a snapshot', () => {
@@ -68,8 +68,8 @@ describe('unprinted sales (S23)', () => {
     for (let count = 0; count < 10 * UNPRINTED_LISTED_MAX; count += 1) sell(1);
     listSales();
     sell(1);
-    const [checked, decoded] = [vi.spyOn(engine.tickets.sales, 'kioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'at')];
+    const [checkSpy, decodeSpy] = [vi.spyOn(engine.tickets.sales, 'kioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'at')];
     listSales();
-    expect([checked.mock.calls.length, decoded.mock.calls.length]).toEqual([1, UNPRINTED_LISTED_MAX]);
+    expect([checkSpy.mock.calls.length, decodeSpy.mock.calls.length]).toEqual([1, UNPRINTED_LISTED_MAX]);
   });
 });

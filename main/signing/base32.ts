@@ -3,36 +3,36 @@
  * read as 1, O as 0.
  */
 const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
-const BITS = 5;
+const DIGIT_BITS = 5;
 const BYTE_BITS = 8;
 
 export function toBase32(bytes: Uint8Array): string {
   let text = '';
   let buffer = 0;
-  let bits = 0;
+  let bitCount = 0;
   for (const byte of bytes) {
     buffer = (buffer << BYTE_BITS) | byte;
-    bits += BYTE_BITS;
-    for (; bits >= BITS; bits -= BITS) text += DIGITS[(buffer >> (bits - BITS)) & 31];
-    buffer &= (1 << bits) - 1;
+    bitCount += BYTE_BITS;
+    for (; bitCount >= DIGIT_BITS; bitCount -= DIGIT_BITS) text += DIGITS[(buffer >> (bitCount - DIGIT_BITS)) & 31];
+    buffer &= (1 << bitCount) - 1;
   }
-  return bits === 0 ? text : text + DIGITS[(buffer << (BITS - bits)) & 31];
+  return bitCount === 0 ? text : text + DIGITS[(buffer << (DIGIT_BITS - bitCount)) & 31];
 }
 
 /** Decodes base 32, or returns null if the text is invalid. Each value has exactly one spelling: unused bits must be 0. */
 export function fromBase32(text: string): Uint8Array | null {
   const bytes: number[] = [];
   let buffer = 0;
-  let bits = 0;
-  for (const letter of text.toUpperCase()) {
-    const digit = DIGITS.indexOf(letter === 'O' ? '0' : letter === 'I' || letter === 'L' ? '1' : letter);
+  let bitCount = 0;
+  for (const character of text.toUpperCase()) {
+    const digit = DIGITS.indexOf(character === 'O' ? '0' : character === 'I' || character === 'L' ? '1' : character);
     if (digit < 0) return null;
-    buffer = (buffer << BITS) | digit;
-    bits += BITS;
-    if (bits < BYTE_BITS) continue;
-    bits -= BYTE_BITS;
-    bytes.push(buffer >> bits);
-    buffer &= (1 << bits) - 1;
+    buffer = (buffer << DIGIT_BITS) | digit;
+    bitCount += DIGIT_BITS;
+    if (bitCount < BYTE_BITS) continue;
+    bitCount -= BYTE_BITS;
+    bytes.push(buffer >> bitCount);
+    buffer &= (1 << bitCount) - 1;
   }
-  return bits >= BITS || buffer !== 0 ? null : Uint8Array.from(bytes);
+  return bitCount >= DIGIT_BITS || buffer !== 0 ? null : Uint8Array.from(bytes);
 }

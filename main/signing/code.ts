@@ -22,7 +22,7 @@ export type Verified =
     } & MessageFields);
 
 /** The domain separator for ticket signatures. Backups are signed with the same key, and their signatures must not be interchangeable. */
-const CONTEXT = 'quorum-kiosk ticket 2';
+const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /** How many bytes of the site's hash a code contains. They serve only to report "another site"; the signature is the actual proof. */
 const SITE_BYTES = 2;
 const SECRET_BYTES = 4;
@@ -30,7 +30,7 @@ const SIGNATURE_BYTES = 64;
 /** No valid code is this long, so longer texts are refused without decoding. */
 const CODE_LENGTH_MAX = 400;
 /** The maximum length of a varint in bytes. Eight groups of 7 bits hold any integer below 2^53. */
-const NUMBER_BYTES_MAX = 8;
+const VARINT_BYTES_MAX = 8;
 const VARINT_BASE = 128;
 
 /**
@@ -61,7 +61,7 @@ export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'u
 }
 
 function signedMessage(payload: Uint8Array, uid: string): Buffer {
-  return Buffer.concat([Buffer.from(`${CONTEXT}\0${uid}\0`), payload]);
+  return Buffer.concat([Buffer.from(`${DOMAIN_SEPARATOR}\0${uid}\0`), payload]);
 }
 
 function hashSite(uid: string): Buffer {
@@ -72,28 +72,28 @@ function pack({ event, number, sale, secret }: TicketCode, uid: string): Buffer 
   const [slot = 0, index = 0] = sale.split('.').map(Number);
   const secretBytes = Buffer.alloc(SECRET_BYTES);
   secretBytes.writeUInt32BE(secret);
-  const name = Buffer.from(event);
+  const eventBytes = Buffer.from(event);
   const varints = [number, slot, index].map(encodeVarint);
-  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([name.length]), name, ...varints]);
+  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([eventBytes.length]), eventBytes, ...varints]);
 }
 
 /** Decodes a payload. Returns null for anything that `pack` can't have written. */
 function unpack(payload: Uint8Array): TicketCode | null {
   const bytes = Buffer.from(payload);
-  const nameAt = SITE_BYTES + SECRET_BYTES + 1;
-  if (bytes.length < nameAt) return null;
+  const eventStart = SITE_BYTES + SECRET_BYTES + 1;
+  if (bytes.length < eventStart) return null;
   const secret = bytes.readUInt32BE(SITE_BYTES);
-  const eventEnd = nameAt + bytes[nameAt - 1]!;
-  const event = bytes.toString('latin1', nameAt, eventEnd);
-  let at = eventEnd;
+  const eventEnd = eventStart + bytes[eventStart - 1]!;
+  const event = bytes.toString('latin1', eventStart, eventEnd);
+  let offset = eventEnd;
   const numbers: number[] = [];
-  while (at < bytes.length && numbers.length < 3) {
+  while (offset < bytes.length && numbers.length < 3) {
     let value = 0;
     let weight = 1;
     for (let count = 0; ; count += 1) {
-      const byte = bytes[at];
-      if (byte === undefined || count === NUMBER_BYTES_MAX) return null;
-      at += 1;
+      const byte = bytes[offset];
+      if (byte === undefined || count === VARINT_BYTES_MAX) return null;
+      offset += 1;
       value += (byte % VARINT_BASE) * weight;
       weight *= VARINT_BASE;
       if (byte < VARINT_BASE) break;
@@ -101,7 +101,7 @@ function unpack(payload: Uint8Array): TicketCode | null {
     numbers.push(value);
   }
   const [number, slot, index] = numbers;
-  if (at !== bytes.length || index === undefined || !number) return null;
+  if (offset !== bytes.length || index === undefined || !number) return null;
   const sale = `${slot}.${index}`;
   const isTicket =
     nameIdSchema.safeParse(event).success && saleIdSchema.safeParse(sale).success && saleSecretSchema.safeParse(secret).success;

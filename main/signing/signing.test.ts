@@ -19,9 +19,9 @@ function newKey(uid: string): TicketKey {
 
 const KEY = newKey('aaaaaaaaaaaaaaaaaaaaaaaa');
 const TICKET: TicketCode = { event: '2026-11-28-ucla', number: 417, sale: '1234.3', secret: 0xdead_beef };
-const name = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/);
+const eventIdArbitrary = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/);
 const positiveInt = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });
-const secret = fc.integer({ min: 1, max: 0xffff_ffff });
+const secretArbitrary = fc.integer({ min: 1, max: 0xffff_ffff });
 
 describe('base 32', () => {
   it('restores any bytes, also from lower case and mistyped letters', () => {
@@ -44,12 +44,19 @@ describe('base 32', () => {
 describe('the code of a ticket', () => {
   it('contains any site, event, number and sale', () => {
     fc.assert(
-      fc.property(name, positiveInt, positiveInt, fc.integer({ min: 1, max: 65_535 }), secret, (event, number, slot, index, secret) => {
-        const ticket = { event, number, sale: `${slot}.${index}`, secret };
-        const code = ticketCode(ticket, KEY);
-        expect(verifyCode(code, KEY)).toEqual({ ok: true, ticket });
-        expect(verifyCode(` ${code.toLowerCase()}\n`, KEY)).toEqual({ ok: true, ticket });
-      }),
+      fc.property(
+        eventIdArbitrary,
+        positiveInt,
+        positiveInt,
+        fc.integer({ min: 1, max: 65_535 }),
+        secretArbitrary,
+        (event, number, slot, index, secret) => {
+          const ticket = { event, number, sale: `${slot}.${index}`, secret };
+          const code = ticketCode(ticket, KEY);
+          expect(verifyCode(code, KEY)).toEqual({ ok: true, ticket });
+          expect(verifyCode(` ${code.toLowerCase()}\n`, KEY)).toEqual({ ok: true, ticket });
+        },
+      ),
       { numRuns: 60 },
     );
   });
@@ -67,23 +74,23 @@ describe('the code of a ticket', () => {
   });
 
   it('is small enough for 40 mm at 203 dpi: at least six dots a module, five for the longest event', () => {
-    const dots = (event: string) => {
+    const dotsPerModule = (event: string) => {
       const { size } = encode(ticketCode({ ...TICKET, event }, KEY), { ecc: 'M', border: 2 });
       return ((40 / 25.4) * 203) / size;
     };
-    expect(dots(TICKET.event)).toBeGreaterThanOrEqual(6);
-    expect(dots('x'.repeat(64))).toBeGreaterThanOrEqual(5);
+    expect(dotsPerModule(TICKET.event)).toBeGreaterThanOrEqual(6);
+    expect(dotsPerModule('x'.repeat(64))).toBeGreaterThanOrEqual(5);
   });
 
   it('is refused if any character was changed', () => {
     const code = ticketCode(TICKET, KEY);
-    for (let at = 0; at < code.length; at += 1) {
-      const other = code[at] === '7' ? '8' : '7';
-      const altered = verifyCode(code.slice(0, at) + other + code.slice(at + 1), KEY);
-      expect(altered.ok, `letter ${at}`).toBe(false);
+    for (let index = 0; index < code.length; index += 1) {
+      const replacement = code[index] === '7' ? '8' : '7';
+      const result = verifyCode(code.slice(0, index) + replacement + code.slice(index + 1), KEY);
+      expect(result.ok, `letter ${index}`).toBe(false);
     }
-    for (const part of ['', 'QK2', code.slice(0, -1), `${code}0`, code.slice(1), 'x'.repeat(5_000)])
-      expect(verifyCode(part, KEY)).toMatchObject({ ok: false, reason: expect.stringMatching(/unreadable|forged/) });
+    for (const badCode of ['', 'QK2', code.slice(0, -1), `${code}0`, code.slice(1), 'x'.repeat(5_000)])
+      expect(verifyCode(badCode, KEY)).toMatchObject({ ok: false, reason: expect.stringMatching(/unreadable|forged/) });
   });
 
   it('is refused if it has more content, even if that is signed', () => {
@@ -103,8 +110,8 @@ describe('the code of a ticket', () => {
   });
 
   it('differs from one of another site, and from one that somebody else signed for this site', () => {
-    const other = newKey('bbbbbbbbbbbbbbbbbbbbbbbb');
-    expect(verifyCode(ticketCode(TICKET, other), KEY)).toMatchObject({ ok: false, reason: 'other_site' });
+    const otherKey = newKey('bbbbbbbbbbbbbbbbbbbbbbbb');
+    expect(verifyCode(ticketCode(TICKET, otherKey), KEY)).toMatchObject({ ok: false, reason: 'other_site' });
     expect(verifyCode(ticketCode(TICKET, newKey(KEY.uid)), KEY)).toMatchObject({ ok: false, reason: 'forged' });
   });
 });
@@ -145,14 +152,14 @@ describe('npm run verify', () => {
   });
 
   it('accepts codes of the previous key until that is dropped', async () => {
-    const before = await encodeTicket(1);
+    const oldCode = await encodeTicket(1);
     expect(await cli('site', 'rotate', folder)).toMatchObject({ status: 0 });
-    const after = await encodeTicket(1);
-    expect(after).not.toBe(before);
-    for (const code of [before, after]) expect(await run(code, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
+    const newCode = await encodeTicket(1);
+    expect(newCode).not.toBe(oldCode);
+    for (const code of [oldCode, newCode]) expect(await run(code, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
     expect(await cli('site', 'drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await run(before, '--site', siteFileIn(folder))).toMatchObject({ status: 1, text: expect.stringContaining('forged') });
-    expect(await run(after, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
+    expect(await run(oldCode, '--site', siteFileIn(folder))).toMatchObject({ status: 1, text: expect.stringContaining('forged') });
+    expect(await run(newCode, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
   });
 
   it('refuses a forged code, and returns an exit status that says so', async () => {

@@ -33,27 +33,27 @@ export class Checker {
   /** The kiosk that is being recovered, and therefore decides without a majority. */
   private recoveringKiosk: SimulatedKiosk | null = null;
   /** The acceptances that are on disk. For each slot, it maps a ballot and value to the voters that accepted them. */
-  private readonly accepted = new Map<number, Map<string, Set<string>>>();
-  private readonly durable = new Map<string, DurableState>();
-  private readonly signed = new Set<string>();
+  private readonly acceptances = new Map<number, Map<string, Set<string>>>();
+  private readonly durableStates = new Map<string, DurableState>();
+  private readonly signatures = new Set<string>();
   private readonly sentPromises = new Map<string, Ballot>();
   /** The engine that campaigned in each ballot. */
-  private readonly ownBallots = new Map<string, object>();
+  private readonly ballotOwners = new Map<string, object>();
   /** For each request id, the number of attempts that may take effect, because their clients were not told that they failed. */
-  private readonly attempts = new Map<string, number>();
+  private readonly attemptCounts = new Map<string, number>();
   /** The commit index that each incarnation has on disk. */
   private readonly commitIndexes = new Map<string, number>();
   private version = 1;
   private readonly model = new Model();
   readonly reserves = new ReserveChecker(this.model);
   /** For each ballot, the slots in which its leader proposed a membership change. */
-  private readonly changes = new Map<string, Set<number>>();
+  private readonly changeSlots = new Map<string, Set<number>>();
   /** Every membership change that any leader has proposed, with its slot. */
   private readonly proposedChanges = new Set<string>();
-  private readonly lostData = new Set<string>();
+  private readonly votersWithLostData = new Set<string>();
   /** The requests that have reached the log, either as a command or as a reported offline sale. */
-  private readonly executed = new Set<string>();
-  private highestAcknowledged = 0;
+  private readonly executedIds = new Set<string>();
+  private highestAcknowledgedSlot = 0;
 
   get length(): number {
     return this.chosen.length;
@@ -86,7 +86,7 @@ export class Checker {
     const voter = voterKey(kiosk);
     const durable = this.durableState(kiosk);
     for (const record of records) {
-      if (record.t === 'sign') this.signed.add(`${voter} ${canonicalJson(record.founding)}`);
+      if (record.t === 'sign') this.signatures.add(`${voter} ${canonicalJson(record.founding)}`);
       if (record.t === 'promise' || record.t === 'accept') durable.promised = higher(durable.promised, record.ballot);
       if (record.t === 'chosen') {
         durable.commitIndex = Math.max(durable.commitIndex, record.slot);
@@ -95,10 +95,10 @@ export class Checker {
       if (record.t === 'accept' || record.t === 'learn') durable.acceptedBallots.set(record.slot, record.ballot);
       if (record.t !== 'accept') continue;
       if (record.value.kind === 'configuration') this.proposedChanges.add(`${record.slot} ${canonicalJson(record.value)}`);
-      const bySlot = this.accepted.get(record.slot) ?? new Map<string, Set<string>>();
-      this.accepted.set(record.slot, bySlot);
+      const votersByProposal = this.acceptances.get(record.slot) ?? new Map<string, Set<string>>();
+      this.acceptances.set(record.slot, votersByProposal);
       const key = `${ballotKey(record.ballot)} ${canonicalJson(record.value)}`;
-      bySlot.set(key, (bySlot.get(key) ?? new Set()).add(voter));
+      votersByProposal.set(key, (votersByProposal.get(key) ?? new Set()).add(voter));
     }
   }
 
@@ -152,7 +152,7 @@ export class Checker {
       }
       case 'sign':
         demand(
-          this.signed.has(`${voterKey(kiosk)} ${canonicalJson(message.founding)}`),
+          this.signatures.has(`${voterKey(kiosk)} ${canonicalJson(message.founding)}`),
           'durable first',
           `kiosk ${kiosk.id} sends a signature that is not on its disk`,
         );
@@ -167,7 +167,7 @@ export class Checker {
       case 'accept':
         for (const { slot, value } of message.entries) {
           demand(slot <= kiosk.applied + ALPHA, 'window', `kiosk ${kiosk.id} proposes slot ${slot} with ${kiosk.applied} applied`);
-          this.checkHeldFirst(kiosk, slot);
+          this.checkBarrier(kiosk, slot);
           if (value.kind === 'configuration') this.checkSingleChange(kiosk, message.ballot, slot, canonicalJson(value));
         }
         return;
@@ -195,14 +195,14 @@ export class Checker {
 
   /** Records that the kiosk's disk has lost synced data, so this incarnation must not vote again. */
   onLoss(kiosk: SimulatedKiosk): void {
-    this.lostData.add(voterKey(kiosk));
+    this.votersWithLostData.add(voterKey(kiosk));
   }
 
   /** A kiosk may stop by itself only if its disk lost data or its program is too old. */
   onStopped(kiosk: SimulatedKiosk): void {
     const isTooOld = kiosk.supports < this.version;
     demand(
-      isTooOld || this.lostData.has(voterKey(kiosk)),
+      isTooOld || this.votersWithLostData.has(voterKey(kiosk)),
       'amnesia',
       `kiosk ${kiosk.id} stopped, but its disk has lost nothing: ${kiosk.stopped}`,
     );
@@ -210,7 +210,7 @@ export class Checker {
 
   /** A restarted kiosk must remember every promise that it sent. */
   onRestart(kiosk: SimulatedKiosk): void {
-    if (this.lostData.has(voterKey(kiosk))) return;
+    if (this.votersWithLostData.has(voterKey(kiosk))) return;
     const sentPromise = this.sentPromises.get(voterKey(kiosk)) ?? ZERO_BALLOT;
     const currentPromise = kiosk.engine!.view(0).ballot;
     demand(
@@ -223,7 +223,7 @@ export class Checker {
   onRequest(command: Command): void {
     const { requestId } = command;
     this.reserves.onRequest(command);
-    this.attempts.set(requestId, (this.attempts.get(requestId) ?? 0) + 1);
+    this.attemptCounts.set(requestId, (this.attemptCounts.get(requestId) ?? 0) + 1);
   }
 
   onResponse(kiosk: SimulatedKiosk, command: Command, outcome: Outcome): void {
@@ -232,15 +232,19 @@ export class Checker {
       this.reserves.onResult(kiosk, command, outcome.result, outcome.fromLedger === true);
       if (!outcome.fromLedger) this.checkResult(command, outcome.result);
     } else if (outcome.kind !== 'timeout') {
-      this.attempts.set(requestId, this.attempts.get(requestId)! - 1);
-      if (this.executed.has(requestId)) this.checkNotRefused(requestId);
+      this.attemptCounts.set(requestId, this.attemptCounts.get(requestId)! - 1);
+      if (this.executedIds.has(requestId)) this.checkNotRefused(requestId);
     }
   }
 
   /** Checks that a request does not take effect if every attempt at it is reported as failed, whether before or after it is executed. */
   private checkNotRefused(requestId: string): void {
-    this.executed.add(requestId);
-    demand(this.attempts.get(requestId) !== 0, 'nothing was done', `${requestId} takes effect, but its client was told that it would not`);
+    this.executedIds.add(requestId);
+    demand(
+      this.attemptCounts.get(requestId) !== 0,
+      'nothing was done',
+      `${requestId} takes effect, but its client was told that it would not`,
+    );
   }
 
   /** A client must get the result that the log has for its request. */
@@ -252,12 +256,12 @@ export class Checker {
     // The kiosk may lag behind, so any result that the request has had is correct.
     const version = versions.find((candidate) => matches(result, candidate.result));
     demand(version !== undefined, 'one answer', `${command.requestId} was answered ${JSON.stringify(result)}, which was never its result`);
-    this.highestAcknowledged = Math.max(this.highestAcknowledged, version.slot);
+    this.highestAcknowledgedSlot = Math.max(this.highestAcknowledgedSlot, version.slot);
   }
 
   /** Returns the highest slot whose result a client has received. A read that begins now must reflect at least that slot. */
   readFloor(): number {
-    return this.highestAcknowledged;
+    return this.highestAcknowledgedSlot;
   }
 
   onRead(kiosk: SimulatedKiosk, floor: number): void {
@@ -269,7 +273,7 @@ export class Checker {
   }
 
   /** Nothing may be proposed in the first slot of a new configuration until a majority of it has all earlier slots on disk, as chosen. */
-  private checkHeldFirst(kiosk: SimulatedKiosk, slot: number): void {
+  private checkBarrier(kiosk: SimulatedKiosk, slot: number): void {
     const configuration = this.configurations.find(({ from, isChange }) => isChange && from === slot);
     if (configuration === undefined) return;
     const upToDateMembers = configuration.members.filter(
@@ -287,8 +291,8 @@ export class Checker {
    * but not yet in force. Changes adopted from earlier leaders are exempt, because they must be proposed again.
    */
   private checkSingleChange(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
-    const proposedSlots = this.changes.get(ballotKey(ballot)) ?? new Set();
-    this.changes.set(ballotKey(ballot), proposedSlots);
+    const proposedSlots = this.changeSlots.get(ballotKey(ballot)) ?? new Set();
+    this.changeSlots.set(ballotKey(ballot), proposedSlots);
     if (proposedSlots.has(slot)) return;
     const isReproposal = this.proposedChanges.has(`${slot} ${value}`);
     this.proposedChanges.add(`${slot} ${value}`);
@@ -300,37 +304,42 @@ export class Checker {
       'one change at a time',
       `kiosk ${kiosk.id} proposes a change in slot ${slot} while the one in slot ${overlappingSlot} is pending`,
     );
-    const pending = this.configurations.at(-1);
-    const chosen = pending?.isChange === true && slot > pending.from - ALPHA && slot < pending.from;
-    demand(!chosen, 'one change at a time', `kiosk ${kiosk.id} proposes a change in slot ${slot}, before slot ${pending?.from}`);
+    const newestConfiguration = this.configurations.at(-1);
+    const overlapsChosenChange =
+      newestConfiguration?.isChange === true && slot > newestConfiguration.from - ALPHA && slot < newestConfiguration.from;
+    demand(
+      !overlapsChosenChange,
+      'one change at a time',
+      `kiosk ${kiosk.id} proposes a change in slot ${slot}, before slot ${newestConfiguration?.from}`,
+    );
   }
 
   private durableState(kiosk: SimulatedKiosk): DurableState {
     const voter = voterKey(kiosk);
-    const state = this.durable.get(voter) ?? { promised: ZERO_BALLOT, acceptedBallots: new Map(), commitIndex: 0 };
-    this.durable.set(voter, state);
+    const state = this.durableStates.get(voter) ?? { promised: ZERO_BALLOT, acceptedBallots: new Map(), commitIndex: 0 };
+    this.durableStates.set(voter, state);
     return state;
   }
 
   private checkVote(kiosk: SimulatedKiosk, messageType: string, ballot: Ballot): void {
-    demand(!this.lostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${messageType} after its disk lost data`);
+    demand(!this.votersWithLostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${messageType} after its disk lost data`);
     demand(
       compareBallots(this.durableState(kiosk).promised, ballot) >= 0,
       'durable first',
       `kiosk ${kiosk.id} sends ${messageType} ${formatBallot(ballot)} before it is on its disk`,
     );
     const voter = voterKey(kiosk);
-    const before = this.sentPromises.get(voter) ?? ZERO_BALLOT;
+    const previousPromise = this.sentPromises.get(voter) ?? ZERO_BALLOT;
     if (messageType === 'prepare') {
-      const owner = this.ownBallots.get(`${voter} ${ballotKey(ballot)}`);
+      const owner = this.ballotOwners.get(`${voter} ${ballotKey(ballot)}`);
       demand(
         owner === undefined || owner === kiosk.engine,
         'ballot reuse',
         `kiosk ${kiosk.id} campaigns again in ${formatBallot(ballot)} after a restart`,
       );
-      this.ownBallots.set(`${voter} ${ballotKey(ballot)}`, kiosk.engine!);
+      this.ballotOwners.set(`${voter} ${ballotKey(ballot)}`, kiosk.engine!);
     }
-    if (compareBallots(ballot, before) > 0) this.sentPromises.set(voter, ballot);
+    if (compareBallots(ballot, previousPromise) > 0) this.sentPromises.set(voter, ballot);
   }
 
   /** Every slot needs a durable majority of its own configuration in one ballot. Slot 1 needs the signatures of all initial members. */
@@ -338,17 +347,17 @@ export class Checker {
     if (entry.kind === 'founding') {
       for (const member of entry.members) {
         // The last initial member's own signature and slot 1 may be in the same write.
-        const signature = this.signed.has(`${member.kiosk}:${member.incarnation} ${value}`) || member.kiosk === kiosk.id;
-        demand(signature, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
+        const hasSigned = this.signatures.has(`${member.kiosk}:${member.incarnation} ${value}`) || member.kiosk === kiosk.id;
+        demand(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
       }
       return;
     }
     if (kiosk === this.recoveringKiosk) return;
     const members = [...this.configurations].reverse().find(({ from }) => from <= slot)?.members ?? [];
-    for (const [key, voters] of this.accepted.get(slot) ?? []) {
+    for (const [key, voters] of this.acceptances.get(slot) ?? []) {
       if (!key.endsWith(` ${value}`)) continue;
-      const votes = members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length;
-      if (votes >= Math.floor(members.length / 2) + 1) return;
+      const voteCount = members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length;
+      if (voteCount >= Math.floor(members.length / 2) + 1) return;
     }
     throw new Violation(
       `quorum: kiosk ${kiosk.id} applies slot ${slot} (${value.slice(0, 160)}), which no majority of its members ${members.map((member) => member.kiosk).join(' ')} has accepted in one ballot`,

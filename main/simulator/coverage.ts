@@ -35,17 +35,17 @@ export class BranchCoverage {
       if (error === null) scripts = (report as unknown as { result: readonly Script[] }).result;
     });
     this.session.disconnect();
-    let run = 0;
+    let executedCount = 0;
     let total = 0;
     const uncalledFunctions: string[] = [];
     for (const { url, functions } of scripts.filter((script) => script.url.includes(folder) && !script.url.includes('.test.'))) {
       for (const { functionName, ranges } of functions) {
         if (functionName === '') continue;
         total += ranges.length;
-        run += ranges.filter(({ count }) => count > 0).length;
+        executedCount += ranges.filter(({ count }) => count > 0).length;
         if (ranges[0]?.count === 0) uncalledFunctions.push(`${url.split('/').at(-1)} ${functionName}`);
       }
     }
-    return { run, total, uncalledFunctions };
+    return { run: executedCount, total, uncalledFunctions };
   }
 }

@@ -4,9 +4,9 @@ import { createEvent } from './reserveRun';
 import type { ClientRequest, Site } from './site';
 import { demand } from './violation';
 
-const EVENT = 'flapping';
-const KEEP = 10;
-const CUSTOMER_MS = 2_000;
+const EVENT_ID = 'flapping';
+const RESERVE_SIZE = 10;
+const CUSTOMER_INTERVAL_MS = 2_000;
 const PRINT_DELAY_MS = 1_000;
 /** At least this share of the customers at each kiosk must get a printed ticket within this time. */
 const SERVICE_TARGET = { share: 0.95, withinMs: 3_000 };
@@ -33,9 +33,9 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
     site
       .kiosk(id)
       .engine!.escrow.view()
-      ?.left.find(({ event }) => event === EVENT)?.n ?? 0;
-  createEvent(site, ids[0]!, EVENT, 10_000, KEEP);
-  const isReady = site.until(() => ids.every((id) => reserveLeft(id) === KEEP), 90_000);
+      ?.left.find(({ event }) => event === EVENT_ID)?.n ?? 0;
+  createEvent(site, ids[0]!, EVENT_ID, 10_000, RESERVE_SIZE);
+  const isReady = site.until(() => ids.every((id) => reserveLeft(id) === RESERVE_SIZE), 90_000);
   demand(isReady, 'liveness', 'the kiosks have not borrowed a reserve');
 
   const end = site.now + ms;
@@ -46,14 +46,15 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
     site.later(DOWN_MS, () => site.heal());
     site.later(DOWN_MS + random.int(UP_MS.min, UP_MS.max), flap);
   };
-  site.later(random.int(0, CUSTOMER_MS), flap);
+  site.later(random.int(0, CUSTOMER_INTERVAL_MS), flap);
 
   const waitingCustomers = new Set<Customer>();
   const servedCounts = new Map(ids.map((id) => [id, 0]));
-  const customers = Math.floor(ms / CUSTOMER_MS);
+  const customerCount = Math.floor(ms / CUSTOMER_INTERVAL_MS);
   for (const id of ids) {
-    const first = random.int(0, CUSTOMER_MS);
-    for (let nth = 0; nth < customers; nth += 1) site.later(first + nth * CUSTOMER_MS, () => waitingCustomers.add(new Customer(site, id)));
+    const firstArrivalMs = random.int(0, CUSTOMER_INTERVAL_MS);
+    for (let index = 0; index < customerCount; index += 1)
+      site.later(firstArrivalMs + index * CUSTOMER_INTERVAL_MS, () => waitingCustomers.add(new Customer(site, id)));
   }
   site.until(
     () => {
@@ -67,7 +68,7 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
     },
     ms + DOWN_MS + SERVICE_TARGET.withinMs,
   );
-  const share = Math.min(...servedCounts.values()) / customers;
+  const share = Math.min(...servedCounts.values()) / customerCount;
   demand(share >= SERVICE_TARGET.share, 'served in time', `only ${Math.round(100 * share)} % at one kiosk, with the pattern "${pattern}"`);
   return share;
 }
@@ -91,7 +92,7 @@ class Customer {
     readonly kiosk: KioskId,
   ) {
     this.cameAt = site.now;
-    this.request = site.submit(kiosk, { op: 'buy', items: [{ event: EVENT, category: 'adult', n: 1 }] });
+    this.request = site.submit(kiosk, { op: 'buy', items: [{ event: EVENT_ID, category: 'adult', n: 1 }] });
   }
 
   /** Schedules the print request once the buy has succeeded, and reports whether the original ticket has been printed. */
@@ -99,7 +100,7 @@ class Customer {
     const { result } = this.request;
     if (result?.ok && result.op === 'buy' && !this.isPrinting) {
       this.isPrinting = true;
-      const tickets = [{ event: EVENT, number: result.items[0]!.tickets[0]! }];
+      const tickets = [{ event: EVENT_ID, number: result.items[0]!.tickets[0]! }];
       this.site.later(PRINT_DELAY_MS, () => (this.request = this.site.submit(this.kiosk, { op: 'print', sale: result.sale, tickets })));
     }
     return result?.ok === true && result.op === 'print' && result.copies[0] === 0;

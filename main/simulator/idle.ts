@@ -14,8 +14,8 @@ const FINISH_SLOTS = 40;
 export function checkIdle(site: Site, restMs = REST_MS): void {
   const { now: startedAt, kiosks, checker } = site;
   const firstSlot = checker.length;
-  const lastWrite = () => Math.max(startedAt, ...[...kiosks.values()].map(({ wroteAt }) => wroteAt));
-  const isAtRest = () => site.now - lastWrite() >= restMs;
+  const lastWriteAt = () => Math.max(startedAt, ...[...kiosks.values()].map(({ wroteAt }) => wroteAt));
+  const isAtRest = () => site.now - lastWriteAt() >= restMs;
   site.until(() => isAtRest() || checker.length - firstSlot > FINISH_SLOTS * kiosks.size, FINISH_MS + restMs);
   demand(
     isAtRest(),

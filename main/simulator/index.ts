@@ -3,7 +3,7 @@ import { wholeNumber } from '../cli/options';
 import { randomRun } from './run';
 import { shrink } from './shrink';
 
-const RUNS = 100;
+const DEFAULT_RUNS = 100;
 const TRACE_TAIL_LINES = 60;
 
 interface Options {
@@ -19,15 +19,15 @@ interface Options {
 function simulate(options: Options): number {
   const { kiosks, minutes, reserves = false } = options;
   const isSingleRun = options.seed !== undefined && options.runs === undefined && minutes === undefined;
-  const first = options.seed ?? Math.floor(Math.random() * 2 ** 40);
-  const runs = isSingleRun ? 1 : (options.runs ?? (minutes === undefined ? RUNS : Number.POSITIVE_INFINITY));
+  const firstSeed = options.seed ?? Math.floor(Math.random() * 2 ** 40);
+  const runs = isSingleRun ? 1 : (options.runs ?? (minutes === undefined ? DEFAULT_RUNS : Number.POSITIVE_INFINITY));
   const deadline = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
   if (options.shrink) {
     if (!isSingleRun) throw new UsageError('--shrink needs one --seed');
-    return shrink({ seed: first, kiosks: kiosks ?? pickSiteSize(first), reserves });
+    return shrink({ seed: firstSeed, kiosks: kiosks ?? pickSiteSize(firstSeed), reserves });
   }
-  const points = new Map<string, number>();
-  const messages = new Map<string, number>();
+  const crashCounts = new Map<string, number>();
+  const messageCounts = new Map<string, number>();
   let steps = 0;
   let slots = 0;
   let soldOffline = 0;
@@ -35,40 +35,40 @@ function simulate(options: Options): number {
   let servedOffline = 0;
   let completedRuns = 0;
   for (; completedRuns < runs && performance.now() < deadline; completedRuns += 1) {
-    const seed = first + completedRuns;
+    const seed = firstSeed + completedRuns;
     const tail: string[] = [];
     const trace = (line: string) => {
       if (isSingleRun || options.trace) process.stdout.write(`${line}\n`);
       else if (tail.push(line) > TRACE_TAIL_LINES) tail.shift();
     };
-    const size = kiosks ?? pickSiteSize(seed);
+    const kioskCount = kiosks ?? pickSiteSize(seed);
     try {
-      const result = randomRun({ seed, kiosks: size, reserves, trace });
+      const result = randomRun({ seed, kiosks: kioskCount, reserves, trace });
       steps += result.steps;
       soldOffline += result.soldOffline;
       recalls += result.recalls;
       servedOffline += result.servedOffline;
       slots += result.slots;
-      for (const [point, { crashed }] of result.crashPoints) points.set(point, (points.get(point) ?? 0) + crashed);
-      for (const [type, count] of result.messages) messages.set(type, (messages.get(type) ?? 0) + count);
+      for (const [point, { crashed }] of result.crashPoints) crashCounts.set(point, (crashCounts.get(point) ?? 0) + crashed);
+      for (const [type, count] of result.messages) messageCounts.set(type, (messageCounts.get(type) ?? 0) + count);
     } catch (error) {
       process.stdout.write(`${tail.join('\n')}\n`);
       process.stderr.write(
-        `seed ${seed} with ${size} kiosks: ${error instanceof Error ? error.stack : String(error)}\nreplay: npm run simulate -- --seed ${seed} --kiosks ${size}${reserves ? ' --reserves' : ''}\n`,
+        `seed ${seed} with ${kioskCount} kiosks: ${error instanceof Error ? error.stack : String(error)}\nreplay: npm run simulate -- --seed ${seed} --kiosks ${kioskCount}${reserves ? ' --reserves' : ''}\n`,
       );
       return 1;
     }
   }
-  process.stdout.write(`${completedRuns} runs from seed ${first}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
+  process.stdout.write(`${completedRuns} runs from seed ${firstSeed}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
   if (reserves)
     process.stdout.write(`${soldOffline} sales from reserves, ${servedOffline} other requests served offline, ${recalls} recalls\n`);
   process.stdout.write(
-    `messages: ${[...messages]
+    `messages: ${[...messageCounts]
       .sort(([a], [b]) => a.localeCompare(b))
       .map(([type, count]) => `${type} ${count}`)
       .join(', ')}\n`,
   );
-  process.stdout.write(`crash points used: ${[...points].map(([point, times]) => `${point} ${times}`).join(', ')}\n`);
+  process.stdout.write(`crash points used: ${[...crashCounts].map(([point, times]) => `${point} ${times}`).join(', ')}\n`);
   return 0;
 }
 
@@ -83,7 +83,7 @@ const program = createProgram('npm run simulate --')
   )
   .option('--seed <n>', 'replay one run, with its trace', wholeNumber('--seed', 0))
   .option('--kiosks <n>', 'the number of kiosks (default: the seed decides)', wholeNumber('--kiosks', 1, 9))
-  .option('--runs <n>', `the number of runs, with random seeds or from --seed on (default: ${RUNS})`, wholeNumber('--runs', 0))
+  .option('--runs <n>', `the number of runs, with random seeds or from --seed on (default: ${DEFAULT_RUNS})`, wholeNumber('--runs', 0))
   .option('--minutes <n>', 'run random seeds for this long', wholeNumber('--minutes', 0))
   .option('--reserves', 'the kiosks keep reserves, and sell from them while they are cut off')
   .option('--trace', 'print the trace of every run')

@@ -73,6 +73,7 @@ interface Disk {
   promised: Ballot;
   snapshot: Snapshot | null;
   firstSlot: Slot;
+  /** The number of journal records ever written, including those dropped since. */
   written: number;
   ledger: readonly LedgerRecord[];
   fences: FencesByKind;
@@ -91,7 +92,7 @@ const EMPTY_DISK: Omit<Disk, 'records'> = {
 };
 
 /** How often a kiosk with missing history tries to fetch it. */
-const HISTORY_MS = { min: 100, max: 2_000 };
+const HISTORY_RETRY_MS = { min: 100, max: 2_000 };
 
 const FENCE_WRITE_MS = 10;
 
@@ -102,7 +103,7 @@ export class SimulatedKiosk {
   /** The high-water mark: the number of journal records, as stored outside the data folder. */
   private highWaterMark = 0;
   /** The number of ledger records, as stored durably outside the data folder, or null if that counter is missing. */
-  private counted: number | null = null;
+  private ledgerCounter: number | null = null;
   /** The last ledger of each of this kiosk's incarnations, as an operator might salvage it from an old disk. */
   readonly ledgers = new Map<string, readonly LedgerRecord[]>();
   member: Member;
@@ -122,8 +123,8 @@ export class SimulatedKiosk {
   private pausedUntil = 0;
   private queuedEvents: Event[] = [];
   private readonly random: Random;
-  private readonly drift: number;
-  private readonly offset: number;
+  private readonly clockRate: number;
+  private readonly clockOffsetMs: number;
   private jumpedMs = 0;
   /** The error of the machine's wall clock, in ms. */
   clockOff = 0;
@@ -140,8 +141,8 @@ export class SimulatedKiosk {
     const { random } = site;
     this.random = random;
     this.member = member;
-    this.drift = 1 + (random.next() - 0.5) * 0.02;
-    this.offset = random.int(0, 1_000_000);
+    this.clockRate = 1 + (random.next() - 0.5) * 0.02;
+    this.clockOffsetMs = random.int(0, 1_000_000);
   }
 
   get alive(): boolean {
@@ -168,13 +169,13 @@ export class SimulatedKiosk {
 
   /** Returns this kiosk's monotonic clock, in ms. */
   clock(): number {
-    this.lastNow = Math.max(this.lastNow, Math.floor(this.offset + this.jumpedMs + this.site.now * this.drift));
+    this.lastNow = Math.max(this.lastNow, Math.floor(this.clockOffsetMs + this.jumpedMs + this.site.now * this.clockRate));
     return this.lastNow;
   }
 
   /** Returns the wall clock of the kiosk's machine, in ms since 1970. */
   private wallClock(): number {
-    return Math.floor(EPOCH_MS + this.clockOff + this.jumpedMs + this.site.now * this.drift);
+    return Math.floor(EPOCH_MS + this.clockOff + this.jumpedMs + this.site.now * this.clockRate);
   }
 
   /** Moves the kiosk's clocks ahead, as if its machine had been asleep. */
@@ -196,7 +197,7 @@ export class SimulatedKiosk {
     this.epoch += 1;
     const { disk, variant } = this;
     if (this.ledgerFault !== null) this.storeInLedger([{ t: 'lost' }]);
-    this.counted = disk.ledger.length;
+    this.ledgerCounter = disk.ledger.length;
     disk.original = true;
     this.engine = new Engine(
       {
@@ -244,15 +245,15 @@ export class SimulatedKiosk {
   wipe(incarnation: string, remembersFolder: boolean): void {
     this.disk = { ...EMPTY_DISK, records: [] };
     this.highWaterMark = 0;
-    this.counted = null;
+    this.ledgerCounter = null;
     this.member = { ...this.member, incarnation };
     this.mayBootstrap = !remembersFolder;
     this.stopped = null;
   }
 
   /** Drops the newest journal records although they were synced, and resets the high-water mark. */
-  lose(records: number): void {
-    this.disk.records.splice(Math.max(0, this.disk.records.length - records));
+  lose(recordCount: number): void {
+    this.disk.records.splice(Math.max(0, this.disk.records.length - recordCount));
     this.highWaterMark = 0;
   }
 
@@ -268,24 +269,24 @@ export class SimulatedKiosk {
   /** Moves the kiosk's data folder to another machine, which lacks the ledger's counter. */
   moveFolder(): void {
     this.disk.original = false;
-    this.counted = null;
+    this.ledgerCounter = null;
   }
 
   /** Deletes the ledger's counter, and truncates the ledger to its first `keptRecords` records. The journal stays intact. */
   loseCounter(keptRecords: number): void {
     this.disk.ledger = this.disk.ledger.slice(0, keptRecords);
-    this.counted = null;
+    this.ledgerCounter = null;
   }
 
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
-    const ledgerState = { records, counted: this.counted, original, journalIsCurrent: original && this.highWaterMark > 0 };
+    const ledgerState = { records, counted: this.ledgerCounter, original, journalIsCurrent: original && this.highWaterMark > 0 };
     return this.variant.trustsLedger?.(ledgerState) === true ? null : ledgerFault(ledgerState);
   }
 
   /** The records of the ledger that are on disk and included in the ledger's counter. */
   get recorded(): readonly LedgerRecord[] {
-    return this.disk.ledger.slice(0, this.counted ?? 0);
+    return this.disk.ledger.slice(0, this.ledgerCounter ?? 0);
   }
 
   /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and rejoins as a new incarnation. */
@@ -376,12 +377,12 @@ export class SimulatedKiosk {
     this.later(this.site.syncMs(this), () => {
       if (this.writeFails()) return;
       this.pendingJournalRecords = [];
-      const before = this.disk.records.length;
+      const previousLength = this.disk.records.length;
       if (!this.isDiskFailing) this.store(records);
       this.highWaterMark = this.disk.written;
       if (this.site.crashPoint(this, 'on disk')) return;
       if (checkpoint) {
-        this.drop(before);
+        this.drop(previousLength);
         if (this.site.crashPoint(this, 'dropped')) return;
       }
       this.input({ type: 'appended' });
@@ -396,7 +397,7 @@ export class SimulatedKiosk {
       if (this.site.crashPoint(this, 'in ledger')) return;
       this.later(this.site.syncMs(this), () => {
         if (this.writeFails()) return;
-        this.counted = this.disk.ledger.length;
+        this.ledgerCounter = this.disk.ledger.length;
         if (!this.site.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
       });
     });
@@ -430,13 +431,17 @@ export class SimulatedKiosk {
 
   /**
    * Simulates the deletion of old journal files, by dropping a random prefix of the journal that has no entries above the snapshot.
-   * @param before number of records before the checkpoint
+   * @param previousLength number of records before the checkpoint
    */
-  private drop(before: number): void {
+  private drop(previousLength: number): void {
     const { disk } = this;
     const slot = disk.snapshot?.slot ?? 0;
     const firstNeeded = disk.records.findIndex((record) => (record.t === 'accept' || record.t === 'learn') && record.slot > slot);
-    const maxDropped = this.variant.dropsTooMuch ? disk.records.length : firstNeeded === -1 ? before : Math.min(before, firstNeeded);
+    const maxDropped = this.variant.dropsTooMuch
+      ? disk.records.length
+      : firstNeeded === -1
+        ? previousLength
+        : Math.min(previousLength, firstNeeded);
     for (const record of disk.records.splice(0, this.random.int(0, maxDropped))) {
       if (record.t !== 'promise' && record.t !== 'accept') continue;
       if (compareBallots(record.ballot, disk.promised) > 0) disk.promised = record.ballot;
@@ -453,7 +458,7 @@ export class SimulatedKiosk {
   /** After installing a snapshot, fetches the history below it in the background. */
   private fetchHistory(): void {
     this.input({ type: 'history', firstSlot: this.disk.firstSlot });
-    this.later(this.random.int(HISTORY_MS.min, HISTORY_MS.max), () => {
+    this.later(this.random.int(HISTORY_RETRY_MS.min, HISTORY_RETRY_MS.max), () => {
       if (this.disk.firstSlot === 1) return;
       if (this.site.canFetchHistory(this)) {
         this.disk.firstSlot = 1;

@@ -3,31 +3,31 @@ import { messageSchema } from '../log/messages';
 import { BranchCoverage } from './coverage';
 import { Random } from './random';
 
-const SEEDS = Number(process.env.QK_SEEDS ?? 100);
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? 100);
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /** The number of message types, except the four for the archive, the printers and the addresses, which are not part of Paxos. */
 const MESSAGE_TYPE_COUNT = messageSchema.options.length - 4;
-const SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
+const SITE_SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 describe('random runs', () => {
-  it(`keep every rule in ${SEEDS} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
+  it(`keep every rule in ${SEED_COUNT} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
     let steps = 0;
     let slots = 0;
     const seenTypes = new Set<string>();
-    const points = new Map<string, number>();
+    const crashCounts = new Map<string, number>();
     // Start before importing the code under test. For code that is already loaded, V8 counts only whole functions, not branches.
     const coverage = new BranchCoverage();
     coverage.start();
     const { randomRun } = await import('./run');
     const { CRASH_POINTS } = await import('./kiosk');
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
-      const kiosks = SIZES[seed % SIZES.length]!;
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
+      const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
       try {
         const result = randomRun({ seed, kiosks });
         steps += result.steps;
         slots += result.slots;
         for (const type of result.messages.keys()) seenTypes.add(type);
-        for (const [point, { crashed }] of result.crashPoints) points.set(point, (points.get(point) ?? 0) + crashed);
+        for (const [point, { crashed }] of result.crashPoints) crashCounts.set(point, (crashCounts.get(point) ?? 0) + crashed);
       } catch (error) {
         throw new Error(
           `seed ${seed} with ${kiosks} kiosks; replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks}\n${(error as Error).stack}`,
@@ -35,33 +35,33 @@ describe('random runs', () => {
       }
     }
     console.log(
-      `simulated ${SEEDS} seeds from ${FIRST_SEED}: ${steps} steps, ${slots} slots chosen; messages seen: ${[...seenTypes].sort().join(' ')}`,
+      `simulated ${SEED_COUNT} seeds from ${FIRST_SEED}: ${steps} steps, ${slots} slots chosen; messages seen: ${[...seenTypes].sort().join(' ')}`,
     );
     const branches = coverage.take('/main/paxos/');
     console.log(
-      `crash points used: ${[...points].map(([point, times]) => `${point} ${times}`).join(', ')}\n` +
+      `crash points used: ${[...crashCounts].map(([point, times]) => `${point} ${times}`).join(', ')}\n` +
         `branches of main/paxos run: ${branches.run} of ${branches.total}; functions never run: ${branches.uncalledFunctions.join(', ') || 'none'}`,
     );
-    for (const point of CRASH_POINTS) expect(points.get(point), `no crash at "${point}"`).toBeGreaterThan(0);
+    for (const point of CRASH_POINTS) expect(crashCounts.get(point), `no crash at "${point}"`).toBeGreaterThan(0);
     expect(branches.total).toBeGreaterThan(250);
     expect(branches.run / branches.total).toBeGreaterThan(0.75);
-    expect(slots).toBeGreaterThan(SEEDS * 10);
+    expect(slots).toBeGreaterThan(SEED_COUNT * 10);
     expect(seenTypes.size).toBe(MESSAGE_TYPE_COUNT);
   });
 
-  it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
+  it(`keep every rule with reserves in ${SEED_COUNT / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
     const { randomRun } = await import('./run');
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
-    const results = Array.from({ length: SEEDS / 4 }, (_, index) => {
+    const results = Array.from({ length: SEED_COUNT / 4 }, (_, index) => {
       const seed = FIRST_SEED + index;
-      const kiosks = SIZES[seed % SIZES.length]!;
+      const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
       try {
         return randomRun({ seed, kiosks, reserves: true });
       } catch (cause) {
         throw new Error(`replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks} --reserves`, { cause });
       }
     });
-    const sum = (count: (result: (typeof results)[number]) => number) => results.reduce((before, result) => before + count(result), 0);
+    const sum = (count: (result: (typeof results)[number]) => number) => results.reduce((total, result) => total + count(result), 0);
     expect(sum(({ soldOffline }) => soldOffline)).toBeGreaterThan(2 * results.length);
     expect(sum(({ recalls }) => recalls)).toBeGreaterThan(results.length);
     for (const point of LEDGER_CRASH_POINTS)

@@ -10,8 +10,8 @@ import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 
 /** How many seeds are tried per variant. Each red variant is a deliberate bug, which the simulator must catch within this many. */
-const SEEDS = 400;
-const SIZES = [3, 5, 5, 4];
+const MAX_SEEDS = 400;
+const SITE_SIZES = [3, 5, 5, 4];
 
 interface RedVariant extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'> {
   readonly name: string;
@@ -42,7 +42,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'treats the first page of a promise as the whole',
-    rules: { promiseCounts: (promise, chosenHere) => promise.commitIndex <= chosenHere },
+    rules: { promiseCounts: (promise, commitIndex) => promise.commitIndex <= commitIndex },
     caughtBy: DISAGREEMENT,
   },
   {
@@ -236,11 +236,11 @@ const RED_VARIANTS: readonly RedVariant[] = [
     name: 'lets a request that cancels itself take effect twice',
     variant: {
       corrupt: (tickets) => {
-        const inner = tickets as unknown as { applyCommand(command: { op: string }, slot: number, index: number): unknown };
-        const { applyCommand } = inner;
+        const internals = tickets as unknown as { applyCommand(command: { op: string }, slot: number, index: number): unknown };
+        const { applyCommand } = internals;
         // With a different request id, the command no longer cancels itself.
-        inner.applyCommand = (command, slot, index) =>
-          applyCommand.call(inner, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
+        internals.applyCommand = (command, slot, index) =>
+          applyCommand.call(internals, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
       },
     },
     caughtBy: /takes effect a second time/,
@@ -266,8 +266,8 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
     firstSeed: 10,
     variant: {
       restoredLedger: (records, { reserves }) => {
-        const settled = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
-        return records.filter((_, index) => index === 0 || index > settled);
+        const lastSettledIndex = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
+        return records.filter((_, index) => index === 0 || index > lastSettledIndex);
       },
     },
     faults: { crashRate: 0.6 },
@@ -392,10 +392,10 @@ function findViolation(
   { firstSeed = 1, ...red }: Omit<RedVariant, 'name' | 'caughtBy'>,
   caughtBy: RegExp,
 ): { seed: number; message: string } | null {
-  for (let attempt = 0; attempt < SEEDS; attempt += 1) {
-    const seed = 1 + ((firstSeed - 1 + attempt) % SEEDS);
+  for (let attempt = 0; attempt < MAX_SEEDS; attempt += 1) {
+    const seed = 1 + ((firstSeed - 1 + attempt) % MAX_SEEDS);
     try {
-      randomRun({ seed, kiosks: SIZES[seed % SIZES.length]!, ...red });
+      randomRun({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...red });
     } catch (error) {
       const { message } = error as Error;
       // A broken rule may also keep the site from converging or going idle. That alone does not count as catching the variant.
@@ -411,7 +411,7 @@ describe('red variants', () => {
     { timeout: 600_000 },
     ({ name: _, caughtBy, ...red }) => {
       const violation = findViolation(red, caughtBy);
-      expect(violation, `not caught in ${SEEDS} seeds`).not.toBeNull();
+      expect(violation, `not caught in ${MAX_SEEDS} seeds`).not.toBeNull();
       expect(violation!.message).toMatch(caughtBy);
       console.log(`caught with seed ${violation!.seed}: ${violation!.message.slice(0, 140)}`);
     },
@@ -445,7 +445,7 @@ describe('red variants', () => {
   });
 
   it('re-proposes the value of the lowest ballot (S2): caught by the scenario', () => {
-    const proposedBy = (rules: Partial<EngineRules>) => {
+    const proposeWith = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(
         1,
         [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }],
@@ -461,12 +461,12 @@ describe('red variants', () => {
       });
       return node.sent('accept')[0]?.entries[0]?.value;
     };
-    expect(proposedBy({})).toEqual(batch('newer'));
-    expect(proposedBy({ replaces: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(batch('older'));
+    expect(proposeWith({})).toEqual(batch('newer'));
+    expect(proposeWith({ replaces: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(batch('older'));
   });
 
   it('confirms a read by old answers (S29): caught by the scenario', () => {
-    const confirmedBy = (rules: Partial<EngineRules>) => {
+    const readWith = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(1, [BOOTSTRAPPED], rules);
       const ownBallot = node.lead();
       node.tick(100);
@@ -475,12 +475,12 @@ describe('red variants', () => {
       node.step({ type: 'read', id: 'stale' });
       return node.reads;
     };
-    expect(confirmedBy({})).toEqual([]);
-    expect(confirmedBy({ confirms: () => true }), 'a read without a fresh round').toEqual(['stale']);
+    expect(readWith({})).toEqual([]);
+    expect(readWith({ confirms: () => true }), 'a read without a fresh round').toEqual(['stale']);
   });
 
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {
-    const chosenBy = (rules: Partial<EngineRules>) => {
+    const chooseWith = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(1, [BOOTSTRAPPED], rules);
       const ownBallot = node.campaign();
       node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
@@ -496,7 +496,7 @@ describe('red variants', () => {
       node.receive(2, { t: 'accepted', ballot: ownBallot, slots: [2] });
       return node.applied.slice(1).map(({ slot }) => slot);
     };
-    expect(chosenBy({})).toEqual([]);
-    expect(chosenBy({ mayChoose: () => true }), 'the log has moved past the snapshot').toEqual([2]);
+    expect(chooseWith({})).toEqual([]);
+    expect(chooseWith({ mayChoose: () => true }), 'the log has moved past the snapshot').toEqual([2]);
   });
 });

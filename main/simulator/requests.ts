@@ -3,19 +3,19 @@ import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
 import type { ClientRequest, CommandContents, Site } from './site';
 
-/** How many recent requests are searched when picking a sale (RECENT_REQUESTS), or a shift or a hold (RECENT_OTHERS). */
-const RECENT_REQUESTS = 20;
-const RECENT_OTHERS = 100;
+/** How many recent requests are searched when picking a sale (SALE_LOOKBACK), or a shift or a hold (SHIFT_HOLD_LOOKBACK). */
+const SALE_LOOKBACK = 20;
+const SHIFT_HOLD_LOOKBACK = 100;
 /** A random end of sales or expiry of a hold lies at most this far in the future. */
-const SALES_MS = 10_000;
+const DEADLINE_MAX_MS = 10_000;
 const CAPACITY = { min: 1, max: 2_000 };
 /** An event that is created and cancelled during a run. */
-const SHORT_LIVED = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
+const SHORT_LIVED_EVENT = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
 
 /** Sends a random buy, sometimes in a shift that was opened earlier and may have been closed since. */
 export function randomBuy(site: Site, random: Random, ids: readonly number[], requests: readonly ClientRequest[]): ClientRequest {
   const [kiosk, n, shift] = [random.pick(ids), random.int(1, 4), pickShift(random, requests)];
-  if (random.chance(0.1)) return site.submit(kiosk, { op: 'buy', items: [{ event: SHORT_LIVED.id, category: 'adult', n }] });
+  if (random.chance(0.1)) return site.submit(kiosk, { op: 'buy', items: [{ event: SHORT_LIVED_EVENT.id, category: 'adult', n }] });
   const hold = random.chance(0.2) ? pickRecent(random, requests, findHoldId) : undefined;
   if (hold !== undefined) return site.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }], hold });
   if (shift === undefined || random.chance(0.5)) return site.buy(kiosk, n);
@@ -30,7 +30,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
   if (random.chance(0.2))
     return site.submit(kiosk, random.chance(0.6) ? randomShiftAction(random, shift) : randomManagerAction(random, site.now));
   if (random.chance(0.1)) return site.submit(kiosk, randomHoldAction(random, site.now, requests));
-  const earlierRequest = random.pick(requests.slice(-RECENT_REQUESTS));
+  const earlierRequest = random.pick(requests.slice(-SALE_LOOKBACK));
   const { command, result } = earlierRequest;
   if (result?.ok && result.op === 'buy' && random.chance(0.8)) {
     const { sale } = result;
@@ -80,7 +80,7 @@ function randomHoldAction(random: Random, now: number, requests: readonly Client
 }
 
 function randomTimeSoon(random: Random, now: number): string {
-  return new Date(EPOCH_MS + now + random.int(0, SALES_MS)).toISOString();
+  return new Date(EPOCH_MS + now + random.int(0, DEADLINE_MAX_MS)).toISOString();
 }
 
 function randomShiftAction(random: Random, shift: number | undefined): CommandContents {
@@ -97,13 +97,13 @@ function randomManagerAction(random: Random, now: number): CommandContents {
       return { op: 'event', action: { kind: 'close', event: 'demo' } };
     case 6:
     case 7:
-      return { op: 'event', action: { kind: 'create', event: SHORT_LIVED } };
+      return { op: 'event', action: { kind: 'create', event: SHORT_LIVED_EVENT } };
     case 9: {
       const quota = random.chance(0.5) ? null : random.int(1, CAPACITY.max);
       return { op: 'event', action: { kind: 'change', event: 'demo', quotas: [{ category: 'adult', quota }] } };
     }
     case 8:
-      return { op: 'event', action: { kind: 'cancel', event: SHORT_LIVED.id } };
+      return { op: 'event', action: { kind: 'cancel', event: SHORT_LIVED_EVENT.id } };
     case 1:
       return { op: 'event', action: { kind: 'change', event: 'demo', capacity: random.int(CAPACITY.min, CAPACITY.max) } };
     case 2: {
@@ -135,6 +135,6 @@ function findHoldId({ result }: ClientRequest): string | undefined {
 }
 
 function pickRecent<T>(random: Random, requests: readonly ClientRequest[], find: (request: ClientRequest) => T | undefined): T | undefined {
-  const matches = requests.slice(-RECENT_OTHERS).flatMap((request) => find(request) ?? []);
+  const matches = requests.slice(-SHIFT_HOLD_LOOKBACK).flatMap((request) => find(request) ?? []);
   return matches.length === 0 ? undefined : random.pick(matches as T[]);
 }

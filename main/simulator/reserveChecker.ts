@@ -21,6 +21,7 @@ export class ReserveChecker {
   /** The offline sales that a client was told about, and those that have reached the log, by sale id. */
   readonly answered = new Map<string, { readonly incarnation: string; readonly requestId: string; readonly result: BuyResult }>();
   readonly reported = new Map<string, ReserveSale>();
+  /** The request ids of the reported sales. */
   readonly requests = new Set<string>();
   /** Every `lend` and `settle` so far. */
   readonly commands: Command[] = [];
@@ -29,22 +30,23 @@ export class ReserveChecker {
   /** The incarnation that holds each reserve. */
   private readonly holders = new Map<string | undefined, string>();
   /** Maps each ticket that was sold offline, but not yet reported to the log, to its sale. */
-  private readonly unreported = new Map<string, string>();
+  private readonly unreportedTickets = new Map<string, string>();
   private readonly newestReserves = new Map<number, string>();
-  /** `originals` maps "sale event number" to the request that printed the original. `printed` holds the sales with any printed ticket. */
+  /** `originals` maps "sale event number" to the request that printed the original. `printedSales` have any ticket printed. */
   private readonly originals = new Map<string, string>();
-  private readonly printed = new Set<string>();
+  private readonly printedSales = new Set<string>();
   /** The request with which each gate has admitted a ticket, by "incarnation sale event number". */
-  private readonly admitted = new Map<string, string>();
+  private readonly admissions = new Map<string, string>();
   /** The sales that may be printed or admitted again, because a client asked to release a print claim, or to undo or end an admission. */
-  private readonly repeatable = new Set<string>();
+  private readonly repeatableActions = new Set<string>();
+  /** The number of requests other than buys that were answered from a ledger. */
   servedOffline = 0;
 
   constructor(private readonly model: Model) {}
 
   onRequest(command: Command): void {
-    if (command.op === 'confirm' && command.missing !== undefined) this.repeatable.add(`print ${command.sale}`);
-    if (command.op === 'admit' && command.action !== 'in') this.repeatable.add(`admit ${command.sale}`);
+    if (command.op === 'confirm' && command.missing !== undefined) this.repeatableActions.add(`print ${command.sale}`);
+    if (command.op === 'admit' && command.action !== 'in') this.repeatableActions.add(`admit ${command.sale}`);
   }
 
   onResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult, fromLedger: boolean): void {
@@ -55,16 +57,21 @@ export class ReserveChecker {
         record.t === 'sale' ? record.sale.requestId === requestId : record.t === 'command' && record.command.offline === requestId,
       );
       demand(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
-      if (result.op === 'buy') this.soldOffline(kiosk, requestId, result);
+      if (result.op === 'buy') this.onOfflineSale(kiosk, requestId, result);
       else this.servedOffline += 1;
     }
-    if (command.op === 'print' && result.op === 'print' && !this.repeatable.has(`print ${command.sale}`)) this.onPrinted(command, result);
-    if (command.op !== 'admit' || this.repeatable.has(`admit ${command.sale}`)) return;
+    if (command.op === 'print' && result.op === 'print' && !this.repeatableActions.has(`print ${command.sale}`))
+      this.onPrinted(command, result);
+    if (command.op !== 'admit' || this.repeatableActions.has(`admit ${command.sale}`)) return;
     const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
     // Check only offline admissions. The log may answer a request first made at another gate after this gate admitted the ticket offline.
-    const first = fromLedger ? (this.admitted.get(ticket) ?? requestId) : requestId;
-    demand(first === requestId, 'once per gate', `kiosk ${kiosk.id} admits ticket ${ticket} for ${first} and ${requestId}`);
-    if (!this.admitted.has(ticket)) this.admitted.set(ticket, requestId);
+    const firstRequestId = fromLedger ? (this.admissions.get(ticket) ?? requestId) : requestId;
+    demand(
+      firstRequestId === requestId,
+      'once per gate',
+      `kiosk ${kiosk.id} admits ticket ${ticket} for ${firstRequestId} and ${requestId}`,
+    );
+    if (!this.admissions.has(ticket)) this.admissions.set(ticket, requestId);
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
@@ -85,13 +92,13 @@ export class ReserveChecker {
       if (result.reason === 'lent') this.recalls += 1;
       return;
     }
-    if (command.op === 'lend' && result.op === 'lend') this.lend(command, result);
-    if (command.op === 'settle' && result.op === 'settle') this.report(command.sales, result);
-    if (command.op === 'import' && result.op === 'import') this.report([command.sale], result);
+    if (command.op === 'lend' && result.op === 'lend') this.onLend(command, result);
+    if (command.op === 'settle' && result.op === 'settle') this.onReport(command.sales, result);
+    if (command.op === 'import' && result.op === 'import') this.onReport([command.sale], result);
     if (result.op === 'cancel') this.onCancelled(result.sale);
     if (result.op === 'settle' || result.op === 'import')
       for (const note of result.notes) if (note.kind === 'replaced') this.onCancelled(note.other);
-    if (result.op === 'settle' || result.op === 'write-off') this.free(result.freed);
+    if (result.op === 'settle' || result.op === 'write-off') this.onFreed(result.freed);
   }
 
   /** Checks that free, lent, sold and held-back numbers are disjoint and add up to the capacity, and that gate conflicts raise alarms. */
@@ -107,9 +114,11 @@ export class ReserveChecker {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
       const { lent: lentNumbers, sold } = this.model.events.get(spec.id)!;
       const takenNumbers = [...lentNumbers.keys(), ...sold.keys()];
-      const areDisjoint = !takenNumbers.some((n) => free.some(([first, count]) => n >= first && n < first + count));
+      const areDisjoint = !takenNumbers.some((n) =>
+        free.some(([firstRequestId, count]) => n >= firstRequestId && n < firstRequestId + count),
+      );
       demand(areDisjoint, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
-      const sum = free.reduce((before, [, count]) => before + count, takenNumbers.length);
+      const sum = free.reduce((total, [, count]) => total + count, takenNumbers.length);
       demand(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);
       demand(
         lent + heldBack === lentNumbers.size,
@@ -119,47 +128,56 @@ export class ReserveChecker {
     }
   }
 
-  private soldOffline(kiosk: SimulatedKiosk, requestId: string, result: BuyResult): void {
+  private onOfflineSale(kiosk: SimulatedKiosk, requestId: string, result: BuyResult): void {
     const { sale } = result;
     const { incarnation } = kiosk.member;
-    const first = this.answered.get(sale)?.requestId ?? this.reported.get(sale)?.requestId;
-    demand(first === undefined || first === requestId, 'no ticket twice', `requests ${first} and ${requestId} both got sale ${sale}`);
-    if (first !== undefined) return;
+    const firstRequestId = this.answered.get(sale)?.requestId ?? this.reported.get(sale)?.requestId;
+    demand(
+      firstRequestId === undefined || firstRequestId === requestId,
+      'no ticket twice',
+      `requests ${firstRequestId} and ${requestId} both got sale ${sale}`,
+    );
+    if (firstRequestId !== undefined) return;
     const { disputedBy } = kiosk.engine!.view(kiosk.clock());
     demand(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
     for (const { event, number } of listTickets(result.items)) {
       const ticket = `${event} ${number}`;
-      const isOwn = this.holders.get(this.model.events.get(event)?.lent.get(number)) === incarnation && !this.unreported.has(ticket);
-      demand(isOwn, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
-      this.unreported.set(ticket, sale);
+      const isInReserve =
+        this.holders.get(this.model.events.get(event)?.lent.get(number)) === incarnation && !this.unreportedTickets.has(ticket);
+      demand(isInReserve, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
+      this.unreportedTickets.set(ticket, sale);
     }
   }
 
   private onPrinted({ requestId, sale, tickets }: PrintCommand, { copies }: PrintResult): void {
-    this.printed.add(sale);
+    this.printedSales.add(sale);
     if (this.model.sales.get(sale)?.status === 'cancelled') this.onCancelled(sale);
     for (const { event, number } of tickets.filter((_, index) => copies[index] === 0)) {
-      const page = `${sale} ${event} ${number}`;
-      const first = this.originals.get(page) ?? requestId;
-      demand(first === requestId, 'two originals', `ticket ${page} is printed as the original for ${first} and ${requestId}`);
-      this.originals.set(page, requestId);
+      const ticket = `${sale} ${event} ${number}`;
+      const firstRequestId = this.originals.get(ticket) ?? requestId;
+      demand(
+        firstRequestId === requestId,
+        'two originals',
+        `ticket ${ticket} is printed as the original for ${firstRequestId} and ${requestId}`,
+      );
+      this.originals.set(ticket, requestId);
     }
   }
 
   private onCancelled(sale: string | null): void {
-    const isPrinted = sale !== null && this.printed.has(sale) && !this.repeatable.has(`print ${sale}`);
+    const isPrinted = sale !== null && this.printedSales.has(sale) && !this.repeatableActions.has(`print ${sale}`);
     demand(!isPrinted, 'printed stays sold', `sale ${sale} is both printed and cancelled`);
   }
 
-  private lend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
+  private onLend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
     if (reserve === null) return;
     demand(after === (this.newestReserves.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
     this.newestReserves.set(kiosk, reserve);
     this.holders.set(reserve, incarnation);
   }
 
-  private report(reportedSales: readonly ReserveSale[], { sales }: Report): void {
+  private onReport(reportedSales: readonly ReserveSale[], { sales }: Report): void {
     for (const { sale, items, total } of sales) {
       const reserveSale = reportedSales.find((candidate) => candidate.sale === sale)!;
       const clientResult = this.answered.get(sale)?.result ?? { items, total };
@@ -171,13 +189,17 @@ export class ReserveChecker {
       );
       this.reported.set(sale, reserveSale);
       this.requests.add(reserveSale.requestId);
-      for (const ticket of tickets) this.unreported.delete(ticket);
+      for (const ticket of tickets) this.unreportedTickets.delete(ticket);
     }
   }
 
-  private free(freed: readonly Numbers[]): void {
+  private onFreed(freed: readonly Numbers[]): void {
     for (const ticket of ticketNames(freed)) {
-      demand(!this.unreported.has(ticket), 'no ticket twice', `ticket ${ticket} is freed, but was sold as ${this.unreported.get(ticket)}`);
+      demand(
+        !this.unreportedTickets.has(ticket),
+        'no ticket twice',
+        `ticket ${ticket} is freed, but was sold as ${this.unreportedTickets.get(ticket)}`,
+      );
     }
   }
 }

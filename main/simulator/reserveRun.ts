@@ -26,16 +26,16 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
   const id = random.pick(ids);
   if (random.chance(CHANCE.isolation)) {
     const ms = random.int(OFFLINE_MS.min, OFFLINE_MS.max);
-    for (const offline of random.chance(0.3) ? ids : [id]) site.isolate(offline, random.chance(0.5));
+    for (const kiosk of random.chance(0.3) ? ids : [id]) site.isolate(kiosk, random.chance(0.5));
     site.later(ms, () => site.heal());
     if (site.faults.wipeRate > 0) site.later(ms / 3, () => restoreCopyLater(site, random, id, ms / 3, mayLoseData));
   }
   if (random.chance(CHANCE.flapping)) {
-    for (let flaps = 5, at = 0; flaps > 0; flaps -= 1) {
-      site.later(at, () => site.isolate(id));
-      at += random.int(FLAP_MS.min, 3 * FLAP_MS.max);
-      site.later(at, () => site.heal());
-      at += random.int(FLAP_MS.min, FLAP_MS.max);
+    for (let flaps = 5, delayMs = 0; flaps > 0; flaps -= 1) {
+      site.later(delayMs, () => site.isolate(id));
+      delayMs += random.int(FLAP_MS.min, 3 * FLAP_MS.max);
+      site.later(delayMs, () => site.heal());
+      delayMs += random.int(FLAP_MS.min, FLAP_MS.max);
     }
   }
   const { commands } = site.checker.reserves;
@@ -53,8 +53,8 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
 /** Sometimes crashes a kiosk just after it applies its own `settle`. It restarts offline, with a log that may end before that entry. */
 export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number): void {
   site.onApplied = (id, { value }) => {
-    const isOwn = commandsIn(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
-    if (!isOwn || site.now >= untilMs || !random.chance(site.faults.crashRate / 2)) return;
+    const isOwnSettle = commandsIn(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
+    if (!isOwnSettle || site.now >= untilMs || !random.chance(site.faults.crashRate / 2)) return;
     site.later(0, () => {
       site.crash(id);
       site.isolate(id, true);
@@ -102,30 +102,30 @@ function restoreCopyLater(site: Site, random: Random, id: number, ms: number, ma
 }
 
 /** Acts as the operator: writes off the reserves of kiosks that lost their data folders, and imports some of their offline sales. */
-function writeOffLost(site: Site, random: Random, at: number): void {
-  for (const { id, kiosk, incarnation, items } of site.kiosk(at).tickets.reserves.all) {
+function writeOffLost(site: Site, random: Random, operatorKiosk: number): void {
+  for (const { id, kiosk, incarnation, items } of site.kiosk(operatorKiosk).tickets.reserves.all) {
     const holder = site.kiosk(kiosk);
     if (holder.member.incarnation === incarnation) continue;
-    const sales = new Ledger(() => site.kiosk(at).tickets, holder.ledgers.get(incarnation)!).unreported();
-    for (const sale of sales) if (random.chance(0.3)) site.submit(at, { op: 'import', sale });
-    const sold = sales.flatMap((sale) => sale.items);
+    const sales = new Ledger(() => site.kiosk(operatorKiosk).tickets, holder.ledgers.get(incarnation)!).unreported();
+    for (const sale of sales) if (random.chance(0.3)) site.submit(operatorKiosk, { op: 'import', sale });
+    const soldItems = sales.flatMap((sale) => sale.items);
     const soldUpTo = items.map(({ event }) => ({
       event,
-      upTo: Math.max(0, ...sold.flatMap((item) => (item.event === event ? item.tickets : []))),
+      upTo: Math.max(0, ...soldItems.flatMap((item) => (item.event === event ? item.tickets : []))),
     }));
-    site.submit(at, { op: 'write-off', reserve: id, soldUpTo });
+    site.submit(operatorKiosk, { op: 'write-off', reserve: id, soldUpTo });
   }
 }
 
 /**
  * Checks that, once the faults have ended, every surviving kiosk reports its offline sales, the reserves stop changing, and every
  * ticket that is not held by a lost kiosk can be bought in time.
- * @param running the kiosks that are still running
+ * @param runningIds the kiosks that are still running
  */
-export function checkReserves(site: Site, random: Random, running: readonly number[]): void {
+export function checkReserves(site: Site, random: Random, runningIds: readonly number[]): void {
   // Let the site come to rest first, because a removal may still be waiting for a recall.
   checkIdle(site);
-  const ids = running.filter((id) => site.view(id).role !== 'removed');
+  const ids = runningIds.filter((id) => site.view(id).role !== 'removed');
   const liveIncarnations = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
   const { answered, reported, commands } = site.checker.reserves;
   const isReported = () => ids.every((id) => site.kiosk(id).engine!.escrow.ledger.unreportedCommands().length === 0);
@@ -138,22 +138,27 @@ export function checkReserves(site: Site, random: Random, running: readonly numb
     `sale ${findUnreportedSale()} never reaches the log`,
   );
 
-  const at = ids[0]!;
+  const kioskId = ids[0]!;
   site.faults = { ...site.faults, bandwidth: 0 };
   const quotas = [{ category: 'adult', quota: null }];
   const keep = commands.length === 0 ? {} : { keep: random.pick(RESERVE_SIZES) };
   awaitResults(
     site,
-    [site.submit(at, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: null, quotas, ...keep } })],
+    [site.submit(kioskId, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: null, quotas, ...keep } })],
     LIVENESS_MS,
   );
-  awaitResults(site, [site.submit(at, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
+  awaitResults(site, [site.submit(kioskId, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
   checkIdle(site);
 
-  const unreachable = () =>
-    site.kiosk(at).tickets.reserves.open.flatMap((reserve) => (liveIncarnations.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo')))
-      .length;
-  for (let remaining = ticketsLeft(site, at) - unreachable(); remaining > 0; remaining = ticketsLeft(site, at) - unreachable()) {
+  const countUnreachable = () =>
+    site
+      .kiosk(kioskId)
+      .tickets.reserves.open.flatMap((reserve) => (liveIncarnations.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo'))).length;
+  for (
+    let remaining = ticketsLeft(site, kioskId) - countUnreachable();
+    remaining > 0;
+    remaining = ticketsLeft(site, kioskId) - countUnreachable()
+  ) {
     const buyers = remaining >= ids.length && random.chance(0.5) ? ids : [random.pick(ids)];
     const requests = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(remaining / buyers.length))));
     awaitResults(site, requests, RECALL_MS);
@@ -161,35 +166,35 @@ export function checkReserves(site: Site, random: Random, running: readonly numb
       demand(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);
   }
   // A hold may end meanwhile, so this buy may succeed or be refused. Either way it must not wait for lost kiosks.
-  awaitResults(site, [site.buy(at, 1)], 2 * RECALL_MS);
+  awaitResults(site, [site.buy(kioskId, 1)], 2 * RECALL_MS);
 }
 
 /** Adds up to 40 events. Then cuts off some kiosks, and sells or closes some events. The site must go idle after each phase. */
 export function checkManyEvents(site: Site, random: Random): void {
-  const running = [...site.kiosks.keys()].filter((id) => site.kiosk(id).alive);
-  const at = random.pick(running);
+  const runningIds = [...site.kiosks.keys()].filter((id) => site.kiosk(id).alive);
+  const kioskId = random.pick(runningIds);
   const events = Array.from({ length: random.int(1, MAX_EVENTS) }, (_, index) => `event${index}`);
-  const largest = random.pick([20, 120, 1_000]);
+  const maxCapacity = random.pick([20, 120, 1_000]);
   const keep = random.pick([...RESERVE_SIZES, 100, MAX_KEEP]);
-  for (const event of events) createEvent(site, at, event, random.int(largest / 4, largest), keep);
+  for (const event of events) createEvent(site, kioskId, event, random.int(maxCapacity / 4, maxCapacity), keep);
   checkIdle(site);
 
-  const unreachable = running.filter((id) => id !== at && random.chance(0.3));
+  const isolatedIds = runningIds.filter((id) => id !== kioskId && random.chance(0.3));
   site.split(
-    unreachable,
-    running.filter((id) => !unreachable.includes(id)),
+    isolatedIds,
+    runningIds.filter((id) => !isolatedIds.includes(id)),
   );
   for (const event of events) {
-    const n = random.int(1, Math.min(largest, MAX_TICKETS_PER_BUY));
-    if (random.chance(0.3)) site.submit(at, { op: 'buy', items: [{ event, category: 'adult', n }] });
-    if (random.chance(0.1)) site.submit(at, { op: 'event', action: { kind: 'close', event } });
+    const n = random.int(1, Math.min(maxCapacity, MAX_TICKETS_PER_BUY));
+    if (random.chance(0.3)) site.submit(kioskId, { op: 'buy', items: [{ event, category: 'adult', n }] });
+    if (random.chance(0.1)) site.submit(kioskId, { op: 'event', action: { kind: 'close', event } });
   }
   checkIdle(site);
 }
 
-export function createEvent(site: Site, at: number, id: string, capacity: number, keep: number): void {
+export function createEvent(site: Site, kiosk: number, id: string, capacity: number, keep: number): void {
   const event = { id, name: id, capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
-  site.submit(at, { op: 'event', action: { kind: 'create', event } });
+  site.submit(kiosk, { op: 'event', action: { kind: 'create', event } });
 }
 
 function awaitResults(site: Site, requests: readonly ClientRequest[], withinMs: number): void {

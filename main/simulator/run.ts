@@ -44,6 +44,7 @@ export interface RunResult {
   readonly seed: number;
   readonly steps: number;
   readonly slots: number;
+  /** The number of tickets sold for the first event. */
   readonly sold: number;
   /** The number of sales from reserves, and the number of commands that had to recall reserves. */
   readonly soldOffline: number;
@@ -79,14 +80,14 @@ export function randomRun(options: RunOptions): RunResult {
     ...(options.reserves ? { keep: random.pick(RESERVE_SIZES), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
   });
   const requests: ClientRequest[] = [];
-  const copies = new Map<number, () => void>();
+  const diskRestorers = new Map<number, () => void>();
   if (options.reserves) site.until(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
   const end = site.now + SAFETY_MS;
   if (options.reserves) cutPowerAfterSettles(site, random, end);
   site.drawTimeout = () => (site.now < end && random.chance(IMPATIENT_CHANCE) ? random.int(TIMEOUT_MS.min, TIMEOUT_MS.max) : null);
   while (site.now < end) {
     site.run(STEP_MS);
-    injectFaults(site, random, faults, ids, copies);
+    injectFaults(site, random, faults, ids, diskRestorers);
     if (options.reserves) disturbReserves(site, random, ids, () => mayLoseData(site, ids));
     if (options.reserves) queueAtOfflineKiosk(site, random, ids, requests);
     if (random.chance(BUY_CHANCE)) requests.push(randomBuy(site, random, ids, requests));
@@ -116,7 +117,7 @@ export function randomRun(options: RunOptions): RunResult {
   };
 }
 
-function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly number[], copies: Map<number, () => void>): void {
+function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly number[], diskRestorers: Map<number, () => void>): void {
   const happens = (rate: number) => random.chance((rate * STEP_MS) / 1_000);
   const kiosk = random.pick(ids);
   if (happens(faults.crashRate)) {
@@ -134,8 +135,8 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
     site.later(random.int(CUT_MS.min, CUT_MS.max), () => site.heal());
   }
   if (happens(faults.jumpRate)) site.kiosk(kiosk).jump(random.int(JUMP_MS.min, JUMP_MS.max));
-  if (happens(faults.wipeRate)) copies.set(kiosk, site.copy(kiosk));
-  if (happens(faults.wipeRate)) wipe(site, random, ids, copies);
+  if (happens(faults.wipeRate)) diskRestorers.set(kiosk, site.copy(kiosk));
+  if (happens(faults.wipeRate)) wipe(site, random, ids, diskRestorers);
   if (happens(faults.diskRate)) {
     site.failDisk(kiosk);
     site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.repairDisk(kiosk));
@@ -153,24 +154,24 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
 }
 
 /** Makes a random member lose its data. If one has already lost its data, asks for that member to be readmitted instead. */
-function wipe(site: Site, random: Random, ids: readonly number[], copies: Map<number, () => void>): void {
+function wipe(site: Site, random: Random, ids: readonly number[], diskRestorers: Map<number, () => void>): void {
   const { members } = site.checker;
-  const victim = lostMember(site);
+  const victim = findLostMember(site);
   if (victim !== undefined) site.change(random.pick(ids), 'readmit', victim.kiosk);
   else if (mayLoseData(site, ids)) {
     const victim = random.pick(members).kiosk;
     // The folder is deleted, damaged, or replaced by an older copy.
-    const restoreCopy = copies.get(victim);
+    const restoreCopy = diskRestorers.get(victim);
     site.crash(victim);
     if (restoreCopy !== undefined && random.chance(0.5)) restoreCopy();
     else site.wipe(victim, random.chance(0.5));
-    copies.clear();
+    diskRestorers.clear();
     site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(victim));
     site.later(random.int(DOWN_MS.min, 2 * DOWN_MS.max), () => site.change(random.pick(ids), 'readmit', victim));
   }
 }
 
-function lostMember(site: Site) {
+function findLostMember(site: Site) {
   return site.checker.members.find((member) => {
     const kiosk = site.kiosk(member.kiosk);
     return kiosk.isBehind || kiosk.member.incarnation !== member.incarnation;
@@ -180,7 +181,7 @@ function lostMember(site: Site) {
 function mayLoseData(site: Site, ids: readonly number[]): boolean {
   const { members, inForce } = site.checker;
   // Wait until every kiosk has applied the bootstrap entry. Losing a data folder before then would force the site to start over.
-  return lostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0);
+  return findLostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0);
 }
 
 /** Ends all faults, except perhaps one dead kiosk or cut link. Returns the surviving kiosks once they have converged and can sell. */
@@ -209,46 +210,46 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
 
 /** May kill a kiosk that the others don't need, or cut its link to one of them. Returns the remaining kiosks. */
 function injectLastingFault(site: Site, random: Random, ids: readonly number[]): readonly number[] {
-  const spare = random.pick(ids);
-  const survivors = ids.filter((id) => id !== spare);
+  const spareKiosk = random.pick(ids);
+  const survivors = ids.filter((id) => id !== spareKiosk);
   if (random.chance(0.5) || !site.checker.canDecide(survivors.map((id) => site.kiosk(id)))) return ids;
   if (random.chance(0.5)) {
-    site.crash(spare);
+    site.crash(spareKiosk);
     return survivors;
   }
   // The two must still be able to reach each other through a third member.
   const other = random.pick(survivors);
-  if (site.checker.members.some(({ kiosk }) => kiosk !== spare && kiosk !== other)) site.cut(spare, other);
+  if (site.checker.members.some(({ kiosk }) => kiosk !== spareKiosk && kiosk !== other)) site.cut(spareKiosk, other);
   return ids;
 }
 
 /** Simulates the permanent loss of all kiosks but one. The survivor is recovered, and the others rejoin it with empty disks. */
 function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): void {
-  const last = random.pick(survivors);
-  if (site.view(last).role === 'removed') return;
+  const survivor = random.pick(survivors);
+  if (site.view(survivor).role === 'removed') return;
   site.heal();
-  for (const id of ids) if (id !== last) site.crash(id);
+  for (const id of ids) if (id !== survivor) site.crash(id);
   site.run(SAFETY_MS / 3);
-  site.recover(last);
-  checkSellsEverywhere(site, [last]);
+  site.recover(survivor);
+  checkSellsEverywhere(site, [survivor]);
   for (const id of ids) {
-    if (id === last) continue;
+    if (id === survivor) continue;
     site.wipe(id, true);
     site.start(id);
-    const added = site.change(last, 'add', id);
-    if (!site.until(() => added.result?.ok === true && site.view(last).inForce, LIVENESS_MS))
+    const addRequest = site.change(survivor, 'add', id);
+    if (!site.until(() => addRequest.result?.ok === true && site.view(survivor).inForce, LIVENESS_MS))
       throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);
   }
   checkSellsEverywhere(site, ids);
 }
 
 function checkSellsEverywhere(site: Site, ids: readonly number[]): void {
-  const last = ids.filter((id) => site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
-  const done = site.until(() => last.every(({ result }) => result !== null) && site.converged(), LIVENESS_MS);
-  if (!done) {
-    const missing = last.filter(({ result }) => result === null).map(({ command }) => `kiosk ${command.kiosk}`);
+  const buyRequests = ids.filter((id) => site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
+  const isDone = site.until(() => buyRequests.every(({ result }) => result !== null) && site.converged(), LIVENESS_MS);
+  if (!isDone) {
+    const unansweredKiosks = buyRequests.filter(({ result }) => result === null).map(({ command }) => `kiosk ${command.kiosk}`);
     throw new Error(
-      `liveness: ${LIVENESS_MS / 1000} s after the faults stopped, ${missing.length > 0 ? `no answer at ${missing.join(', ')}` : 'the kiosks have not converged'}`,
+      `liveness: ${LIVENESS_MS / 1000} s after the faults stopped, ${unansweredKiosks.length > 0 ? `no answer at ${unansweredKiosks.join(', ')}` : 'the kiosks have not converged'}`,
     );
   }
 }

@@ -3,7 +3,7 @@ import { type RunOptions, randomRun } from './run';
 
 const TRACE_TAIL_LINES = 80;
 /** The kinds of faults that can be turned off. The bounds of delays are not among them. */
-const KINDS = (Object.keys(CALM) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));
+const FAULT_KINDS = (Object.keys(CALM) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));
 
 interface Failure {
   /** The name of the broken rule: the text before the first colon. */
@@ -30,23 +30,23 @@ function findFailure(run: RunOptions, disabledFaults: readonly (keyof Faults)[])
  * @returns the exit status: 1 if the seed breaks a rule
  */
 export function shrink(run: RunOptions): number {
-  let smallest = findFailure(run, []);
-  if (smallest === null) {
+  let smallestFailure = findFailure(run, []);
+  if (smallestFailure === null) {
     process.stdout.write(`seed ${run.seed} with ${run.kiosks} kiosks breaks no rule\n`);
     return 0;
   }
   let disabledFaults: (keyof Faults)[] = [];
-  for (const kind of KINDS) {
+  for (const kind of FAULT_KINDS) {
     const failure = findFailure(run, [...disabledFaults, kind]);
-    if (failure === null || failure.rule !== smallest.rule) continue;
+    if (failure === null || failure.rule !== smallestFailure.rule) continue;
     disabledFaults = [...disabledFaults, kind];
-    smallest = failure;
+    smallestFailure = failure;
   }
-  const neededFaults = KINDS.filter((kind) => !disabledFaults.includes(kind));
+  const neededFaults = FAULT_KINDS.filter((kind) => !disabledFaults.includes(kind));
   const lines =
-    smallest.trace.length > TRACE_TAIL_LINES
-      ? [`... ${smallest.trace.length - TRACE_TAIL_LINES} earlier lines`, ...smallest.trace.slice(-TRACE_TAIL_LINES)]
-      : smallest.trace;
-  process.stdout.write(`${lines.join('\n')}\n${smallest.message}\nfaults needed: ${neededFaults.join(', ') || 'none'}\n`);
+    smallestFailure.trace.length > TRACE_TAIL_LINES
+      ? [`... ${smallestFailure.trace.length - TRACE_TAIL_LINES} earlier lines`, ...smallestFailure.trace.slice(-TRACE_TAIL_LINES)]
+      : smallestFailure.trace;
+  process.stdout.write(`${lines.join('\n')}\n${smallestFailure.message}\nfaults needed: ${neededFaults.join(', ') || 'none'}\n`);
   return 1;
 }

@@ -19,9 +19,9 @@ import { formatForTrace } from './trace';
 import { demand } from './violation';
 
 /** How long a kiosk takes to notice a new link or a closed socket. */
-const LINK_MS = { min: 1, max: 20 };
+const LINK_DETECTION_MS = { min: 1, max: 20 };
 /** How long a kiosk takes to notice, from missing heartbeats, that a link has failed silently. */
-const SILENCE_MS = { min: 2_000, max: 3_000 };
+const SILENCE_TIMEOUT_MS = { min: 2_000, max: 3_000 };
 const REDIAL_MS = 2_000;
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
@@ -31,13 +31,14 @@ const COMMON_WEIGHT = 0.02;
 /** Scales the probability of a crash before a response. Responses are less common than messages and writes, but not rare. */
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
-const MAX_RECORDED = 20_000;
+const MAX_RECORDED_MESSAGES = 20_000;
 /** One message in this many is validated against the wire schema. The others are only copied. */
-const SCHEMA_SAMPLE = 16;
+const SCHEMA_CHECK_INTERVAL = 16;
 
 export interface SiteOptions {
   readonly seed: number;
   readonly initialMembers: number;
+  /** The number of kiosks, including non-members. The default is `initialMembers`. */
   readonly kiosks?: number;
   readonly capacity?: number;
   /** The size of each kiosk's reserve. Setting it also makes all kiosks support reserves. */
@@ -71,6 +72,7 @@ export interface ClientRequest {
 
 export interface ClientRead {
   readonly kiosk: KioskId;
+  /** The lowest slot that the read must reflect. */
   readonly floor: number;
   confirmed: boolean;
 }
@@ -107,18 +109,18 @@ export class Site implements World {
   private readonly reads = new Map<string, ClientRead>();
   private readonly diskDelays = new Map<KioskId, number>();
   /** When each link will have carried everything sent over it. */
-  private readonly freeAt = new Map<string, number>();
-  private recorded: (() => void)[] | null = null;
+  private readonly linkFreeAt = new Map<string, number>();
+  private redeliveries: (() => void)[] | null = null;
   private counter = 0;
   private epoch = 0;
-  private incarnations = 0;
+  private incarnationCount = 0;
 
   constructor(private readonly options: SiteOptions) {
     this.random = new Random(options.seed);
     this.faults = options.faults ?? CALM;
-    const count = options.kiosks ?? options.initialMembers;
-    for (let id = 1; id <= count; id += 1) this.kiosks.set(id, this.createKiosk(id));
-    for (let id = 1; id <= count; id += 1) this.start(id);
+    const kioskCount = options.kiosks ?? options.initialMembers;
+    for (let id = 1; id <= kioskCount; id += 1) this.kiosks.set(id, this.createKiosk(id));
+    for (let id = 1; id <= kioskCount; id += 1) this.start(id);
   }
 
   get now(): number {
@@ -161,8 +163,8 @@ export class Site implements World {
     this.log(id, why);
     this.kiosk(id).crash();
     for (const other of this.kiosks.keys()) {
-      this.links.delete(pair(id, other));
-      if (other !== id) this.unlink(other, id, this.random.int(LINK_MS.min, LINK_MS.max));
+      this.links.delete(linkKey(id, other));
+      if (other !== id) this.unlink(other, id, this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max));
     }
   }
 
@@ -184,16 +186,16 @@ export class Site implements World {
     for (const other of this.kiosks.keys()) {
       if (other === id) continue;
       for (const [self, peer] of bothDirections(id, other))
-        if (this.links.delete(pair(self, peer))) this.kiosk(self).input({ type: 'disconnected', kiosk: peer });
+        if (this.links.delete(linkKey(self, peer))) this.kiosk(self).input({ type: 'disconnected', kiosk: peer });
       this.relink(id, other);
     }
   }
 
   /** Deletes a kiosk's data folder, so that it returns as a new incarnation. */
   wipe(id: KioskId, remembersFolder = false): void {
-    this.incarnations += 1;
+    this.incarnationCount += 1;
     this.log(id, 'lost its data');
-    this.kiosk(id).wipe(`incarnation${id}x${this.incarnations}`, remembersFolder);
+    this.kiosk(id).wipe(`incarnation${id}x${this.incarnationCount}`, remembersFolder);
   }
 
   /** Copies a kiosk's disk. Returns a function that restores the copy, as from a backup, provided that the kiosk is not running then. */
@@ -206,9 +208,9 @@ export class Site implements World {
   }
 
   /** Makes the disk of a stopped kiosk lose its newest journal records, even though they were synced. */
-  lose(id: KioskId, records: number): void {
-    this.log(id, `loses the last ${records} records of its journal`);
-    this.kiosk(id).lose(records);
+  lose(id: KioskId, recordCount: number): void {
+    this.log(id, `loses the last ${recordCount} records of its journal`);
+    this.kiosk(id).lose(recordCount);
     this.checker.onLoss(this.kiosk(id));
   }
 
@@ -225,10 +227,16 @@ export class Site implements World {
 
   /** Cuts the link in one direction. If `loud`, both ends notice at once that it is closed, and not only by a missing heartbeat. */
   cutOneWay(from: KioskId, to: KioskId, loud = false): void {
-    this.cuts.add(pair(from, to));
+    this.cuts.add(linkKey(from, to));
     this.log(from, `is cut off from kiosk ${to}`);
     for (const [a, b] of bothDirections(from, to)) {
-      this.unlink(a, b, loud ? this.random.int(LINK_MS.min, LINK_MS.max) : this.random.int(SILENCE_MS.min, SILENCE_MS.max));
+      this.unlink(
+        a,
+        b,
+        loud
+          ? this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max)
+          : this.random.int(SILENCE_TIMEOUT_MS.min, SILENCE_TIMEOUT_MS.max),
+      );
     }
   }
 
@@ -241,7 +249,7 @@ export class Site implements World {
   stall(id: KioskId, ms: number): void {
     this.log(id, `is unreachable for ${ms} ms`);
     for (const other of this.kiosks.keys())
-      if (other !== id) for (const link of [pair(id, other), pair(other, id)]) this.freeAt.set(link, this.now + ms);
+      if (other !== id) for (const link of [linkKey(id, other), linkKey(other, id)]) this.linkFreeAt.set(link, this.now + ms);
   }
 
   split(left: readonly KioskId[], right: readonly KioskId[], loud = false): void {
@@ -325,8 +333,8 @@ export class Site implements World {
 
   /** True if all running kiosks have applied the same slots. */
   converged(): boolean {
-    const alive = [...this.kiosks.values()].filter((kiosk) => kiosk.alive);
-    return alive.every((kiosk) => kiosk.tickets.applied === this.checker.length);
+    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.alive);
+    return runningKiosks.every((kiosk) => kiosk.tickets.applied === this.checker.length);
   }
 
   /** Returns the number of sold tickets of the first event, in this kiosk's state. */
@@ -443,17 +451,17 @@ export class Site implements World {
 
   /** Reports whether a kiosk has a link to one that has the whole history. */
   canFetchHistory({ id }: SimulatedKiosk): boolean {
-    const linked = [...this.kiosks.values()].filter((other) => other.alive && this.links.has(pair(id, other.id)));
-    return linked.some(({ disk, tickets }) => disk.firstSlot === 1 && tickets.applied > 0);
+    const linkedKiosks = [...this.kiosks.values()].filter((other) => other.alive && this.links.has(linkKey(id, other.id)));
+    return linkedKiosks.some(({ disk, tickets }) => disk.firstSlot === 1 && tickets.applied > 0);
   }
 
   /** Crashes a kiosk with some probability, and restarts it a little later. Returns whether it crashed. */
   crashPoint(kiosk: SimulatedKiosk, name: CrashPoint): boolean {
-    const count = this.crashPoints.get(name)!;
-    count.passed += 1;
+    const counts = this.crashPoints.get(name)!;
+    counts.passed += 1;
     const weight = RARE_POINTS.has(name) ? 1 : name === 'response' ? RESPONSE_WEIGHT : COMMON_WEIGHT;
     if (!this.random.chance(this.faults.crashPointChance * weight)) return false;
-    count.crashed += 1;
+    counts.crashed += 1;
     this.crash(kiosk.id, `crashes at "${name}"`);
     this.schedule.after(this.random.int(DOWN_MS.min, DOWN_MS.max), () => this.start(kiosk.id));
     return true;
@@ -469,47 +477,48 @@ export class Site implements World {
   }
 
   recordMessages(): void {
-    this.recorded = [];
+    this.redeliveries = [];
   }
 
   /** Delivers all recorded messages again, and returns their number. */
   replayMessages(): number {
-    const recorded = this.recorded ?? [];
-    this.recorded = null;
-    for (const redeliver of recorded) redeliver();
-    return recorded.length;
+    const redeliveries = this.redeliveries ?? [];
+    this.redeliveries = null;
+    for (const redeliver of redeliveries) redeliver();
+    return redeliveries.length;
   }
 
   send(from: SimulatedKiosk, to: KioskId, message: Message): void {
     this.checker.onSend(from, message);
     this.messageCounts.set(message.t, (this.messageCounts.get(message.t) ?? 0) + 1);
     // Without a link the message is dropped, not queued for later.
-    if (!this.links.has(pair(from.id, to))) return;
+    if (!this.links.has(linkKey(from.id, to))) return;
     const { faults, random } = this;
-    const copies = random.chance(faults.duplication) ? 2 : 1;
+    const copyCount = random.chance(faults.duplication) ? 2 : 1;
     const { identity } = from;
-    for (let copy = 0; copy < copies; copy += 1) {
-      if (random.chance(faults.loss) || this.cuts.has(pair(from.id, to))) continue;
+    for (let copy = 0; copy < copyCount; copy += 1) {
+      if (random.chance(faults.loss) || this.cuts.has(linkKey(from.id, to))) continue;
       const extraDelayMs = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
       const { deserialize, bytes } = serialize(message);
-      const delay = random.int(faults.delayMin, faults.delayMax) + extraDelayMs + this.transferMs(pair(from.id, to), bytes);
-      this.schedule.after(delay, () => this.deliver(from.id, to, identity, deserialize()));
+      const delayMs = random.int(faults.delayMin, faults.delayMax) + extraDelayMs + this.transferMs(linkKey(from.id, to), bytes);
+      this.schedule.after(delayMs, () => this.deliver(from.id, to, identity, deserialize()));
     }
   }
 
   /** Returns how long a message takes to cross a link of limited bandwidth, including the wait behind earlier messages. */
   private transferMs(link: string, bytes: number): number {
     const { bandwidth } = this.faults;
-    const doneAt = Math.max(this.now, this.freeAt.get(link) ?? 0) + (bandwidth === 0 ? 0 : bytes / bandwidth);
-    this.freeAt.set(link, doneAt);
+    const doneAt = Math.max(this.now, this.linkFreeAt.get(link) ?? 0) + (bandwidth === 0 ? 0 : bytes / bandwidth);
+    this.linkFreeAt.set(link, doneAt);
     return doneAt - this.now;
   }
 
   private deliver(from: KioskId, to: KioskId, identity: { kiosk: KioskId; incarnation: string }, json: Message): void {
-    if (this.cuts.has(pair(from, to)) || !this.kiosk(to).alive) return;
+    if (this.cuts.has(linkKey(from, to)) || !this.kiosk(to).alive) return;
     this.counter += 1;
-    if (this.recorded !== null && this.recorded.length < MAX_RECORDED) this.recorded.push(() => this.deliver(from, to, identity, json));
-    const parsed = this.counter % SCHEMA_SAMPLE === 0 ? messageSchema.parse(json) : json;
+    if (this.redeliveries !== null && this.redeliveries.length < MAX_RECORDED_MESSAGES)
+      this.redeliveries.push(() => this.deliver(from, to, identity, json));
+    const parsed = this.counter % SCHEMA_CHECK_INTERVAL === 0 ? messageSchema.parse(json) : json;
     const message = this.diverged === from || this.diverged === to ? withOtherHash(parsed) : parsed;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
     this.kiosk(to).input({ type: 'message', from: identity, message });
@@ -518,15 +527,15 @@ export class Site implements World {
   /** Connects two kiosks after a short delay, provided that both are running and neither direction is cut. */
   private relink(a: KioskId, b: KioskId): void {
     for (const [self, other] of bothDirections(a, b)) {
-      this.schedule.after(this.random.int(LINK_MS.min, LINK_MS.max), () => {
-        const isIntact = !this.cuts.has(pair(a, b)) && !this.cuts.has(pair(b, a));
-        if (!isIntact || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(pair(self, other))) return;
+      this.schedule.after(this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max), () => {
+        const isIntact = !this.cuts.has(linkKey(a, b)) && !this.cuts.has(linkKey(b, a));
+        if (!isIntact || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(linkKey(self, other))) return;
         const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
         const linked = !isOtherLog(ownStatus, status);
         this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
         if (!linked && self === a) this.schedule.after(REDIAL_MS, () => this.relink(a, b));
         if (!linked || !this.kiosk(self).alive) return;
-        this.links.add(pair(self, other));
+        this.links.add(linkKey(self, other));
         this.kiosk(self).input({ type: 'connected', peer: this.describePeer(other, self) });
       });
     }
@@ -541,19 +550,19 @@ export class Site implements World {
   private describePeer(other: KioskId, to: KioskId): Peer {
     const { member: self, supports, engine } = this.kiosk(other);
     const { incarnation } = this.kiosk(to).member;
-    const remembers = engine?.remembers(to).find((remembered) => remembered.incarnation === incarnation) ?? null;
+    const remembers = engine?.remembers(to).find((vote) => vote.incarnation === incarnation) ?? null;
     return { ...self, supports, remembers };
   }
 
   private unlink(self: KioskId, other: KioskId, delayMs: number): void {
-    if (!this.links.has(pair(self, other))) return;
+    if (!this.links.has(linkKey(self, other))) return;
     const oldEngine = this.kiosk(other).engine;
     this.schedule.after(delayMs, () => {
       const isRestored =
         oldEngine === null
           ? false
-          : this.kiosk(other).engine === oldEngine && !this.cuts.has(pair(self, other)) && !this.cuts.has(pair(other, self));
-      if (isRestored || !this.links.delete(pair(self, other))) return;
+          : this.kiosk(other).engine === oldEngine && !this.cuts.has(linkKey(self, other)) && !this.cuts.has(linkKey(other, self));
+      if (isRestored || !this.links.delete(linkKey(self, other))) return;
       this.kiosk(self).input({ type: 'disconnected', kiosk: other });
       // Try to reconnect, as the real transport does automatically.
       this.relink(self, other);
@@ -584,6 +593,6 @@ function bothDirections(a: KioskId, b: KioskId): [KioskId, KioskId][] {
   ];
 }
 
-function pair(from: KioskId, to: KioskId): string {
+function linkKey(from: KioskId, to: KioskId): string {
   return `${from}>${to}`;
 }

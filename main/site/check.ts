@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
 import { AUTHORITY_FILES } from './create';
-import { readIfThere } from './files';
+import { readIfExists } from './files';
 import {
   authorityFolder,
   BUNDLE_FILES,
@@ -31,9 +31,9 @@ export interface SiteCheck {
 
 /** Checks a site's folder. A folder with the certificate authority needs every kiosk's bundle; any other folder needs at least one. */
 export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
-  const loaded = await loadSite(siteFileIn(folder));
-  if (!loaded.ok) return loaded;
-  const { uid, kiosks, revoked = [] } = loaded.value;
+  const siteResult = await loadSite(siteFileIn(folder));
+  if (!siteResult.ok) return siteResult;
+  const { uid, kiosks, revoked = [] } = siteResult.value;
   const problems: string[] = [];
   const authority = await checkAuthority(folder, problems);
   let bundles = 0;
@@ -45,81 +45,88 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
       continue;
     }
     bundles += 1;
-    problems.push(...(await bundleProblems(folder, id, bundle, { uid, authority, revoked })));
+    problems.push(...(await findBundleProblems(folder, id, bundle, { uid, authority, revoked })));
   }
   if (bundles === 0 && authority === null) problems.push(`there is neither an authority nor any kiosk's bundle in ${folder}`);
   return { ok: true, value: { problems, bundles } };
 }
 
-async function bundleProblems(
+async function findBundleProblems(
   folder: string,
   kiosk: number,
   bundle: Partial<Bundle>,
   { uid, authority, revoked }: { readonly uid: string; readonly authority: string | null; readonly revoked: readonly string[] },
 ): Promise<string[]> {
-  const target = bundleFolder(folder, kiosk);
+  const bundlePath = bundleFolder(folder, kiosk);
   const { key, cert, ca } = bundle;
   if (key === undefined || cert === undefined || ca === undefined) {
-    const missing = (['key', 'cert', 'ca'] as const).filter((part) => bundle[part] === undefined).map((part) => BUNDLE_FILES[part]);
-    return [`the bundle in ${target} lacks ${missing.join(', ')}: copy the whole bundle from where the site was made`];
+    const missingFiles = (['key', 'cert', 'ca'] as const).filter((part) => bundle[part] === undefined).map((part) => BUNDLE_FILES[part]);
+    return [`the bundle in ${bundlePath} lacks ${missingFiles.join(', ')}: copy the whole bundle from where the site was made`];
   }
-  const problem = checkBundle(target, kiosk, { key, cert, ca }, new Date(), uid);
+  const problem = checkBundle(bundlePath, kiosk, { key, cert, ca }, new Date(), uid);
   if (problem !== null) return [problem];
   if (authority !== null && ca.trim() !== authority.trim()) {
-    return [`the bundle in ${target} is of another authority than the one in ${authorityFolder(folder)}: the two can't link`];
+    return [`the bundle in ${bundlePath} is of another authority than the one in ${authorityFolder(folder)}: the two can't link`];
   }
-  const renewal = `${ownCommand('site')} renew ${folder} --kiosk ${kiosk}`;
-  if (revoked.includes(readSerial(cert))) return [`the certificate in ${target} is revoked: make a new one with \`${renewal}\``];
-  const expires = readExpiry({ key, cert, ca });
-  if (expires < Date.now() + EXPIRY_WARNING_MS)
-    return [`the certificate in ${target} expires on ${new Date(expires).toISOString().slice(0, 10)}: make a new one with \`${renewal}\``];
+  const renewCommand = `${ownCommand('site')} renew ${folder} --kiosk ${kiosk}`;
+  if (revoked.includes(readSerial(cert))) return [`the certificate in ${bundlePath} is revoked: make a new one with \`${renewCommand}\``];
+  const expiresAt = readExpiry({ key, cert, ca });
+  if (expiresAt < Date.now() + EXPIRY_WARNING_MS)
+    return [
+      `the certificate in ${bundlePath} expires on ${new Date(expiresAt).toISOString().slice(0, 10)}: make a new one with \`${renewCommand}\``,
+    ];
   const ticketKey = await loadTicketKey(folder, kiosk, uid);
   if (!ticketKey.ok) return [ticketKey.message];
   const publicKeys = await loadTicketPublicKeys(folder);
   // The public key file is only required next to the authority. A kiosk can do without it: it is for checking tickets elsewhere.
   if (!publicKeys.ok && authority !== null) return [publicKeys.message];
   const [ownKey] = ticketKey.value.publicKeys;
-  const [newest] = publicKeys.ok ? publicKeys.value : [];
+  const [newestKey] = publicKeys.ok ? publicKeys.value : [];
   if (publicKeys.ok && !publicKeys.value.some((key) => ownKey?.equals(key)))
-    return [`the signing key in ${target} is not that of ${ticketPublicFile(folder)}: copy both from where the site was made`];
+    return [`the signing key in ${bundlePath} is not that of ${ticketPublicFile(folder)}: copy both from where the site was made`];
   // An old signing key is only an error next to the authority, because a kiosk may get the new public keys before its new bundle.
-  if (authority !== null && newest !== undefined && ownKey?.equals(newest) === false)
-    return [`the signing key in ${target} is an old one: run \`${ownCommand('site')} rotate ${folder}\`, which was cut short, again`];
-  return [...(await checkKeyMode(path.join(target, BUNDLE_FILES.key))), ...(await checkKeyMode(path.join(target, TICKET_KEY_FILE)))];
+  if (authority !== null && newestKey !== undefined && ownKey?.equals(newestKey) === false)
+    return [`the signing key in ${bundlePath} is an old one: run \`${ownCommand('site')} rotate ${folder}\`, which was cut short, again`];
+  return [
+    ...(await checkKeyMode(path.join(bundlePath, BUNDLE_FILES.key))),
+    ...(await checkKeyMode(path.join(bundlePath, TICKET_KEY_FILE))),
+  ];
 }
 
 /** Checks the authority, adding to `problems`. Returns its certificate, or null if there is none, as on an installed kiosk. */
 async function checkAuthority(folder: string, problems: string[]): Promise<string | null> {
-  const target = authorityFolder(folder);
+  const authorityPath = authorityFolder(folder);
   const [key, cert] = await Promise.all([
-    readIfThere(path.join(target, AUTHORITY_FILES.key)),
-    readIfThere(path.join(target, AUTHORITY_FILES.cert)),
+    readIfExists(path.join(authorityPath, AUTHORITY_FILES.key)),
+    readIfExists(path.join(authorityPath, AUTHORITY_FILES.cert)),
   ]);
   if (key === null && cert === null) return null;
   if (key === null || cert === null) {
-    problems.push(`the authority in ${target} lacks ${key === null ? AUTHORITY_FILES.key : AUTHORITY_FILES.cert}: no kiosk can be added`);
+    problems.push(
+      `the authority in ${authorityPath} lacks ${key === null ? AUTHORITY_FILES.key : AUTHORITY_FILES.cert}: no kiosk can be added`,
+    );
     return cert;
   }
   try {
     if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
-      problems.push(`the authority's key in ${target} does not belong to its certificate`);
+      problems.push(`the authority's key in ${authorityPath} does not belong to its certificate`);
   } catch {
-    problems.push(`the authority in ${target} can't be read: it is not a PEM key and certificate`);
+    problems.push(`the authority in ${authorityPath} can't be read: it is not a PEM key and certificate`);
   }
-  problems.push(...(await checkKeyMode(path.join(target, AUTHORITY_FILES.key))));
+  problems.push(...(await checkKeyMode(path.join(authorityPath, AUTHORITY_FILES.key))));
   return cert;
 }
 
 async function readBundle(folder: string): Promise<Partial<Bundle> | null> {
   const [key, cert, ca] = await Promise.all(
-    (['key', 'cert', 'ca'] as const).map((part) => readIfThere(path.join(folder, BUNDLE_FILES[part]))),
+    (['key', 'cert', 'ca'] as const).map((part) => readIfExists(path.join(folder, BUNDLE_FILES[part]))),
   );
   if (key == null && cert == null && ca == null) return null;
   return { ...(key == null ? {} : { key }), ...(cert == null ? {} : { cert }), ...(ca == null ? {} : { ca }) };
 }
 
-async function checkKeyMode(key: string): Promise<string[]> {
+async function checkKeyMode(keyFile: string): Promise<string[]> {
   // Skip the check on Windows, where the file mode does not reflect the permissions.
-  if (process.platform === 'win32' || ((await stat(key)).mode & GROUP_OTHER_BITS) === 0) return [];
-  return [`the key ${key} can be read by others: chmod 600 it`];
+  if (process.platform === 'win32' || ((await stat(keyFile)).mode & GROUP_OTHER_BITS) === 0) return [];
+  return [`the key ${keyFile} can be read by others: chmod 600 it`];
 }

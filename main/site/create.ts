@@ -7,7 +7,7 @@ import { writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
 import { makeSiteFolder, writeKey } from './files';
 import { kiosksInUse, recordIssued } from './issued';
-import { authorityFolder, BUNDLE_FILES, bundleFolder, loadSite, type Result, readSerial, refused, siteFileIn, subjectPart } from './load';
+import { authorityFolder, BUNDLE_FILES, bundleFolder, loadSite, type Result, readSerial, refused, siteFileIn, subjectField } from './load';
 import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey, ticketPublicFile } from './ticketKeys';
 
 const UID_BYTES = 12;
@@ -44,34 +44,38 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   const parsed = parseSite(JSON.stringify(draft));
   if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
   // This marker file exists while a site is being created. If an interrupted run has left it behind, creation may start over.
-  const unfinished = path.join(folder, '.unfinished');
+  const markerFile = path.join(folder, '.unfinished');
   const leftovers = [authorityFolder(folder), path.join(folder, 'certificates'), ticketPublicFile(folder)];
-  if (!(await exists(unfinished)) && (await Promise.all(leftovers.map(exists))).includes(true)) {
+  if (!(await exists(markerFile)) && (await Promise.all(leftovers.map(exists))).includes(true)) {
     return refused(`${folder} holds certificates of a site whose site.json is gone; bring that file back, or choose another folder`);
   }
   await makeSiteFolder(folder);
-  await writeDurably(unfinished, '');
+  await writeDurably(markerFile, '');
   const authority = await createAuthority(options.site, draft.uid);
   await writeAuthority(folder, authority);
   for (const { id, host } of parsed.site.kiosks) await writeBundle(folder, authority, id, host);
-  await makeTicketKey(folder, authorityFolder(folder), await bundlesIn(folder, parsed.site));
+  await makeTicketKey(folder, authorityFolder(folder), await listBundleFolders(folder, parsed.site));
   // Write this file last: a folder with a site file is complete.
   await writeSite(file, parsed.site);
-  await rm(unfinished);
+  await rm(markerFile);
   return { ok: true, value: { site: parsed.site } };
 }
 
-/** Creates a new key for signing tickets or, with `drop`, invalidates the old keys instead. Returns the number of valid keys. */
-export async function changeTicketKeys(folder: string, drop: boolean): Promise<Result<number>> {
-  const loaded = await loadSite(siteFileIn(folder));
-  if (!loaded.ok) return loaded;
-  const authority = await readAuthority(folder, loaded.value);
+/** Creates a new key for signing tickets or, with `dropOldKeys`, invalidates the old keys instead. Returns the number of valid keys. */
+export async function changeTicketKeys(folder: string, dropOldKeys: boolean): Promise<Result<number>> {
+  const siteResult = await loadSite(siteFileIn(folder));
+  if (!siteResult.ok) return siteResult;
+  const authority = await readAuthority(folder, siteResult.value);
   if (!authority.ok) return authority;
-  return (drop ? dropOldTicketKeys : rotateTicketKey)(folder, authorityFolder(folder), await bundlesIn(folder, loaded.value));
+  return (dropOldKeys ? dropOldTicketKeys : rotateTicketKey)(
+    folder,
+    authorityFolder(folder),
+    await listBundleFolders(folder, siteResult.value),
+  );
 }
 
 /** The folders of the bundles that get a signing key: all except those of stolen kiosks. */
-async function bundlesIn(folder: string, site: SiteFile): Promise<readonly string[]> {
+async function listBundleFolders(folder: string, site: SiteFile): Promise<readonly string[]> {
   const bundles: string[] = [];
   for (const kiosk of await kiosksInUse(folder, site)) {
     const bundle = bundleFolder(folder, kiosk);
@@ -93,23 +97,25 @@ export interface AddOptions {
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
   const file = siteFileIn(folder);
-  const loaded = await loadSite(file);
-  if (!loaded.ok) return loaded;
-  const site = loaded.value;
-  const authority = await readAuthority(folder, loaded.value);
+  const siteResult = await loadSite(file);
+  if (!siteResult.ok) return siteResult;
+  const site = siteResult.value;
+  const authority = await readAuthority(folder, siteResult.value);
   if (!authority.ok) return authority;
-  const existing = site.kiosks.find(({ id }) => id === kiosk);
-  if (existing !== undefined) {
+  const existingSpec = site.kiosks.find(({ id }) => id === kiosk);
+  if (existingSpec !== undefined) {
     // The CA certificate is written last, so the bundle is complete if it exists.
     if (await exists(path.join(bundleFolder(folder, kiosk), BUNDLE_FILES.ca)))
       return refused(`kiosk ${kiosk} is in the site file ${file} already`);
-    if ((options.host ?? existing.host) !== existing.host || (options.port ?? existing.port) !== existing.port) {
-      return refused(`kiosk ${kiosk} is in the site file ${file} at ${existing.host}:${existing.port}; change its address there first`);
+    if ((options.host ?? existingSpec.host) !== existingSpec.host || (options.port ?? existingSpec.port) !== existingSpec.port) {
+      return refused(
+        `kiosk ${kiosk} is in the site file ${file} at ${existingSpec.host}:${existingSpec.port}; change its address there first`,
+      );
     }
-    await writeBundle(folder, authority.value, kiosk, existing.host);
-    return { ok: true, value: existing };
+    await writeBundle(folder, authority.value, kiosk, existingSpec.host);
+    return { ok: true, value: existingSpec };
   }
-  const address = freeAddress(site, options);
+  const address = findFreeAddress(site, options);
   if (!address.ok) return address;
   const spec: KioskSpec = { id: kiosk, name: `Kiosk ${kiosk}`, ...address.value, priority: 0 };
   const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
@@ -145,7 +151,7 @@ function draftSite(options: CreateOptions): SiteFile {
   };
 }
 
-function freeAddress(site: SiteFile, options: AddOptions): Result<{ host: string; port: number }> {
+function findFreeAddress(site: SiteFile, options: AddOptions): Result<{ host: string; port: number }> {
   const hosts = new Set(site.kiosks.map((kiosk) => kiosk.host));
   const [onlyHost] = hosts;
   const host = options.host ?? (hosts.size === 1 ? onlyHost : undefined);
@@ -156,20 +162,20 @@ function freeAddress(site: SiteFile, options: AddOptions): Result<{ host: string
 
 /** Reads the certificate authority and checks that it belongs to this site. Another site's would issue unusable bundles over good ones. */
 export async function readAuthority(folder: string, { uid }: SiteFile): Promise<Result<KeyAndCertificate>> {
-  const target = authorityFolder(folder);
+  const authorityPath = authorityFolder(folder);
   try {
     const [key, cert] = await Promise.all([
-      readFile(path.join(target, AUTHORITY_FILES.key), 'utf8'),
-      readFile(path.join(target, AUTHORITY_FILES.cert), 'utf8'),
+      readFile(path.join(authorityPath, AUTHORITY_FILES.key), 'utf8'),
+      readFile(path.join(authorityPath, AUTHORITY_FILES.cert), 'utf8'),
     ]);
     const certificate = new X509Certificate(cert);
-    if (subjectPart(certificate, 'OU') !== uid || !certificate.checkPrivateKey(createPrivateKey(key)))
-      return refused(`the authority in ${target} is not this site's; restore it from your copy of the site's folder`);
+    if (subjectField(certificate, 'OU') !== uid || !certificate.checkPrivateKey(createPrivateKey(key)))
+      return refused(`the authority in ${authorityPath} is not this site's; restore it from your copy of the site's folder`);
     return { ok: true, value: { key, cert } };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return refused(`the site's authority is not in ${target}; certificates are made where the site was made`);
-    return refused(`the site's authority in ${target} can't be read (${code ?? String(error)})`);
+    if (code === 'ENOENT') return refused(`the site's authority is not in ${authorityPath}; certificates are made where the site was made`);
+    return refused(`the site's authority in ${authorityPath} can't be read (${code ?? String(error)})`);
   }
 }
 
@@ -181,21 +187,21 @@ export async function writeBundle(
   host: string,
   days?: number,
 ): Promise<void> {
-  const target = bundleFolder(folder, kiosk);
+  const bundlePath = bundleFolder(folder, kiosk);
   const pair = await createKioskCertificate(authority, kiosk, host, days);
   await recordIssued(folder, kiosk, readSerial(pair.cert));
-  await writePair(target, BUNDLE_FILES, pair);
-  await copyTicketKey(authorityFolder(folder), target);
-  await writeDurably(path.join(target, BUNDLE_FILES.ca), authority.cert, FILE_MODE);
+  await writePair(bundlePath, BUNDLE_FILES, pair);
+  await copyTicketKey(authorityFolder(folder), bundlePath);
+  await writeDurably(path.join(bundlePath, BUNDLE_FILES.ca), authority.cert, FILE_MODE);
 }
 
 export async function writeAuthority(folder: string, authority: KeyAndCertificate): Promise<void> {
   await writePair(authorityFolder(folder), AUTHORITY_FILES, authority);
 }
 
-async function writePair(target: string, names: { readonly key: string; readonly cert: string }, pair: KeyAndCertificate): Promise<void> {
-  await writeKey(path.join(target, names.key), pair.key);
-  await writeDurably(path.join(target, names.cert), pair.cert, FILE_MODE);
+async function writePair(folder: string, names: { readonly key: string; readonly cert: string }, pair: KeyAndCertificate): Promise<void> {
+  await writeKey(path.join(folder, names.key), pair.key);
+  await writeDurably(path.join(folder, names.cert), pair.cert, FILE_MODE);
 }
 
 export function writeSite(file: string, site: SiteFile): Promise<void> {

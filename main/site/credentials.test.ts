@@ -18,9 +18,9 @@ let credentials: Credentials;
 beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-credentials-'));
   expect(await cli('site', 'create', folder, '--site', 'one', '--kiosks', '1')).toMatchObject({ status: 0 });
-  const loaded = await loadBundle(folder, 1);
-  if (!loaded.ok) throw new Error(loaded.message);
-  bundle = loaded.value;
+  const bundleResult = await loadBundle(folder, 1);
+  if (!bundleResult.ok) throw new Error(bundleResult.message);
+  bundle = bundleResult.value;
   now = Date.now();
   logLines = [];
   const uid = /OU=(\w+)/.exec(new X509Certificate(bundle.ca).subject)![1]!;
@@ -55,18 +55,18 @@ describe("a kiosk's certificate", () => {
 
   it('is replaced by a new valid bundle; an incomplete or wrong one is ignored', async () => {
     expect(await credentials.renewed()).toBeNull();
-    const certificate = path.join(bundleFolder(folder, 1), 'kiosk.crt');
+    const certificateFile = path.join(bundleFolder(folder, 1), 'kiosk.crt');
     expect(await cli('site', 'renew', folder)).toMatchObject({ status: 0 });
-    const renewed = await loadBundle(folder, 1);
-    if (!renewed.ok) throw new Error(renewed.message);
+    const renewedBundle = await loadBundle(folder, 1);
+    if (!renewedBundle.ok) throw new Error(renewedBundle.message);
     // Simulate a half-copied bundle: the new key with the old certificate.
-    await writeFile(certificate, bundle.cert);
+    await writeFile(certificateFile, bundle.cert);
     expect(await credentials.renewed()).toBeNull();
-    await writeFile(certificate, 'nothing');
+    await writeFile(certificateFile, 'nothing');
     expect(await credentials.renewed()).toBeNull();
     expect(credentials.bundle).toEqual(bundle);
-    await writeFile(certificate, renewed.value.cert);
-    expect(await credentials.renewed()).toEqual(renewed.value);
+    await writeFile(certificateFile, renewedBundle.value.cert);
+    expect(await credentials.renewed()).toEqual(renewedBundle.value);
     expect(logLines.at(-1)).toMatch(/^the certificate of kiosk 1 was renewed: it is good until 20/);
     expect(await credentials.renewed()).toBeNull();
   });

@@ -5,7 +5,7 @@ import { EXPIRY_WARNING_MS } from '../../shared/constants';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { BUNDLE_FILES, type Bundle, bundleFolder, loadBundle, readExpiry, readValidFrom } from './load';
 import { renewal } from './remedies';
-import { Watched } from './watched';
+import { FileWatcher } from './watched';
 
 /** How often the log warns about a certificate that expires soon. */
 const WARNING_INTERVAL_MS = 24 * 60 * 60 * 1000;
@@ -23,27 +23,27 @@ export interface CredentialsOptions {
 export class Credentials {
   private warnedAt = Number.NEGATIVE_INFINITY;
 
-  private readonly files: Watched;
-  private beginsAt: number;
+  private readonly watcher: FileWatcher;
+  private validFrom: number;
   private expiresAt: number;
 
   constructor(
     private readonly options: CredentialsOptions,
-    private current: Bundle,
+    private currentBundle: Bundle,
   ) {
-    this.beginsAt = readValidFrom(current);
-    this.expiresAt = readExpiry(current);
+    this.validFrom = readValidFrom(currentBundle);
+    this.expiresAt = readExpiry(currentBundle);
     const folder = bundleFolder(path.dirname(options.sitePath), options.kiosk);
-    this.files = new Watched(Object.values(BUNDLE_FILES).map((name) => path.join(folder, name)));
+    this.watcher = new FileWatcher(Object.values(BUNDLE_FILES).map((name) => path.join(folder, name)));
   }
 
   get bundle(): Bundle {
-    return this.current;
+    return this.currentBundle;
   }
 
   /** Whether the certificate is not valid yet, which means that this machine's clock is wrong. */
   get early(): boolean {
-    return this.options.now() < this.beginsAt;
+    return this.options.now() < this.validFrom;
   }
 
   /** The error to show if other kiosks refuse this one because its certificate is expired or not yet valid. Null while it is valid. */
@@ -63,15 +63,15 @@ export class Credentials {
   async renewed(): Promise<Bundle | null> {
     const { sitePath, kiosk, uid, log } = this.options;
     this.warn();
-    if (!(await this.files.changed())) return null;
-    const loaded = await loadBundle(path.dirname(sitePath), kiosk, uid);
-    if (loaded.ok && (loaded.value.cert !== this.current.cert || loaded.value.ca !== this.current.ca)) {
-      this.current = loaded.value;
-      this.beginsAt = readValidFrom(loaded.value);
-      this.expiresAt = readExpiry(loaded.value);
+    if (!(await this.watcher.changed())) return null;
+    const bundleResult = await loadBundle(path.dirname(sitePath), kiosk, uid);
+    if (bundleResult.ok && (bundleResult.value.cert !== this.currentBundle.cert || bundleResult.value.ca !== this.currentBundle.ca)) {
+      this.currentBundle = bundleResult.value;
+      this.validFrom = readValidFrom(bundleResult.value);
+      this.expiresAt = readExpiry(bundleResult.value);
       this.warnedAt = Number.NEGATIVE_INFINITY;
       log(`the certificate of kiosk ${kiosk} was renewed: it is good until ${new Date(this.view.expiresAt).toISOString()}`);
-      return loaded.value;
+      return bundleResult.value;
     }
     return null;
   }

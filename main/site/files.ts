@@ -3,7 +3,7 @@ import path from 'node:path';
 import { FOLDER_MODE, makeFolder, UNFINISHED, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 
-export async function readIfThere(file: string): Promise<string | null> {
+export async function readIfExists(file: string): Promise<string | null> {
   return readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return null;
     throw error;

@@ -13,17 +13,17 @@ const SITE_OPTIONS = { members: 1, host: '127.0.0.1', basePort: 7401, events: EV
 
 let folder: string;
 let provisioning: string;
-let code: string;
+let codeFile: string;
 
 beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-installation-'));
   const site = path.join(folder, 'site');
   await createSite({ ...SITE_OPTIONS, folder: site, site: 'gate', kiosks: 2 });
-  const written = await writeProvisioning(site, folder, 2);
-  if (!written.ok) throw new Error(written.message);
-  provisioning = written.value[0]!.file;
-  code = path.join(folder, 'code');
-  await writeFile(code, `${written.value[0]!.code}\n`);
+  const writeResult = await writeProvisioning(site, folder, 2);
+  if (!writeResult.ok) throw new Error(writeResult.message);
+  provisioning = writeResult.value[0]!.file;
+  codeFile = path.join(folder, 'code');
+  await writeFile(codeFile, `${writeResult.value[0]!.code}\n`);
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -38,10 +38,10 @@ describe('an unattended setup', () => {
     expect(await readInstallation(home)).toEqual({ ok: true, value: null });
     const setup = await findUnattended(['--lang=en'], setupFile);
     if (!setup.ok || setup.value === null) throw new Error('no order found');
-    const installed = await installUnattended(setup.value, home);
+    const installResult = await installUnattended(setup.value, home);
     const choices = { kioskMode: true, startAtLogin: false, language: 'de', printsAtOnce: true } as const;
     const expected = { version: 1, site: 'gate', kiosk: 2, ...choices, metrics: null } as const;
-    expect(installed).toEqual({ ok: true, value: expected });
+    expect(installResult).toEqual({ ok: true, value: expected });
     expect(await readInstallation(home)).toEqual({ ok: true, value: expected });
     expect(locateKiosk(expected, home)).toEqual({ kiosk: 2, sitePath: path.join(home, 'gate', 'site.json') });
     expectMode(await stat(installationFile(home)), 0o600);
@@ -50,8 +50,11 @@ describe('an unattended setup', () => {
   });
 
   it('prefers the command line, and needs both files', async () => {
-    const setup = await findUnattended([`--provision=${provisioning}`, '--code-file', code, '--kiosk-mode'], path.join(folder, 'none'));
-    expect(setup).toMatchObject({ ok: true, value: { provisioning, codeFile: code, choices: { kioskMode: true, startAtLogin: false } } });
+    const setup = await findUnattended([`--provision=${provisioning}`, '--code-file', codeFile, '--kiosk-mode'], path.join(folder, 'none'));
+    expect(setup).toMatchObject({
+      ok: true,
+      value: { provisioning, codeFile: codeFile, choices: { kioskMode: true, startAtLogin: false } },
+    });
     expect(await findUnattended(['--provision', provisioning])).toMatchObject({
       ok: false,
       message: expect.stringContaining('belong together'),
@@ -69,14 +72,14 @@ describe('an unattended setup', () => {
       return result.ok ? 'installed' : result.message;
     };
     expect(await tryInstall({ provisioning, codeFile: wrongCodeFile })).toContain('does not open');
-    expect(await tryInstall({ provisioning: path.join(folder, 'none'), codeFile: code })).toContain('there is no provisioning file');
+    expect(await tryInstall({ provisioning: path.join(folder, 'none'), codeFile: codeFile })).toContain('there is no provisioning file');
     expect(await tryInstall({ provisioning, codeFile: path.join(folder, 'none') })).toContain('with the code');
-    expect(await tryInstall({ provisioning: code, codeFile: code })).toContain('not a provisioning file');
+    expect(await tryInstall({ provisioning: codeFile, codeFile: codeFile })).toContain('not a provisioning file');
     // Simulate an app that was packaged for another site.
     const resources = path.join(folder, 'resources');
     await createSite({ ...SITE_OPTIONS, folder: path.join(resources, 'site'), site: 'other', kiosks: 1 });
-    const packed = await installUnattended({ provisioning, codeFile: code, choices }, home, resources);
-    expect(packed).toMatchObject({
+    const otherSiteResult = await installUnattended({ provisioning, codeFile: codeFile, choices }, home, resources);
+    expect(otherSiteResult).toMatchObject({
       ok: false,
       message: expect.stringMatching(/for site gate, but this program was made for other/),
     });

@@ -66,8 +66,8 @@ export async function install(
   const { site, kiosk } = provisioning;
   const installResult = await installProvisioning(provisioning, path.join(home, site.site));
   if (!installResult.ok) return installResult;
-  const before = await readInstallation(home);
-  const metrics = before.ok && isSameKiosk(before.value, provisioning) ? before.value.metrics : null;
+  const previous = await readInstallation(home);
+  const metrics = previous.ok && isSameKiosk(previous.value, provisioning) ? previous.value.metrics : null;
   const installation: Installation = { version: 1, site: site.site, kiosk, ...choices, metrics };
   await makeFolder(home, FOLDER_MODE);
   await writeInstallation(installation, home);
@@ -79,8 +79,8 @@ export async function writeInstallation(installation: Installation, home: string
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
 }
 
-function isSameKiosk(before: Installation | null, { site, kiosk }: Provisioning): before is Installation {
-  return before?.site === site.site && before.kiosk === kiosk;
+function isSameKiosk(previous: Installation | null, { site, kiosk }: Provisioning): previous is Installation {
+  return previous?.site === site.site && previous.kiosk === kiosk;
 }
 
 export interface UnattendedSource {
@@ -94,14 +94,14 @@ export interface UnattendedSource {
  * The value is null if there is none, in which case the user has to be asked.
  */
 export async function findUnattended(args: readonly string[], file: string = UNATTENDED_FILE): Promise<Result<UnattendedSource | null>> {
-  const option = (name: string) => {
-    const at = args.findIndex((word) => word === name || word.startsWith(`${name}=`));
-    if (at < 0) return null;
-    const word = args[at]!;
-    return word === name ? (args[at + 1] ?? '') : word.slice(name.length + 1);
+  const readOption = (name: string) => {
+    const index = args.findIndex((word) => word === name || word.startsWith(`${name}=`));
+    if (index < 0) return null;
+    const word = args[index]!;
+    return word === name ? (args[index + 1] ?? '') : word.slice(name.length + 1);
   };
-  const provision = option('--provision');
-  const codeFile = option('--code-file');
+  const provision = readOption('--provision');
+  const codeFile = readOption('--code-file');
   if (provision !== null || codeFile !== null) {
     if (!provision || !codeFile) return refused('--provision FILE and --code-file FILE belong together: name both files');
     const choices = {
@@ -120,26 +120,26 @@ export async function findUnattended(args: readonly string[], file: string = UNA
     return refused(
       `${file} is invalid. It should hold {"provisioning": FILE, "codeFile": FILE} and, if wanted, "language", "kioskMode", "startAtLogin", "printsAtOnce"`,
     );
-  const { provisioning, codeFile: code, ...choices } = setup;
-  const from = (name: string) => path.resolve(path.dirname(file), name);
+  const { provisioning, codeFile: relativeCodeFile, ...choices } = setup;
+  const resolvePath = (name: string) => path.resolve(path.dirname(file), name);
   return {
     ok: true,
-    value: { provisioning: from(provisioning), codeFile: from(code), choices },
+    value: { provisioning: resolvePath(provisioning), codeFile: resolvePath(relativeCodeFile), choices },
   };
 }
 
 /** Returns the site that this app was packaged for (`npm run dist -- --site`), or null if it may be used for any site. */
 export async function packedSite(resources: string | undefined = process.resourcesPath): Promise<SiteFile | null> {
   if (resources === undefined) return null;
-  const loaded = await loadSite(path.join(resources, 'site', 'site.json'));
-  return loaded.ok ? loaded.value : null;
+  const siteResult = await loadSite(path.join(resources, 'site', 'site.json'));
+  return siteResult.ok ? siteResult.value : null;
 }
 
-/** Decrypts a provisioning file with its code. If this app was packaged for one site (`packed`), files for other sites are refused. */
-export async function openOwn(text: string, code: string, packed: SiteFile | null): Promise<Result<Provisioning>> {
-  const opened = await openProvisioning(text, code);
-  if (!opened.ok || packed === null || opened.value.site.uid === packed.uid) return opened;
-  return refused(localized('packed_for_other_site', opened.value.site.site, packed.site));
+/** Decrypts a provisioning file with its code. If this app was packaged for one site (`packagedSite`), files for other sites are refused. */
+export async function openOwn(text: string, code: string, packagedSite: SiteFile | null): Promise<Result<Provisioning>> {
+  const openResult = await openProvisioning(text, code);
+  if (!openResult.ok || packagedSite === null || openResult.value.site.uid === packagedSite.uid) return openResult;
+  return refused(localized('packed_for_other_site', openResult.value.site.site, packagedSite.site));
 }
 
 export async function installUnattended(
@@ -152,20 +152,20 @@ export async function installUnattended(
   if (!code.ok) return code;
   if (text.value === null) return refused(`there is no provisioning file ${provisioning}`);
   if (code.value === null) return refused(`there is no file ${codeFile} with the code of the provisioning file`);
-  const opened = await openOwn(text.value, code.value.split('\n')[0] ?? '', await packedSite(resources));
-  if (!opened.ok) return opened;
-  const before = await readInstallation(home);
-  return install(opened.value, before.ok ? mergeChoices(before.value, opened.value, choices) : choices, home);
+  const openResult = await openOwn(text.value, code.value.split('\n')[0] ?? '', await packedSite(resources));
+  if (!openResult.ok) return openResult;
+  const previous = await readInstallation(home);
+  return install(openResult.value, previous.ok ? mergeChoices(previous.value, openResult.value, choices) : choices, home);
 }
 
 /** Merges setup choices. When the same kiosk is provisioned again, options that were on stay on, and the language stays unless given. */
-function mergeChoices(before: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
-  if (!isSameKiosk(before, provisioning)) return choices;
+function mergeChoices(previous: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
+  if (!isSameKiosk(previous, provisioning)) return choices;
   return {
-    kioskMode: choices.kioskMode || before.kioskMode,
-    startAtLogin: choices.startAtLogin || before.startAtLogin,
-    language: choices.language ?? before.language,
-    printsAtOnce: choices.printsAtOnce || before.printsAtOnce,
+    kioskMode: choices.kioskMode || previous.kioskMode,
+    startAtLogin: choices.startAtLogin || previous.startAtLogin,
+    language: choices.language ?? previous.language,
+    printsAtOnce: choices.printsAtOnce || previous.printsAtOnce,
   };
 }
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { certificateName, type SiteFile } from '../../shared/domain/site';
 import { writeDurably } from '../storage/files';
-import { readIfThere } from './files';
+import { readIfExists } from './files';
 import { authorityFolder } from './load';
 
 const FILE_MODE = 0o644;
@@ -15,19 +15,19 @@ function issuedFile(siteFolder: string): string {
 /** Adds a certificate to the issued list. Call this before writing the certificate anywhere, because an unlisted one can't be revoked. */
 export async function recordIssued(siteFolder: string, kiosk: KioskId, serial: string): Promise<void> {
   const file = issuedFile(siteFolder);
-  await writeDurably(file, `${(await readIfThere(file)) ?? ''}${certificateName(kiosk)} ${serial}\n`, FILE_MODE);
+  await writeDurably(file, `${(await readIfExists(file)) ?? ''}${certificateName(kiosk)} ${serial}\n`, FILE_MODE);
 }
 
 /** Serial numbers of all certificates of a kiosk, oldest first. */
-export async function issuedTo(siteFolder: string, kiosk: KioskId): Promise<readonly string[]> {
-  const lines = ((await readIfThere(issuedFile(siteFolder))) ?? '').split('\n');
+export async function readIssuedSerials(siteFolder: string, kiosk: KioskId): Promise<readonly string[]> {
+  const lines = ((await readIfExists(issuedFile(siteFolder))) ?? '').split('\n');
   const prefix = `${certificateName(kiosk)} `;
   return lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length));
 }
 
 /** Reports whether a kiosk's newest certificate is revoked, which means that the kiosk was stolen and has not been replaced yet. */
 export async function isFenced(siteFolder: string, kiosk: KioskId, { revoked = [] }: SiteFile): Promise<boolean> {
-  const newest = (await issuedTo(siteFolder, kiosk)).at(-1);
+  const newest = (await readIssuedSerials(siteFolder, kiosk)).at(-1);
   return newest !== undefined && revoked.includes(newest);
 }
 

@@ -6,6 +6,7 @@ import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../..
 import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { isInstalled, ownCommand, renewal, replacementRemedy } from './remedies';
 
+/** A value or an error. `message` is the error in English, and `said` is the same error in a form that can be translated. */
 export type Result<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string; readonly said: LocalizedMessage };
 
@@ -18,8 +19,12 @@ export interface Bundle {
 
 export const BUNDLE_FILES = { key: 'kiosk.key', cert: 'kiosk.crt', ca: 'ca.crt' } as const;
 
-export function refused(why: string | LocalizedMessage): { readonly ok: false; readonly message: string; readonly said: LocalizedMessage } {
-  const said = typeof why === 'string' ? describeError(why) : why;
+export function refused(reason: string | LocalizedMessage): {
+  readonly ok: false;
+  readonly message: string;
+  readonly said: LocalizedMessage;
+} {
+  const said = typeof reason === 'string' ? describeError(reason) : reason;
   return { ok: false, message: toEnglish(said), said };
 }
 
@@ -39,8 +44,8 @@ export function bundleFolder(siteFolder: string, kiosk: KioskId): string {
 
 /** Reads and validates a site file. An error message names the file and the location of the problem in it. */
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
-  const demo = isInstalled() ? '' : ', or run `npm start` for the demo site';
-  const createHint = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demo}`;
+  const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
+  const createHint = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demoHint}`;
   const text = readText(file, 'site file', replacementRemedy(file, createHint));
   return text.ok ? parseSiteText(file, text.value) : text;
 }
@@ -81,21 +86,21 @@ export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: strin
 
 /** Returns a description of what is wrong with a bundle, or null if it is valid. */
 export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now: Date | null, uid?: string): string | null {
-  const copy = replacementRemedy(folder, 'copy the whole bundle from where the site was made');
+  const remedy = replacementRemedy(folder, 'copy the whole bundle from where the site was made');
   const certificate = readCertificate(bundle.cert);
   if (certificate === null) return `the certificate ${path.join(folder, BUNDLE_FILES.cert)} can't be read: it is not a PEM certificate`;
   const authority = readCertificate(bundle.ca);
   if (authority === null) return `the certificate ${path.join(folder, BUNDLE_FILES.ca)} can't be read: it is not a PEM certificate`;
-  const name = subjectPart(certificate, 'CN');
+  const name = subjectField(certificate, 'CN');
   if (name !== certificateName(kiosk)) {
     return `the certificate in ${folder} is that of ${name ?? 'nobody'}, not of ${certificateName(kiosk)}: each kiosk has its own bundle`;
   }
   if (!certificate.checkIssued(authority) || !certificate.verify(authority.publicKey)) {
-    return `the certificate in ${folder} was not made by the authority in its ${BUNDLE_FILES.ca}: ${copy}`;
+    return `the certificate in ${folder} was not made by the authority in its ${BUNDLE_FILES.ca}: ${remedy}`;
   }
-  const authorityUid = subjectPart(authority, 'OU');
+  const authorityUid = subjectField(authority, 'OU');
   if (uid !== undefined && authorityUid !== uid) {
-    return `the bundle in ${folder} is of another site (uid ${authorityUid ?? 'unknown'}), not of this one (uid ${uid}): ${copy}`;
+    return `the bundle in ${folder} is of another site (uid ${authorityUid ?? 'unknown'}), not of this one (uid ${uid}): ${remedy}`;
   }
   for (const { validFrom, validTo } of [certificate, authority]) {
     if (now !== null && (now < new Date(validFrom) || now > new Date(validTo))) {
@@ -104,7 +109,7 @@ export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now:
   }
   try {
     if (certificate.checkPrivateKey(createPrivateKey(bundle.key))) return null;
-    return `the key in ${folder} does not belong to its certificate: ${copy}`;
+    return `the key in ${folder} does not belong to its certificate: ${remedy}`;
   } catch {
     return `the key ${path.join(folder, BUNDLE_FILES.key)} can't be read: it is not a PEM key`;
   }
@@ -146,7 +151,7 @@ function readCertificate(pem: string): X509Certificate | null {
 }
 
 /** Returns one field of a certificate's subject; null if it is absent. */
-export function subjectPart(certificate: X509Certificate, part: 'CN' | 'OU'): string | null {
+export function subjectField(certificate: X509Certificate, part: 'CN' | 'OU'): string | null {
   const line = certificate.subject.split('\n').find((other) => other.startsWith(`${part}=`));
   return line === undefined ? null : line.slice(part.length + 1);
 }

@@ -20,9 +20,9 @@ let folder: string;
 let site: string;
 let contents: Provisioning;
 let code: string;
-let sealed: string;
+let sealedText: string;
 
-async function texts(root: string): Promise<string[]> {
+async function readAllFiles(root: string): Promise<string[]> {
   const files = (await readdir(root, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   return Promise.all(files.map((entry) => readFile(path.join(entry.parentPath, entry.name), 'utf8')));
 }
@@ -33,30 +33,30 @@ beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-provisioning-'));
   site = path.join(folder, 'site');
   expect((await run('create', site, '--site', 'stadium', '--kiosks', '3')).status).toBe(0);
-  const gathered = await gatherProvisioning(site, 2);
-  if (!gathered.ok) throw new Error(gathered.message);
-  contents = gathered.value;
+  const gatherResult = await gatherProvisioning(site, 2);
+  if (!gatherResult.ok) throw new Error(gatherResult.message);
+  contents = gatherResult.value;
   code = newCode();
-  sealed = await sealProvisioning(contents, code);
+  sealedText = await sealProvisioning(contents, code);
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 describe('a provisioning file', () => {
   it('shows which kiosk it is for, and the rest only with the code', async () => {
-    expect(readProvisioningHeader(sealed)).toMatchObject({ ok: true, value: { site: 'stadium', kiosk: 2, name: 'Kiosk 2' } });
-    expect(sealed).not.toContain('PRIVATE');
-    expect(await openProvisioning(sealed, code)).toEqual({ ok: true, value: contents });
-    expect(await openProvisioning(sealed, newCode())).toMatchObject({ ok: false, message: expect.stringContaining('does not open') });
+    expect(readProvisioningHeader(sealedText)).toMatchObject({ ok: true, value: { site: 'stadium', kiosk: 2, name: 'Kiosk 2' } });
+    expect(sealedText).not.toContain('PRIVATE');
+    expect(await openProvisioning(sealedText, code)).toEqual({ ok: true, value: contents });
+    expect(await openProvisioning(sealedText, newCode())).toMatchObject({ ok: false, message: expect.stringContaining('does not open') });
   });
 
   it('accepts a code with typical typing differences', async () => {
     expect(code).toMatch(/^([0-9A-HJKMNP-TV-Z]{5}-){3}[0-9A-HJKMNP-TV-Z]{5}$/);
-    const typed = ` ${code.toLowerCase().replaceAll('-', ' ').replaceAll('0', 'o').replaceAll('1', 'l')} `;
-    expect((await openProvisioning(sealed, typed)).ok).toBe(true);
+    const typedCode = ` ${code.toLowerCase().replaceAll('-', ' ').replaceAll('0', 'o').replaceAll('1', 'l')} `;
+    expect((await openProvisioning(sealedText, typedCode)).ok).toBe(true);
   });
 
   it('is refused if any part of it was changed', { timeout: 120_000 }, async () => {
-    const envelope = JSON.parse(sealed) as Record<string, unknown>;
+    const envelope = JSON.parse(sealedText) as Record<string, unknown>;
     const flip = (text: string) => (text.startsWith('0') ? '1' : '0') + text.slice(1);
     const changes: Record<string, unknown> = {
       kiosk: 3,
@@ -73,41 +73,41 @@ describe('a provisioning file', () => {
     };
     for (const [name, value] of Object.entries(changes))
       expect((await openProvisioning(JSON.stringify({ ...envelope, [name]: value }), code)).ok, name).toBe(false);
-    for (const text of ['', '{}', 'null', sealed.slice(0, -20), '[1]', 'x'.repeat(5_000_000)])
+    for (const text of ['', '{}', 'null', sealedText.slice(0, -20), '[1]', 'x'.repeat(5_000_000)])
       expect((await openProvisioning(text, code)).ok).toBe(false);
   });
 
   it('is refused if its contents do not belong together', async () => {
-    const third = await gatherProvisioning(site, 3);
-    if (!third.ok) throw new Error(third.message);
-    const tryOpen = async (changed: Partial<Provisioning>) => {
-      const opened = await openProvisioning(await sealProvisioning({ ...contents, ...changed }, code), code);
-      return opened.ok ? 'opened' : opened.message;
+    const thirdKiosk = await gatherProvisioning(site, 3);
+    if (!thirdKiosk.ok) throw new Error(thirdKiosk.message);
+    const tryOpen = async (overrides: Partial<Provisioning>) => {
+      const openResult = await openProvisioning(await sealProvisioning({ ...contents, ...overrides }, code), code);
+      return openResult.ok ? 'opened' : openResult.message;
     };
     expect(await tryOpen({})).toBe('opened');
-    expect(await tryOpen({ bundle: third.value.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
+    expect(await tryOpen({ bundle: thirdKiosk.value.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
     const kiosks = contents.site.kiosks.filter(({ id }) => id !== 2);
     expect(await tryOpen({ site: { ...contents.site, kiosks, members: [1, 3] } })).toContain('is inconsistent');
     expect(await tryOpen({ site: { ...contents.site, uid: 'another0' } })).toContain('of another site');
   });
 
   it("holds this kiosk's own bundle, never the authority's key or another kiosk's", async () => {
-    const all = JSON.stringify(contents);
-    const secrets = async (keyFolder: string) => (await texts(keyFolder)).filter((text) => text.includes('PRIVATE'));
-    const ownKeys = await secrets(path.join(site, 'certificates/kiosk-2'));
-    for (const key of ownKeys) expect(all).toContain(JSON.stringify(key).slice(1, -1));
-    const others = [
+    const contentsJson = JSON.stringify(contents);
+    const readPrivateKeys = async (keyFolder: string) => (await readAllFiles(keyFolder)).filter((text) => text.includes('PRIVATE'));
+    const ownKeys = await readPrivateKeys(path.join(site, 'certificates/kiosk-2'));
+    for (const key of ownKeys) expect(contentsJson).toContain(JSON.stringify(key).slice(1, -1));
+    const otherKeys = [
       await readFile(path.join(site, 'authority/ca.key'), 'utf8'),
       await readFile(path.join(site, 'certificates/kiosk-1/kiosk.key'), 'utf8'),
       await readFile(path.join(site, 'certificates/kiosk-3/kiosk.key'), 'utf8'),
     ];
-    for (const key of others) expect(all).not.toContain(JSON.stringify(key).slice(1, -1));
+    for (const key of otherKeys) expect(contentsJson).not.toContain(JSON.stringify(key).slice(1, -1));
   });
 
   it('makes a folder that a kiosk can start from, with private keys, and replaces only the same site', async () => {
     const home = path.join(folder, 'home');
-    const installed = await installProvisioning(contents, home);
-    expect(installed).toEqual({ ok: true, value: path.join(home, 'site.json') });
+    const installResult = await installProvisioning(contents, home);
+    expect(installResult).toEqual({ ok: true, value: path.join(home, 'site.json') });
     expect((await loadSite(path.join(home, 'site.json'))).ok).toBe(true);
     expect((await loadBundle(home, 2, contents.site.uid)).ok).toBe(true);
     expect((await loadTicketKey(home, 2, contents.site.uid)).ok).toBe(true);
@@ -116,8 +116,11 @@ describe('a provisioning file', () => {
     expectMode(await stat(path.join(home, 'certificates/kiosk-2')), 0o700);
     expect(await readdir(path.join(home, 'certificates'))).toEqual(['kiosk-2']);
     expect((await installProvisioning(contents, home)).ok).toBe(true);
-    const other = { ...contents, site: { ...contents.site, uid: 'another0' } };
-    expect(await installProvisioning(other, home)).toMatchObject({ ok: false, message: expect.stringContaining('another site') });
+    const otherSiteContents = { ...contents, site: { ...contents.site, uid: 'another0' } };
+    expect(await installProvisioning(otherSiteContents, home)).toMatchObject({
+      ok: false,
+      message: expect.stringContaining('another site'),
+    });
   });
 });
 
@@ -133,12 +136,12 @@ describe('npm run site -- provision', () => {
       'stadium-kiosk-3.provision',
     ]);
     for (const id of [1, 2, 3]) {
-      const line = new RegExp(`^kiosk ${id} .* code (\\S+)$`, 'm').exec(out);
+      const match = new RegExp(`^kiosk ${id} .* code (\\S+)$`, 'm').exec(out);
       const file = path.join(target, `stadium-kiosk-${id}.provision`);
       const text = await readFile(file, 'utf8');
-      expect(await openProvisioning(text, line![1]!)).toMatchObject({ ok: true, value: { kiosk: id } });
+      expect(await openProvisioning(text, match![1]!)).toMatchObject({ ok: true, value: { kiosk: id } });
       expectMode(await stat(file), 0o600);
-      expect(text).not.toContain(line![1]!);
+      expect(text).not.toContain(match![1]!);
     }
   });
 

@@ -7,7 +7,7 @@ import { siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
-import { makeSiteFolder, readIfThere, writeKey } from './files';
+import { makeSiteFolder, readIfExists, writeKey } from './files';
 import { isFenced, kiosksInUse } from './issued';
 import { BUNDLE_FILES, bundleFolder, checkBundle, loadBundle, loadSite, type Result, refused, siteFileIn } from './load';
 import { ownCommand } from './remedies';
@@ -26,8 +26,8 @@ const IV_BYTES = 12;
 const FILE_MODE = 0o644;
 const PRIVATE_FOLDER_MODE = 0o700;
 
-const hex = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes * 2}}$`), `must be ${bytes} bytes in hexadecimal`);
-const pem = z.string().min(1).max(16_384);
+const hexSchema = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes * 2}}$`), `must be ${bytes} bytes in hexadecimal`);
+const pemSchema = z.string().min(1).max(16_384);
 
 /** The header of a provisioning file, which can be read without the code. */
 const headerSchema = z.strictObject({
@@ -43,9 +43,9 @@ export type ProvisioningHeader = z.infer<typeof headerSchema>;
 const envelopeSchema = z.strictObject({
   ...headerSchema.shape,
   cost: z.int().min(COST).max(COST_MAX),
-  salt: hex(SALT_BYTES),
-  iv: hex(IV_BYTES),
-  tag: hex(TAG_BYTES),
+  salt: hexSchema(SALT_BYTES),
+  iv: hexSchema(IV_BYTES),
+  tag: hexSchema(TAG_BYTES),
   sealed: z.base64(),
 });
 type Envelope = z.infer<typeof envelopeSchema>;
@@ -53,10 +53,10 @@ type Envelope = z.infer<typeof envelopeSchema>;
 const contentsSchema = z.strictObject({
   site: siteSchema,
   kiosk: kioskIdSchema,
-  bundle: z.strictObject({ key: pem, cert: pem, ca: pem }),
+  bundle: z.strictObject({ key: pemSchema, cert: pemSchema, ca: pemSchema }),
   /** This kiosk's private key for signing tickets, and the site's public keys. Each is null if its file is missing. */
-  ticketKey: pem.nullable(),
-  ticketPublicKey: pem.nullable(),
+  ticketKey: pemSchema.nullable(),
+  ticketPublicKey: pemSchema.nullable(),
 });
 export type Provisioning = z.infer<typeof contentsSchema>;
 
@@ -89,8 +89,8 @@ export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Pr
       site: site.value,
       kiosk,
       bundle: { key, cert, ca },
-      ticketKey: await readIfThere(path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE)),
-      ticketPublicKey: await readIfThere(ticketPublicFile(siteFolder)),
+      ticketKey: await readIfExists(path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE)),
+      ticketPublicKey: await readIfExists(ticketPublicFile(siteFolder)),
     },
   };
 }
@@ -108,14 +108,14 @@ export async function sealProvisioning(contents: Provisioning, code: string): Pr
   const salt = randomBytes(SALT_BYTES).toString('hex');
   const iv = randomBytes(IV_BYTES);
   const cipher = createCipheriv(CIPHER, await deriveKey(code, salt, COST), iv).setAAD(associatedData(header, { cost: COST, salt }));
-  const sealed = Buffer.concat([cipher.update(JSON.stringify(contents), 'utf8'), cipher.final()]);
+  const ciphertext = Buffer.concat([cipher.update(JSON.stringify(contents), 'utf8'), cipher.final()]);
   const envelope: Envelope = {
     ...header,
     cost: COST,
     salt,
     iv: iv.toString('hex'),
     tag: cipher.getAuthTag().toString('hex'),
-    sealed: sealed.toString('base64'),
+    sealed: ciphertext.toString('base64'),
   };
   return `${JSON.stringify(envelope, null, 1)}\n`;
 }
@@ -127,33 +127,33 @@ export interface WrittenProvisioning {
   readonly code: string;
 }
 
-/** Writes a provisioning file, each with its own code, for the kiosk `only` or, if that is null, for every kiosk that is not revoked. */
+/** Writes a provisioning file, each with its own code, for the kiosk `onlyKiosk` or, if that is null, for every kiosk that is not revoked. */
 export async function writeProvisioning(
   siteFolder: string,
-  target: string,
-  only: KioskId | null,
+  outputFolder: string,
+  onlyKiosk: KioskId | null,
 ): Promise<Result<readonly WrittenProvisioning[]>> {
   const site = await loadSite(siteFileIn(siteFolder));
   if (!site.ok) return site;
   // Check all kiosks first: a refusal must not leave new files whose codes nobody has seen.
-  const all: Provisioning[] = [];
-  for (const kiosk of only === null ? await kiosksInUse(siteFolder, site.value) : [only]) {
+  const allContents: Provisioning[] = [];
+  for (const kiosk of onlyKiosk === null ? await kiosksInUse(siteFolder, site.value) : [onlyKiosk]) {
     const contents = await gatherProvisioning(siteFolder, kiosk);
     if (!contents.ok) return contents;
-    all.push(contents.value);
+    allContents.push(contents.value);
   }
-  const written: WrittenProvisioning[] = [];
-  await makeFolder(target, PRIVATE_FOLDER_MODE);
-  await ignoreInGit(target, [`*${PROVISIONING_EXTENSION}*`]);
-  for (const contents of all) {
+  const writtenFiles: WrittenProvisioning[] = [];
+  await makeFolder(outputFolder, PRIVATE_FOLDER_MODE);
+  await ignoreInGit(outputFolder, [`*${PROVISIONING_EXTENSION}*`]);
+  for (const contents of allContents) {
     const { kiosk } = contents;
     const code = newCode();
-    const file = path.join(target, `${site.value.site}-kiosk-${kiosk}${PROVISIONING_EXTENSION}`);
+    const file = path.join(outputFolder, `${site.value.site}-kiosk-${kiosk}${PROVISIONING_EXTENSION}`);
     await writeDurably(file, await sealProvisioning(contents, code));
     const name = site.value.kiosks.find(({ id }) => id === kiosk)?.name ?? '';
-    written.push({ kiosk, name, file, code });
+    writtenFiles.push({ kiosk, name, file, code });
   }
-  return { ok: true, value: written };
+  return { ok: true, value: writtenFiles };
 }
 
 function readEnvelope(text: string): Result<Envelope> {
@@ -177,9 +177,9 @@ export function readProvisioningHeader(text: string): Result<ProvisioningHeader>
 
 /** Opens a provisioning file with its code, and checks that its contents belong together. */
 export async function openProvisioning(text: string, code: string): Promise<Result<Provisioning>> {
-  const read = readEnvelope(text);
-  if (!read.ok) return read;
-  const envelope = read.value;
+  const envelopeResult = readEnvelope(text);
+  if (!envelopeResult.ok) return envelopeResult;
+  const envelope = envelopeResult.value;
   let json: string;
   try {
     const key = await deriveKey(code, envelope.salt, envelope.cost);
@@ -208,17 +208,18 @@ export async function installProvisioning(
   folder: string,
 ): Promise<Result<string>> {
   const file = siteFileIn(folder);
-  if ((await readIfThere(file)) !== null) {
+  if ((await readIfExists(file)) !== null) {
     // If the old file can't be read, the new one replaces it.
-    const existing = await loadSite(file);
-    if (existing.ok && existing.value.uid !== site.uid) return refused(localized('site_in_the_way', site.site, folder, existing.value.uid));
+    const existingSite = await loadSite(file);
+    if (existingSite.ok && existingSite.value.uid !== site.uid)
+      return refused(localized('site_in_the_way', site.site, folder, existingSite.value.uid));
   }
-  const target = bundleFolder(folder, kiosk);
+  const bundlePath = bundleFolder(folder, kiosk);
   await makeSiteFolder(folder, PRIVATE_FOLDER_MODE);
-  await writeKey(path.join(target, BUNDLE_FILES.key), bundle.key);
-  await writeDurably(path.join(target, BUNDLE_FILES.cert), bundle.cert, FILE_MODE);
-  await writeDurably(path.join(target, BUNDLE_FILES.ca), bundle.ca, FILE_MODE);
-  if (ticketKey !== null) await writeKey(path.join(target, TICKET_KEY_FILE), ticketKey);
+  await writeKey(path.join(bundlePath, BUNDLE_FILES.key), bundle.key);
+  await writeDurably(path.join(bundlePath, BUNDLE_FILES.cert), bundle.cert, FILE_MODE);
+  await writeDurably(path.join(bundlePath, BUNDLE_FILES.ca), bundle.ca, FILE_MODE);
+  if (ticketKey !== null) await writeKey(path.join(bundlePath, TICKET_KEY_FILE), ticketKey);
   if (ticketPublicKey !== null) await writeDurably(ticketPublicFile(folder), ticketPublicKey, FILE_MODE);
   // Write the site file last, so that its presence means that the installation is complete.
   await writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);

@@ -7,12 +7,12 @@ const ROOT = path.resolve(import.meta.dirname, '../..');
 const COMMENT = /\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm;
 
 it('no message of an installed kiosk mentions npm, which it does not have', async () => {
-  const found: string[] = [];
+  const offendingFiles: string[] = [];
   for (const folder of ['main', 'shared', 'renderer', 'preload'])
     for (const name of await readdir(path.join(ROOT, folder), { recursive: true })) {
       if (!/\.tsx?$/.test(name) || /\.test\.ts$|testing|simulator|^site\/remedies/.test(withSlashes(name))) continue;
       const text = await readFile(path.join(ROOT, folder, name), 'utf8');
-      if (text.replace(COMMENT, '').includes('npm run')) found.push(path.join(folder, name));
+      if (text.replace(COMMENT, '').includes('npm run')) offendingFiles.push(path.join(folder, name));
     }
-  expect(found).toEqual([]);
+  expect(offendingFiles).toEqual([]);
 });

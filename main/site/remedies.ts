@@ -15,21 +15,21 @@ export function ownCommand(program: string): string {
   return program === 'kiosk' ? 'quorum-kiosk' : `quorum-kiosk-tool ${program}`;
 }
 
-const PROVISION = 'quorum-kiosk-tool provision FILE --code-file FILE';
+const PROVISION_COMMAND = 'quorum-kiosk-tool provision FILE --code-file FILE';
 
 /**
  * Returns advice on how to replace a missing or damaged file. An installed kiosk gets its files from a new provisioning file.
  * @param file the missing or damaged file
- * @param copy the advice for a kiosk whose files are copied by hand
+ * @param manualAdvice the advice for a kiosk whose files are copied by hand
  */
-export function replacementRemedy(file: string, copy: string): string {
-  const provisioned = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
-  return provisioned ? `bring this kiosk a new provisioning file: ${PROVISION}` : copy;
+export function replacementRemedy(file: string, manualAdvice: string): string {
+  const isProvisioned = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
+  return isProvisioned ? `bring this kiosk a new provisioning file: ${PROVISION_COMMAND}` : manualAdvice;
 }
 
 /** Returns the instructions for renewing a kiosk's certificate. */
 export function renewal(kiosk: number): string {
-  const renew = `where the site was made: ${ownCommand('site')} renew <folder> --kiosk ${kiosk}`;
-  if (!isInstalled()) return `${renew}; then copy certificates/kiosk-${kiosk} here`;
-  return `${renew}, then ${ownCommand('site')} provision <folder> --kiosk ${kiosk}; here: ${PROVISION}`;
+  const renewStep = `where the site was made: ${ownCommand('site')} renew <folder> --kiosk ${kiosk}`;
+  if (!isInstalled()) return `${renewStep}; then copy certificates/kiosk-${kiosk} here`;
+  return `${renewStep}, then ${ownCommand('site')} provision <folder> --kiosk ${kiosk}; here: ${PROVISION_COMMAND}`;
 }

@@ -1,7 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
-import { AUTHORITY_DAYS, KIOSK_DAYS, renewAuthority } from './authority';
+import { AUTHORITY_VALIDITY_DAYS, KIOSK_VALIDITY_DAYS, renewAuthority } from './authority';
 import { changeTicketKeys, readAuthority, writeAuthority, writeBundle, writeSite } from './create';
-import { issuedTo, kiosksInUse } from './issued';
+import { kiosksInUse, readIssuedSerials } from './issued';
 import { findKiosk, loadSite, type Result, readExpiry, refused, siteFileIn } from './load';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -13,8 +13,9 @@ export interface RenewOptions {
   readonly days: number | null;
 }
 
-export interface Renewed {
+export interface RenewResult {
   readonly kiosks: readonly KioskId[];
+  /** When the new certificates expire. */
   readonly until: Date;
 }
 
@@ -22,7 +23,7 @@ export interface Renewed {
  * Makes new keys and certificates for kiosks. If they would outlive the authority's certificate, that is renewed first, with the same
  * key, so that old and new bundles can still link.
  */
-export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<Result<Renewed>> {
+export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<Result<RenewResult>> {
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
@@ -30,45 +31,49 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
   if (!loadedAuthority.ok) return loadedAuthority;
   const spec = kiosk === null ? null : findKiosk(site.value, file, kiosk);
   if (spec?.ok === false) return spec;
-  const lifetime = days ?? KIOSK_DAYS;
+  const lifetimeDays = days ?? KIOSK_VALIDITY_DAYS;
   let authority = loadedAuthority.value;
-  if (readExpiry({ key: '', cert: authority.cert, ca: authority.cert }) < Date.now() + Math.min(lifetime, AUTHORITY_DAYS) * DAY_MS) {
+  if (
+    readExpiry({ key: '', cert: authority.cert, ca: authority.cert }) <
+    Date.now() + Math.min(lifetimeDays, AUTHORITY_VALIDITY_DAYS) * DAY_MS
+  ) {
     authority = await renewAuthority(authority, site.value.site, site.value.uid);
     await writeAuthority(folder, authority);
   }
-  const inUse = await kiosksInUse(folder, site.value);
-  const specs = spec === null ? site.value.kiosks.filter(({ id }) => inUse.includes(id)) : [spec.value];
-  for (const { id, host } of specs) await writeBundle(folder, authority, id, host, lifetime);
-  return { ok: true, value: { kiosks: specs.map(({ id }) => id), until: new Date(Date.now() + lifetime * DAY_MS) } };
+  const activeKiosks = await kiosksInUse(folder, site.value);
+  const specs = spec === null ? site.value.kiosks.filter(({ id }) => activeKiosks.includes(id)) : [spec.value];
+  for (const { id, host } of specs) await writeBundle(folder, authority, id, host, lifetimeDays);
+  return { ok: true, value: { kiosks: specs.map(({ id }) => id), until: new Date(Date.now() + lifetimeDays * DAY_MS) } };
 }
 
-export interface Revoked {
+export interface RevokeResult {
   /** How many certificates the kiosk has ever had. All of them are now revoked. */
   readonly certificates: number;
+  /** The kiosks that are not revoked. */
   readonly others: readonly KioskId[];
 }
 
 /** Revokes every certificate that the kiosk ever had. */
-export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Result<Revoked>> {
+export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Result<RevokeResult>> {
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
   const authority = await readAuthority(folder, site.value);
   if (!authority.ok) return authority;
-  const issued = await issuedTo(folder, kiosk);
-  if (issued.length === 0)
+  const serials = await readIssuedSerials(folder, kiosk);
+  if (serials.length === 0)
     return refused(`no certificate was ever made for kiosk ${kiosk} in ${folder}: look at the number, and at the folder`);
   const { revoked = [] } = site.value;
-  const updatedSite = { ...site.value, revoked: [...new Set([...revoked, ...issued])] };
+  const updatedSite = { ...site.value, revoked: [...new Set([...revoked, ...serials])] };
   await writeSite(file, updatedSite);
-  return { ok: true, value: { certificates: issued.length, others: await kiosksInUse(folder, updatedSite) } };
+  return { ok: true, value: { certificates: serials.length, others: await kiosksInUse(folder, updatedSite) } };
 }
 
 /** Revokes a stolen kiosk's certificates, and creates a new key for signing tickets, which that kiosk does not get. */
-export async function fenceStolen(folder: string, kiosk: KioskId): Promise<Result<Revoked>> {
+export async function fenceStolenKiosk(folder: string, kiosk: KioskId): Promise<Result<RevokeResult>> {
   // Revoke first, so that the kiosk does not get the new key.
-  const revoked = await revokeKiosk(folder, kiosk);
-  if (!revoked.ok) return revoked;
-  const rotated = await changeTicketKeys(folder, false);
-  return rotated.ok ? revoked : rotated;
+  const revokeResult = await revokeKiosk(folder, kiosk);
+  if (!revokeResult.ok) return revokeResult;
+  const rotateResult = await changeTicketKeys(folder, false);
+  return rotateResult.ok ? revokeResult : rotateResult;
 }

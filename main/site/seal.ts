@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 /** The number of characters in a code. At 5 bits each, they give 100 bits, which is too many to guess. */
 const CODE_LENGTH = 20;
-const CODE_GROUP = 5;
+const CODE_GROUP_LENGTH = 5;
 
 export const SALT_BYTES = 16;
 export const TAG_BYTES = 16;
@@ -20,11 +20,11 @@ const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 /** Generates a random code, split into groups that are easy to read aloud. */
 export function newCode(): string {
   const characters = Array.from({ length: CODE_LENGTH }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
-  return characters.match(new RegExp(`.{${CODE_GROUP}}`, 'g'))!.join('-');
+  return characters.match(new RegExp(`.{${CODE_GROUP_LENGTH}}`, 'g'))!.join('-');
 }
 
 /** Normalizes a typed code: ignores case, spaces and dashes, and reads similar letters as digits. */
-function plainCode(code: string): string {
+function normalizeCode(code: string): string {
   return code
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, '')
@@ -34,12 +34,17 @@ function plainCode(code: string): string {
 
 /** Reports whether a code is at least as long as those that `newCode` generates. */
 export function isLongCode(code: string): boolean {
-  return plainCode(code).length >= CODE_LENGTH;
+  return normalizeCode(code).length >= CODE_LENGTH;
 }
 
-const derive = promisify<string, Buffer, number, object, Buffer>(scrypt);
+const scryptAsync = promisify<string, Buffer, number, object, Buffer>(scrypt);
 
 /** Derives an encryption key from a code with scrypt. `salt` is in hexadecimal. */
 export function deriveKey(code: string, salt: string, cost: number): Promise<Buffer> {
-  return derive(plainCode(code), Buffer.from(salt, 'hex'), KEY_BYTES, { N: 2 ** cost, r: BLOCK_SIZE, p: 1, maxmem: SCRYPT_MEMORY_MAX });
+  return scryptAsync(normalizeCode(code), Buffer.from(salt, 'hex'), KEY_BYTES, {
+    N: 2 ** cost,
+    r: BLOCK_SIZE,
+    p: 1,
+    maxmem: SCRYPT_MEMORY_MAX,
+  });
 }

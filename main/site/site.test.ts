@@ -11,35 +11,35 @@ import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, readSerial,
 
 let root: string;
 /** A site of three kiosks. Tests may read and copy it but not change it. */
-let model: string;
+let templateFolder: string;
 let folder: string;
-let count = 0;
+let testCount = 0;
 
 beforeAll(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-site-'));
-  model = path.join(root, 'model');
-  expect(await run('create', model, '--site', 'model', '--kiosks', '3')).toMatchObject({ status: 0 });
+  templateFolder = path.join(root, 'model');
+  expect(await run('create', templateFolder, '--site', 'model', '--kiosks', '3')).toMatchObject({ status: 0 });
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 beforeEach(() => {
-  count += 1;
-  folder = path.join(root, `site-${count}`);
+  testCount += 1;
+  folder = path.join(root, `site-${testCount}`);
 });
 
 const run = (...args: readonly string[]) => cli('site', ...args);
 
-async function copyOfModel(): Promise<string> {
-  await cp(model, folder, { recursive: true });
+async function copyTemplate(): Promise<string> {
+  await cp(templateFolder, folder, { recursive: true });
   return folder;
 }
 
 async function readSite(siteFolder: string): Promise<SiteFile> {
-  const loaded = await loadSite(siteFileIn(siteFolder));
-  if (!loaded.ok) throw new Error(loaded.message);
-  return loaded.value;
+  const loadResult = await loadSite(siteFileIn(siteFolder));
+  if (!loadResult.ok) throw new Error(loadResult.message);
+  return loadResult.value;
 }
 
-async function writeSite(siteFolder: string, change: (site: SiteFile) => unknown): Promise<void> {
+async function editSite(siteFolder: string, change: (site: SiteFile) => unknown): Promise<void> {
   const site = await readSite(siteFolder);
   await writeFile(siteFileIn(siteFolder), JSON.stringify(change(site)));
 }
@@ -76,14 +76,14 @@ describe('create', () => {
   });
 
   it('gives an added kiosk the signing key of the site', async () => {
-    await copyOfModel();
+    await copyTemplate();
     expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
-    const own = path.join(folder, 'certificates', 'kiosk-4', 'tickets.key');
-    expect(await readFile(own, 'utf8')).toBe(await readFile(path.join(folder, 'authority', 'tickets.key'), 'utf8'));
-    const foreign = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
-    await writeFile(own, foreign);
+    const keyFile = path.join(folder, 'certificates', 'kiosk-4', 'tickets.key');
+    expect(await readFile(keyFile, 'utf8')).toBe(await readFile(path.join(folder, 'authority', 'tickets.key'), 'utf8'));
+    const foreignKey = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
+    await writeFile(keyFile, foreignKey);
     expect(await run('check', folder)).toMatchObject({ status: 1, error: expect.stringContaining('is not that of') });
-    await rm(own);
+    await rm(keyFile);
     expect(await run('check', folder)).toMatchObject({ status: 1, error: expect.stringContaining('signing key') });
   });
 
@@ -107,10 +107,10 @@ describe('create', () => {
     ['UTC', true],
     ['Asia/Kolkata', true],
     ['Europe/Atlantis', false],
-  ])('%s is a time zone: %s', async (timeZone, known) => {
-    const site = await readSite(model);
+  ])('%s is a time zone: %s', async (timeZone, isKnown) => {
+    const site = await readSite(templateFolder);
     expect(parseSite(JSON.stringify({ ...site, timeZone }))).toMatchObject(
-      known ? { ok: true } : { ok: false, message: expect.stringContaining('is not a time zone that this machine knows') },
+      isKnown ? { ok: true } : { ok: false, message: expect.stringContaining('is not a time zone that this machine knows') },
     );
   });
 
@@ -132,8 +132,8 @@ describe('create', () => {
   });
 
   it('never overwrites a site', async () => {
-    await copyOfModel();
-    const before = await readFile(siteFileIn(folder), 'utf8');
+    await copyTemplate();
+    const originalSite = await readFile(siteFileIn(folder), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject({
       status: 1,
       error: expect.stringContaining('there is a site in'),
@@ -145,11 +145,11 @@ describe('create', () => {
       error: expect.stringContaining('site.json is gone'),
     });
     expect(await readFile(path.join(folder, 'authority', 'ca.key'), 'utf8')).toBe(authority);
-    expect(before).toBe(await readFile(siteFileIn(model), 'utf8'));
+    expect(originalSite).toBe(await readFile(siteFileIn(templateFolder), 'utf8'));
   });
 
   it('starts over after an interrupted creation', async () => {
-    await copyOfModel();
+    await copyTemplate();
     await rm(siteFileIn(folder));
     await writeFile(path.join(folder, '.unfinished'), '');
     expect(await run('create', folder, '--site', 'arena', '--kiosks', '3')).toMatchObject({ status: 0 });
@@ -214,12 +214,12 @@ describe('create', () => {
 
 describe('an impossible folder', () => {
   it.skipIf(process.platform !== 'linux')('is refused with a message, also if the system only says "not found"', async () => {
-    for (const impossible of ['/proc/none', '/proc/none/deeper', '/dev/null/site'])
-      expect(await run('create', impossible, '--site', 'arena')).toMatchObject({
+    for (const invalidPath of ['/proc/none', '/proc/none/deeper', '/dev/null/site'])
+      expect(await run('create', invalidPath, '--site', 'arena')).toMatchObject({
         status: 1,
         error: expect.stringMatching(/can't be used \(E\w+\): choose a folder that you can write to/),
       });
-    await copyOfModel();
+    await copyTemplate();
     expect(await run('provision', folder, '--kiosk', '1', '--to', '/proc/none')).toMatchObject({
       status: 1,
       error: expect.stringContaining('/proc/none'),
@@ -228,22 +228,22 @@ describe('an impossible folder', () => {
 });
 
 describe('signing keys', () => {
-  const keyOf = (place: string) => readFile(path.join(folder, place, 'tickets.key'), 'utf8');
+  const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
   const countValidKeys = async () => (await readFile(path.join(folder, 'tickets.pub'), 'utf8')).match(/BEGIN/g)?.length;
 
   it('are replaced on every kiosk, and old tickets stay valid until the old keys are dropped', async () => {
-    await copyOfModel();
-    const before = await keyOf('authority');
-    const list = await readFile(path.join(folder, 'tickets.pub'), 'utf8');
+    await copyTemplate();
+    const oldKey = await readKey('authority');
+    const oldPublicKeys = await readFile(path.join(folder, 'tickets.pub'), 'utf8');
     expect(await run('rotate', folder)).toMatchObject({ status: 0, out: expect.stringContaining('2 keys are valid') });
-    const after = await keyOf('authority');
-    expect(after).not.toBe(before);
-    for (const kiosk of [1, 2, 3]) expect(await keyOf(`certificates/kiosk-${kiosk}`)).toBe(after);
+    const newKey = await readKey('authority');
+    expect(newKey).not.toBe(oldKey);
+    for (const kiosk of [1, 2, 3]) expect(await readKey(`certificates/kiosk-${kiosk}`)).toBe(newKey);
     expectMode(await stat(path.join(folder, 'certificates/kiosk-1/tickets.key')), 0o600);
-    expect((await readFile(path.join(folder, 'tickets.pub'), 'utf8')).endsWith(list)).toBe(true);
+    expect((await readFile(path.join(folder, 'tickets.pub'), 'utf8')).endsWith(oldPublicKeys)).toBe(true);
     expect(await run('check', folder)).toMatchObject({ status: 0 });
     expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
-    expect(await keyOf('certificates/kiosk-4')).toBe(after);
+    expect(await readKey('certificates/kiosk-4')).toBe(newKey);
 
     expect(await run('rotate', folder)).toMatchObject({ status: 0 });
     expect(await countValidKeys()).toBe(3);
@@ -251,25 +251,25 @@ describe('signing keys', () => {
     expect(await countValidKeys()).toBe(1);
     expect(await run('check', folder)).toMatchObject({ status: 0 });
     // The dropped public keys are kept, because they are needed to verify old backups.
-    const dropped = await readFile(path.join(folder, 'tickets.old.pub'), 'utf8');
-    expect(dropped.match(/BEGIN/g)).toHaveLength(2);
-    expect(dropped.endsWith(list)).toBe(true);
+    const droppedKeys = await readFile(path.join(folder, 'tickets.old.pub'), 'utf8');
+    expect(droppedKeys.match(/BEGIN/g)).toHaveLength(2);
+    expect(droppedKeys.endsWith(oldPublicKeys)).toBe(true);
     expect(await run('drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await readFile(path.join(folder, 'tickets.old.pub'), 'utf8')).toBe(dropped);
+    expect(await readFile(path.join(folder, 'tickets.old.pub'), 'utf8')).toBe(droppedKeys);
   });
 
   it('are reported as old after an interrupted change, which can be repeated', async () => {
-    await copyOfModel();
-    const old = await keyOf('certificates/kiosk-2');
+    await copyTemplate();
+    const oldKey = await readKey('certificates/kiosk-2');
     await run('rotate', folder);
-    await writeFile(path.join(folder, 'certificates/kiosk-2/tickets.key'), old, { mode: 0o600 });
+    await writeFile(path.join(folder, 'certificates/kiosk-2/tickets.key'), oldKey, { mode: 0o600 });
     expect(await run('check', folder)).toMatchObject({ status: 1, error: expect.stringContaining('is an old one') });
     expect(await run('rotate', folder)).toMatchObject({ status: 0 });
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 
   it('are only made where the authority is, and only up to a limit', async () => {
-    await copyOfModel();
+    await copyTemplate();
     for (let count = 2; count <= 16; count += 1) expect(await run('rotate', folder)).toMatchObject({ status: 0 });
     expect(await run('rotate', folder)).toMatchObject({ status: 1, error: expect.stringContaining('drop-old-keys first') });
     await rm(path.join(folder, 'authority'), { recursive: true });
@@ -282,7 +282,7 @@ describe('signing keys', () => {
 
 describe('add', () => {
   it('adds a kiosk to site.json and makes its bundle with the same authority', async () => {
-    await copyOfModel();
+    await copyTemplate();
     expect(await run('add', folder, '--kiosk', '6')).toMatchObject({
       status: 0,
       out: expect.stringContaining('kiosk 6 added at 127.0.0.1:7404'),
@@ -301,7 +301,7 @@ describe('add', () => {
   });
 
   it('makes a missing bundle of a kiosk in the file, and refuses one that exists', async () => {
-    await copyOfModel();
+    await copyTemplate();
     expect(await run('add', folder, '--kiosk', '2')).toMatchObject({
       status: 1,
       error: expect.stringContaining('kiosk 2 is in the site file'),
@@ -317,7 +317,7 @@ describe('add', () => {
   });
 
   it('refuses a used address, a missing authority and a missing site', async () => {
-    await copyOfModel();
+    await copyTemplate();
     expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject({
       status: 1,
       error: expect.stringContaining('address 127.0.0.1:7402 appears twice'),
@@ -336,7 +336,7 @@ describe('add', () => {
 
 describe('check and list', () => {
   it('lists kiosks and events', async () => {
-    const { out } = await run('list', model);
+    const { out } = await run('list', templateFolder);
     expect(out).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles\n/);
     expect(out).toContain('kiosk 1  Kiosk 1  127.0.0.1:7401  founding member\n');
     expect(out).toContain('event demo  demo  100 tickets: adult 12.00\n');
@@ -378,24 +378,24 @@ describe('check and list', () => {
     ],
     [
       'another uid',
-      (siteFolder) => writeSite(siteFolder, (site) => ({ ...site, uid: 'another0' })),
+      (siteFolder) => editSite(siteFolder, (site) => ({ ...site, uid: 'another0' })),
       /of another site \(uid [a-f0-9]+\), not of this one \(uid another0\)/,
     ],
     ['a broken site file', (siteFolder) => writeFile(siteFileIn(siteFolder), '{"site": '), /site\.json is invalid: not valid JSON/],
     [
       'a wrong value',
-      (siteFolder) => writeSite(siteFolder, (site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
+      (siteFolder) => editSite(siteFolder, (site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
       /site\.json is invalid: events\[0\]\.capacity: /,
     ],
   ])('finds %s', async (_what, corrupt, expectedError) => {
-    await copyOfModel();
+    await copyTemplate();
     await corrupt(folder);
     expect(await run('check', folder)).toMatchObject({ status: 1, out: '', error: expect.stringMatching(expectedError) });
   });
 
   it('finds an open key', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
-    await copyOfModel();
+    await copyTemplate();
     await chmod(path.join(bundleFolder(folder, 2), 'kiosk.key'), 0o644);
     expect(await run('check', folder)).toMatchObject({
       status: 1,
@@ -406,21 +406,21 @@ describe('check and list', () => {
 
   it("an installed kiosk's folder only needs its own bundle", async () => {
     await mkdir(path.join(folder, 'certificates'), { recursive: true });
-    await cp(siteFileIn(model), siteFileIn(folder));
+    await cp(siteFileIn(templateFolder), siteFileIn(folder));
     expect(await run('check', folder)).toMatchObject({
       status: 1,
       error: expect.stringContaining("neither an authority nor any kiosk's bundle"),
     });
-    await cp(bundleFolder(model, 2), bundleFolder(folder, 2), { recursive: true });
+    await cp(bundleFolder(templateFolder, 2), bundleFolder(folder, 2), { recursive: true });
     expect(await run('check', folder)).toMatchObject({ status: 0, out: expect.stringContaining('site.json and 1 bundle)') });
   });
 });
 
 describe('loading at the start of a kiosk', () => {
   it('reads site and bundle', async () => {
-    const site = await readSite(model);
+    const site = await readSite(templateFolder);
     expect(findKiosk(site, 'site.json', 2)).toMatchObject({ ok: true, value: { id: 2, port: 7402 } });
-    const bundle = await loadBundle(model, 2, site.uid);
+    const bundle = await loadBundle(templateFolder, 2, site.uid);
     if (!bundle.ok) throw new Error(bundle.message);
     const certificate = new X509Certificate(bundle.value.cert);
     expect(certificate.subject).toBe('CN=kiosk-2');
@@ -431,34 +431,34 @@ describe('loading at the start of a kiosk', () => {
   });
 
   it('ignores a byte order mark', async () => {
-    await copyOfModel();
-    await writeFile(siteFileIn(folder), `\uFEFF${await readFile(siteFileIn(model), 'utf8')}`);
+    await copyTemplate();
+    await writeFile(siteFileIn(folder), `\uFEFF${await readFile(siteFileIn(templateFolder), 'utf8')}`);
     expect(await loadSite(siteFileIn(folder))).toMatchObject({ ok: true });
   });
 
   it('names the file and says what to do on errors', async () => {
-    const message = async (loaded: Promise<{ ok: boolean; message?: string }>) => (await loaded).message ?? 'none';
-    expect(await message(loadSite(path.join(root, 'none.json')))).toMatch(
+    const messageOf = async (loadResult: Promise<{ ok: boolean; message?: string }>) => (await loadResult).message ?? 'none';
+    expect(await messageOf(loadSite(path.join(root, 'none.json')))).toMatch(
       /there is no site file .*none\.json; make one with `npm run site -- create/,
     );
-    expect(await message(loadSite(model))).toMatch(/is a folder; name the file in it/);
-    expect(findKiosk(await readSite(model), 'f.json', 9)).toMatchObject({
+    expect(await messageOf(loadSite(templateFolder))).toMatch(/is a folder; name the file in it/);
+    expect(findKiosk(await readSite(templateFolder), 'f.json', 9)).toMatchObject({
       ok: false,
       message: 'kiosk 9 is not in the site file f.json; it names kiosks 1, 2, 3',
     });
-    expect(await message(loadBundle(model, 9))).toMatch(
+    expect(await messageOf(loadBundle(templateFolder, 9))).toMatch(
       /there is no key .*kiosk-9.*; make it with `npm run site -- add .* --kiosk 9`, or copy it/,
     );
-    expect(await message(loadBundle(model, 2, 'another0'))).toMatch(/of another site/);
+    expect(await messageOf(loadBundle(templateFolder, 2, 'another0'))).toMatch(/of another site/);
   });
 
   it('refuses a certificate of another authority, and one that is not valid now', async () => {
-    const [own, other] = await Promise.all([createAuthority('a', 'uid00000'), createAuthority('a', 'uid00000')]);
-    const bundle = { ...(await createKioskCertificate(own, 1, 'till.example')), ca: own.cert };
+    const [ownAuthority, otherAuthority] = await Promise.all([createAuthority('a', 'uid00000'), createAuthority('a', 'uid00000')]);
+    const bundle = { ...(await createKioskCertificate(ownAuthority, 1, 'till.example')), ca: ownAuthority.cert };
     const now = new Date();
     const inYears = (years: number) => new Date(now.getTime() + years * 366 * 24 * 3600 * 1000);
     expect(checkBundle('f', 1, bundle, now, 'uid00000')).toBeNull();
-    expect(checkBundle('f', 1, { ...bundle, ca: other.cert }, now)).toMatch(/was not made by the authority in its ca\.crt/);
+    expect(checkBundle('f', 1, { ...bundle, ca: otherAuthority.cert }, now)).toMatch(/was not made by the authority in its ca\.crt/);
     expect(checkBundle('f', 1, bundle, inYears(11))).toMatch(/are good from .* to .*, and now is .*: set the clock/);
     expect(checkBundle('f', 1, bundle, inYears(-1))).toMatch(/set the clock/);
     expect(checkBundle('f', 1, bundle, inYears(2))).toBeNull();
@@ -468,9 +468,9 @@ describe('loading at the start of a kiosk', () => {
 
 describe('the season of examples/', () => {
   it('has valid events', async () => {
-    const loaded = await loadSite(path.resolve('examples/ucsb-soccer/site.json'));
-    if (!loaded.ok) throw new Error(loaded.message);
-    const { kiosks, members, events } = loaded.value;
+    const loadResult = await loadSite(path.resolve('examples/ucsb-soccer/site.json'));
+    if (!loadResult.ok) throw new Error(loadResult.message);
+    const { kiosks, members, events } = loadResult.value;
     expect([kiosks.length, members]).toEqual([5, [1, 2, 3]]);
     expect(events.length).toBeGreaterThanOrEqual(8);
     const starts = events.map((event) => Date.parse(event.starts ?? ''));
@@ -481,7 +481,7 @@ describe('the season of examples/', () => {
     await writeFile(
       folder,
       JSON.stringify({
-        ...(await readSite(model)),
+        ...(await readSite(templateFolder)),
         events: Array.from({ length: 200 }, (_, event) => ({
           id: `event-${event}`,
           name: '\u5238'.repeat(120),
@@ -499,43 +499,43 @@ describe('the season of examples/', () => {
 
 describe('renew and revoke', () => {
   it('renew makes new certificates for one kiosk or all, which work with the old ones', async () => {
-    const site = await copyOfModel();
-    const before = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
-    const one = await run('renew', site, '--kiosk', '2');
-    expect(one).toMatchObject({ status: 0, error: '' });
-    expect(one.out).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
-    const after = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
-    expect([after[0], after[2]]).toEqual([before[0], before[2]]);
-    if (!before[1]!.ok || !after[1]!.ok) throw new Error('a bundle cannot be loaded');
-    expect(after[1]!.value.key).not.toBe(before[1]!.value.key);
-    expect(after[1]!.value.ca).toBe(before[1]!.value.ca);
+    const site = await copyTemplate();
+    const oldBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
+    const renewRun = await run('renew', site, '--kiosk', '2');
+    expect(renewRun).toMatchObject({ status: 0, error: '' });
+    expect(renewRun.out).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
+    const newBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
+    expect([newBundles[0], newBundles[2]]).toEqual([oldBundles[0], oldBundles[2]]);
+    if (!oldBundles[1]!.ok || !newBundles[1]!.ok) throw new Error('a bundle cannot be loaded');
+    expect(newBundles[1]!.value.key).not.toBe(oldBundles[1]!.value.key);
+    expect(newBundles[1]!.value.ca).toBe(oldBundles[1]!.value.ca);
     expectMode(await stat(path.join(bundleFolder(site, 2), 'kiosk.key')), 0o600);
     expect((await run('renew', site)).out).toMatch(/^made new certificates for kiosks 1 2 3/);
     expect(await run('check', site)).toMatchObject({ status: 0 });
   });
 
   it('renew also renews an authority that would expire first, with the same key, so that old bundles stay valid', async () => {
-    const site = await copyOfModel();
+    const site = await copyTemplate();
     const { uid } = await readSite(site);
     const authority = await createAuthority('model', uid, 60);
     await writeFile(path.join(site, 'authority', 'ca.key'), authority.key);
     await writeFile(path.join(site, 'authority', 'ca.crt'), authority.cert);
-    const old = { ...(await createKioskCertificate(authority, 1, '127.0.0.1')), ca: authority.cert };
+    const oldBundle = { ...(await createKioskCertificate(authority, 1, '127.0.0.1')), ca: authority.cert };
     expect(await run('renew', site)).toMatchObject({ status: 0 });
     const ca = await readFile(path.join(site, 'authority', 'ca.crt'), 'utf8');
     expect(ca).not.toBe(authority.cert);
-    const renewed = await loadBundle(site, 2, uid);
-    if (!renewed.ok) throw new Error(renewed.message);
-    expect(checkBundle('f', 1, { ...old, ca }, new Date(), uid)).toBeNull();
-    expect(checkBundle('f', 2, { ...renewed.value, ca: authority.cert }, new Date(), uid)).toBeNull();
+    const renewedBundle = await loadBundle(site, 2, uid);
+    if (!renewedBundle.ok) throw new Error(renewedBundle.message);
+    expect(checkBundle('f', 1, { ...oldBundle, ca }, new Date(), uid)).toBeNull();
+    expect(checkBundle('f', 2, { ...renewedBundle.value, ca: authority.cert }, new Date(), uid)).toBeNull();
   });
 
   it('check reports certificates that will expire soon or are revoked', async () => {
-    const site = await copyOfModel();
+    const site = await copyTemplate();
     await run('renew', site, '--kiosk', '1', '--days', '30');
-    const soon = await run('check', site);
-    expect(soon.status).toBe(1);
-    expect(soon.error).toMatch(
+    const checkRun = await run('check', site);
+    expect(checkRun.status).toBe(1);
+    expect(checkRun.error).toMatch(
       /^the certificate in .*kiosk-1 expires on 20\d\d-\d\d-\d\d: make a new one with `npm run site -- renew .* --kiosk 1`\n$/,
     );
     expect(await run('revoke', site, '--kiosk', '1')).toMatchObject({ status: 0 });
@@ -547,37 +547,37 @@ describe('renew and revoke', () => {
   it.each([
     ['revoke', ['--kiosk', '2']],
     ['stolen', ['2']],
-  ])('%s revokes every certificate that the kiosk ever had, and no other', async (command, kiosk) => {
-    const site = await copyOfModel();
-    const serials = async (id: number) => readSerial(await readFile(path.join(bundleFolder(site, id), 'kiosk.crt'), 'utf8'));
-    const first = await serials(2);
+  ])('%s revokes every certificate that the kiosk ever had, and no other', async (command, kioskArgs) => {
+    const site = await copyTemplate();
+    const serialOf = async (id: number) => readSerial(await readFile(path.join(bundleFolder(site, id), 'kiosk.crt'), 'utf8'));
+    const first = await serialOf(2);
     await run('renew', site);
-    const second = await serials(2);
+    const second = await serialOf(2);
     // A certificate must be revoked even if the bundle that held it has been deleted.
     await rm(bundleFolder(site, 2), { recursive: true });
     await run('add', site, '--kiosk', '2');
-    const third = await serials(2);
-    expect(await run(command, site, ...kiosk)).toMatchObject({ status: 0, out: expect.stringContaining('(3)') });
+    const third = await serialOf(2);
+    expect(await run(command, site, ...kioskArgs)).toMatchObject({ status: 0, out: expect.stringContaining('(3)') });
     expect((await readSite(site)).revoked).toEqual([first, second, third]);
     expect(await run(command, site, '9')).toMatchObject({ status: command === 'stolen' ? 1 : 2 });
     await rm(path.join(site, 'authority'), { recursive: true });
-    expect(await run(command, site, ...kiosk)).toMatchObject({ status: 1, error: expect.stringContaining('authority is not in') });
+    expect(await run(command, site, ...kioskArgs)).toMatchObject({ status: 1, error: expect.stringContaining('authority is not in') });
   });
 
   it('a stolen kiosk gets neither the new key for tickets nor a provisioning file, until it is renewed', async () => {
-    const site = await copyOfModel();
-    const keyOf = (place: string) => readFile(path.join(site, place, 'tickets.key'), 'utf8');
-    const old = await keyOf('authority');
+    const site = await copyTemplate();
+    const readKey = (subfolder: string) => readFile(path.join(site, subfolder, 'tickets.key'), 'utf8');
+    const oldKey = await readKey('authority');
     const result = await run('stolen', site, '2');
     expect(result.out).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
-    const key = await keyOf('authority');
-    expect(key).not.toBe(old);
+    const key = await readKey('authority');
+    expect(key).not.toBe(oldKey);
     await run('renew', site);
-    expect(await Promise.all([1, 2, 3].map((id) => keyOf(`certificates/kiosk-${id}`)))).toEqual([key, old, key]);
+    expect(await Promise.all([1, 2, 3].map((id) => readKey(`certificates/kiosk-${id}`)))).toEqual([key, oldKey, key]);
     expect((await run('provision', site)).out.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
     expect(await run('provision', site, '--kiosk', '2')).toMatchObject({ status: 1, error: expect.stringMatching(/is revoked: .*renew/) });
     await run('renew', site, '--kiosk', '2');
-    expect(await keyOf('certificates/kiosk-2')).toBe(key);
+    expect(await readKey('certificates/kiosk-2')).toBe(key);
     expect(await run('provision', site, '--kiosk', '2')).toMatchObject({ status: 0 });
     expect(await run('check', site)).toMatchObject({ status: 0 });
   });

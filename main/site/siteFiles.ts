@@ -7,10 +7,10 @@ import { withTimeout } from '../timeout';
 import { Credentials } from './credentials';
 import { type Bundle, findKiosk, loadBundle, loadSite, parseSiteText, type Result } from './load';
 import { loadTicketKey, ticketKeyFiles } from './ticketKeys';
-import { Watched } from './watched';
+import { FileWatcher } from './watched';
 
 /** How long `add_kiosk` waits for the site file to be read again. */
-const SITE_FILE_MS = 2_000;
+const READ_TIMEOUT_MS = 2_000;
 
 export interface Files {
   readonly site: SiteFile;
@@ -46,12 +46,12 @@ export interface SiteFilesDeps {
 /** The site file, the kiosk's certificate and its ticket keys. Changes are loaded while the kiosk runs. */
 export class SiteFiles {
   readonly credentials: Credentials;
-  private readonly siteChanges: Watched;
-  private readonly keyChanges: Watched;
+  private readonly siteWatcher: FileWatcher;
+  private readonly keyWatcher: FileWatcher;
   private isChecking = false;
-  private latestRead = 0;
-  private appliedRead = 0;
-  private refreshing: Promise<void> | null = null;
+  private latestReadId = 0;
+  private appliedReadId = 0;
+  private pendingRefresh: Promise<void> | null = null;
 
   constructor(
     private readonly sitePath: string,
@@ -60,8 +60,8 @@ export class SiteFiles {
   ) {
     const { self, site, bundle } = files;
     this.credentials = new Credentials({ sitePath, kiosk: self.id, uid: site.uid, now: Date.now, log: deps.log }, bundle);
-    this.siteChanges = new Watched([sitePath]);
-    this.keyChanges = new Watched(ticketKeyFiles(path.dirname(sitePath), self.id));
+    this.siteWatcher = new FileWatcher([sitePath]);
+    this.keyWatcher = new FileWatcher(ticketKeyFiles(path.dirname(sitePath), self.id));
   }
 
   get site(): SiteFile {
@@ -87,34 +87,34 @@ export class SiteFiles {
   }
 
   private async readChanges(): Promise<void> {
-    const renewed = await this.credentials.renewed();
-    if (renewed !== null) this.deps.onRenewed(renewed);
-    if (await this.siteChanges.changed()) await this.readSite();
-    if (await this.keyChanges.changed()) await this.refreshKeys();
+    const renewedBundle = await this.credentials.renewed();
+    if (renewedBundle !== null) this.deps.onRenewed(renewedBundle);
+    if (await this.siteWatcher.changed()) await this.readSite();
+    if (await this.keyWatcher.changed()) await this.refreshKeys();
   }
 
-  /** Reads the site file now, and waits at most SITE_FILE_MS for it. Concurrent calls share one read. */
+  /** Reads the site file now, and waits at most READ_TIMEOUT_MS for it. Concurrent calls share one read. */
   async refreshSite(): Promise<void> {
-    this.refreshing ??= this.readSite().finally(() => {
-      this.refreshing = null;
+    this.pendingRefresh ??= this.readSite().finally(() => {
+      this.pendingRefresh = null;
     });
-    await withTimeout(this.refreshing, SITE_FILE_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
+    await withTimeout(this.pendingRefresh, READ_TIMEOUT_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
   }
 
   /** Reloads the site file. An unreadable, invalid or half-copied file is ignored. */
   private async readSite(): Promise<void> {
-    const read = ++this.latestRead;
-    const loaded = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
+    const readId = ++this.latestReadId;
+    const siteResult = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
     // A slow read must not undo a later one, which may have revoked a certificate.
-    if (read < this.appliedRead) return;
-    this.appliedRead = read;
-    if (!loaded.ok || loaded.value.uid !== this.site.uid) return;
-    const before = this.site.revoked ?? [];
-    const site = loaded.value;
+    if (readId < this.appliedReadId) return;
+    this.appliedReadId = readId;
+    if (!siteResult.ok || siteResult.value.uid !== this.site.uid) return;
+    const oldSerials = this.site.revoked ?? [];
+    const site = siteResult.value;
     this.files = { ...this.files, site };
-    const revoked = (site.revoked ?? []).filter((serial) => !before.includes(serial));
-    if (revoked.length > 0) {
-      this.deps.log(`the site file revokes ${revoked.join(', ')}: all links are renewed without it`);
+    const newlyRevoked = (site.revoked ?? []).filter((serial) => !oldSerials.includes(serial));
+    if (newlyRevoked.length > 0) {
+      this.deps.log(`the site file revokes ${newlyRevoked.join(', ')}: all links are renewed without it`);
       this.deps.onRevoked();
     }
     this.deps.onSite(site);

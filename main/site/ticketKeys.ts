@@ -5,7 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
-import { readIfThere, writeKey } from './files';
+import { readIfExists, writeKey } from './files';
 import { bundleFolder, type Result, refused } from './load';
 import { ownCommand, replacementRemedy } from './remedies';
 
@@ -17,10 +17,10 @@ import { ownCommand, replacementRemedy } from './remedies';
 export const TICKET_KEY_FILE = 'tickets.key';
 const TICKET_PUBLIC_FILE = 'tickets.pub';
 /** The file of dropped public keys. Tickets signed with those keys are invalid, but old backups are still verified with them. */
-const DROPPED_FILE = 'tickets.old.pub';
+const DROPPED_KEYS_FILE = 'tickets.old.pub';
 const FILE_MODE = 0o644;
-const KIND = 'ed25519';
-const PUBLIC_KEYS = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
+const KEY_TYPE = 'ed25519';
+const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
 /** The maximum number of valid public keys. It is limited because a forged ticket code has to be checked against every key. */
 const PUBLIC_KEYS_MAX = 16;
 
@@ -37,51 +37,51 @@ export function ticketKeyFiles(siteFolder: string, kiosk: KioskId): readonly str
  * @param bundles the folders of the bundles
  */
 export async function makeTicketKey(siteFolder: string, authority: string, bundles: readonly string[]): Promise<void> {
-  const key = (await readIfThere(path.join(authority, TICKET_KEY_FILE))) ?? newKey();
+  const key = (await readIfExists(path.join(authority, TICKET_KEY_FILE))) ?? newKey();
   await distributeKey(key, authority, bundles);
   // Write the public key last, so that its presence means that every bundle has the private key.
-  await writeDurably(ticketPublicFile(siteFolder), publicText(createPublicKey(createPrivateKey(key))), FILE_MODE);
+  await writeDurably(ticketPublicFile(siteFolder), toPublicPem(createPublicKey(createPrivateKey(key))), FILE_MODE);
 }
 
 /** Makes a new signing key. Tickets signed with older ones stay valid. @returns the number of valid keys */
 export async function rotateTicketKey(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Result<number>> {
-  const before = await loadTicketPublicKeys(siteFolder);
-  if (!before.ok) return before;
-  if (before.value.length >= PUBLIC_KEYS_MAX)
+  const currentKeys = await loadTicketPublicKeys(siteFolder);
+  if (!currentKeys.ok) return currentKeys;
+  if (currentKeys.value.length >= PUBLIC_KEYS_MAX)
     return refused(
-      `${before.value.length} keys for tickets are good already: take the old ones off with ${ownCommand('site')} drop-old-keys first`,
+      `${currentKeys.value.length} keys for tickets are good already: take the old ones off with ${ownCommand('site')} drop-old-keys first`,
     );
   const key = newKey();
-  const validKeys = [createPublicKey(createPrivateKey(key)), ...before.value];
+  const validKeys = [createPublicKey(createPrivateKey(key)), ...currentKeys.value];
   // Publish the key before anything is signed with it.
-  await writeDurably(ticketPublicFile(siteFolder), validKeys.map(publicText).join(''), FILE_MODE);
+  await writeDurably(ticketPublicFile(siteFolder), validKeys.map(toPublicPem).join(''), FILE_MODE);
   await distributeKey(key, authority, bundles);
   return { ok: true, value: validKeys.length };
 }
 
 /** Drops all but the newest key, which invalidates tickets signed with older ones. Returns the number of valid keys, which is 1. */
 export async function dropOldTicketKeys(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Result<number>> {
-  const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
+  const key = await readIfExists(path.join(authority, TICKET_KEY_FILE));
   if (key === null) return refused(`there is no signing key in ${authority}; make one with ${ownCommand('site')} create of the same site`);
-  const before = await loadTicketPublicKeys(siteFolder);
-  if (!before.ok) return before;
+  const currentKeys = await loadTicketPublicKeys(siteFolder);
+  if (!currentKeys.ok) return currentKeys;
   const ownKey = createPublicKey(createPrivateKey(key));
-  const dropped = before.value.filter((other) => !other.equals(ownKey)).map(publicText);
-  if (dropped.length === before.value.length)
+  const droppedPems = currentKeys.value.filter((other) => !other.equals(ownKey)).map(toPublicPem);
+  if (droppedPems.length === currentKeys.value.length)
     return refused(
       `the signing key in ${authority} is not listed in ${ticketPublicFile(siteFolder)}, so every ticket would become invalid`,
     );
-  const file = path.join(siteFolder, DROPPED_FILE);
-  if (dropped.length > 0) await writeDurably(file, dropped.join('') + ((await readIfThere(file)) ?? ''), FILE_MODE);
+  const file = path.join(siteFolder, DROPPED_KEYS_FILE);
+  if (droppedPems.length > 0) await writeDurably(file, droppedPems.join('') + ((await readIfExists(file)) ?? ''), FILE_MODE);
   await makeTicketKey(siteFolder, authority, bundles);
   return { ok: true, value: 1 };
 }
 
 function newKey(): string {
-  return generateKeyPairSync(KIND).privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+  return generateKeyPairSync(KEY_TYPE).privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
-function publicText(key: KeyObject): string {
+function toPublicPem(key: KeyObject): string {
   return key.export({ type: 'spki', format: 'pem' }).toString();
 }
 
@@ -91,22 +91,22 @@ async function distributeKey(key: string, authority: string, bundles: readonly s
 
 /** Copies the site's signing key into a new bundle. It does nothing while the site is being created and has no key yet. */
 export async function copyTicketKey(authority: string, bundle: string): Promise<void> {
-  const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
+  const key = await readIfExists(path.join(authority, TICKET_KEY_FILE));
   if (key !== null) await writeKey(path.join(bundle, TICKET_KEY_FILE), key);
 }
 
 /** Reads a kiosk's signing key and the valid public keys. A kiosk without a signing key can sell, but can't print tickets. */
 export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: string): Promise<Result<TicketKey>> {
   const file = path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE);
-  const key = read(file, localized('ticket_key_missing', file));
+  const key = readKeyFile(file, localized('ticket_key_missing', file));
   if (!key.ok) return key;
   try {
     const privateKey = createPrivateKey(key.value);
-    if (privateKey.asymmetricKeyType === KIND) {
+    if (privateKey.asymmetricKeyType === KEY_TYPE) {
       const ownKey = createPublicKey(privateKey);
       const publishedKeys = await loadTicketPublicKeys(siteFolder);
-      const others = publishedKeys.ok ? publishedKeys.value.filter((other) => !other.equals(ownKey)) : [];
-      return { ok: true, value: { uid, privateKey, publicKeys: [ownKey, ...others] } };
+      const otherKeys = publishedKeys.ok ? publishedKeys.value.filter((other) => !other.equals(ownKey)) : [];
+      return { ok: true, value: { uid, privateKey, publicKeys: [ownKey, ...otherKeys] } };
     }
   } catch {
     // A key that can't be parsed is reported below, like a key of the wrong type.
@@ -117,35 +117,35 @@ export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: str
 /** Reads the public keys whose tickets are valid, newest first. */
 export async function loadTicketPublicKeys(siteFolder: string): Promise<Result<readonly KeyObject[]>> {
   const file = ticketPublicFile(siteFolder);
-  const text = read(
+  const text = readKeyFile(
     file,
     `the public key ${file} is missing; ${replacementRemedy(file, 'copy it from where the site was made, next to site.json')}`,
   );
   if (!text.ok) return text;
-  const keys = publicKeysIn(text.value);
+  const keys = parsePublicKeys(text.value);
   if (keys !== null && keys.length > 0 && keys.length <= PUBLIC_KEYS_MAX) return { ok: true, value: keys };
   return refused(`the public key ${file} is invalid: ${replacementRemedy(file, 'copy it from where the site was made')}`);
 }
 
 /** Reads the dropped public keys, for checking old backups. */
 export async function loadDroppedPublicKeys(siteFolder: string): Promise<readonly KeyObject[]> {
-  return publicKeysIn((await readIfThere(path.join(siteFolder, DROPPED_FILE))) ?? '') ?? [];
+  return parsePublicKeys((await readIfExists(path.join(siteFolder, DROPPED_KEYS_FILE))) ?? '') ?? [];
 }
 
-function publicKeysIn(text: string): readonly KeyObject[] | null {
+function parsePublicKeys(text: string): readonly KeyObject[] | null {
   try {
-    const keys = (text.match(PUBLIC_KEYS) ?? []).map((pem) => createPublicKey(pem));
-    return keys.every(({ asymmetricKeyType }) => asymmetricKeyType === KIND) ? keys : null;
+    const keys = (text.match(PUBLIC_KEY_PATTERN) ?? []).map((pem) => createPublicKey(pem));
+    return keys.every(({ asymmetricKeyType }) => asymmetricKeyType === KEY_TYPE) ? keys : null;
   } catch {
     return null;
   }
 }
 
-function read(file: string, missing: string | LocalizedMessage): Result<string> {
+function readKeyFile(file: string, missingMessage: string | LocalizedMessage): Result<string> {
   try {
     return { ok: true, value: readFileSync(file, 'utf8') };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    return refused(code === 'ENOENT' ? missing : localized('ticket_key_unreadable', file, code ?? String(error)));
+    return refused(code === 'ENOENT' ? missingMessage : localized('ticket_key_unreadable', file, code ?? String(error)));
   }
 }

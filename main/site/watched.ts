@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 
 /** Tells whether files have changed since the last call. Unchanged files are not read. */
-export class Watched {
+export class FileWatcher {
   private lastFingerprint: string | null = null;
 
   constructor(private readonly files: readonly string[]) {}
@@ -16,11 +16,11 @@ export class Watched {
         ),
       ),
     );
-    const now = fingerprints.join();
-    const changed = this.lastFingerprint !== null && this.lastFingerprint !== now;
-    this.lastFingerprint = now;
+    const fingerprint = fingerprints.join();
+    const hasChanged = this.lastFingerprint !== null && this.lastFingerprint !== fingerprint;
+    this.lastFingerprint = fingerprint;
     // Callers read these files synchronously. Read them asynchronously first, so that a hung disk stalls only this call, not the kiosk.
-    if (changed) for (const file of this.files) await readFile(file).catch(() => undefined);
-    return changed;
+    if (hasChanged) for (const file of this.files) await readFile(file).catch(() => undefined);
+    return hasChanged;
   }
 }

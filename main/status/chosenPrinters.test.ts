@@ -3,16 +3,16 @@ import { ChosenPrinters } from './chosenPrinters';
 
 function createPrinters() {
   const sent: string[] = [];
-  let changes = 0;
+  let changeCount = 0;
   const printers = new ChosenPrinters({
     self: 1,
     linked: () => [2, 3],
     send: (to, message) => sent.push(`${to} ${JSON.stringify(message)}`),
     onChange: () => {
-      changes += 1;
+      changeCount += 1;
     },
   });
-  return { printers, sent, changes: () => changes };
+  return { printers, sent, changes: () => changeCount };
 }
 
 const OUT_OF_PAPER = { label: 'Office', state: 'out_of_paper' } as const;

@@ -19,6 +19,7 @@ export class ChosenPrinters {
     return this.printers.get(kiosk) ?? null;
   }
 
+  /** Records this kiosk's printer, and sends it to all linked kiosks if it has changed. */
   tell(printer: ChosenPrinter): void {
     if (!this.update(this.deps.self, printer)) return;
     for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'printer', ...printer });
@@ -41,8 +42,8 @@ export class ChosenPrinters {
   }
 
   private update(kiosk: KioskId, printer: ChosenPrinter): boolean {
-    const before = this.of(kiosk);
-    if (before?.label === printer.label && before.state === printer.state) return false;
+    const previous = this.of(kiosk);
+    if (previous?.label === printer.label && previous.state === printer.state) return false;
     this.printers.set(kiosk, printer);
     this.deps.onChange();
     return true;

@@ -52,9 +52,9 @@ describe('the log file', () => {
   it('has a limited size, and drops the oldest lines', async () => {
     const file = new LogFile(dataFolder);
     const line = 'x'.repeat(64 * 1024);
-    const perFile = Math.ceil(LOG_BYTES / line.length);
-    const count = (LOGS_KEPT + 3) * (perFile + 1);
-    for (let number = 0; number < count; number += 1) file.write(`${number} ${line}`);
+    const linesPerFile = Math.ceil(LOG_BYTES / line.length);
+    const lineCount = (LOGS_KEPT + 3) * (linesPerFile + 1);
+    for (let number = 0; number < lineCount; number += 1) file.write(`${number} ${line}`);
     file.write('end');
     await waitForSuffix('end\n');
     const names = readdirSync(folder()).sort();
@@ -67,7 +67,7 @@ describe('the log file', () => {
         .map((text) => Number(text.split(' ')[0])),
     );
     expect(numbers).toEqual(numbers.map((_, index) => numbers[0]! + index));
-    expect(numbers.at(-1)).toBe(count - 1);
+    expect(numbers.at(-1)).toBe(lineCount - 1);
     for (const name of names) expect(statSync(path.join(folder(), name)).size).toBeLessThan(LOG_BYTES + 2 * line.length);
   });
 

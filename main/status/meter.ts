@@ -14,27 +14,27 @@ interface Histogram {
 /** Counts requests, and renders the counts and the kiosk's state in the Prometheus text format. */
 export class Meter {
   /** The number of responses, keyed by operation and then by outcome. */
-  private readonly responses = new Map<string, Map<string, number>>();
-  private readonly sale: Histogram = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
+  private readonly responseCounts = new Map<string, Map<string, number>>();
+  private readonly saleLatency: Histogram = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
 
   constructor(private readonly startedAt: number) {}
 
   record(response: Response, ms: number): void {
     // Operations and outcomes are few, so the maps stay small.
-    const outcomes = this.responses.get(response.op) ?? new Map<string, number>();
-    this.responses.set(response.op, outcomes);
+    const outcomes = this.responseCounts.get(response.op) ?? new Map<string, number>();
+    this.responseCounts.set(response.op, outcomes);
     const outcome = response.ok ? 'ok' : response.reason;
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     if (response.op !== 'buy' || !response.ok) return;
     const seconds = ms / MS_PER_SECOND;
-    for (let index = BUCKETS_S.length - 1; index >= 0 && seconds <= BUCKETS_S[index]!; index -= 1) this.sale.buckets[index]! += 1;
-    this.sale.sum += seconds;
-    this.sale.count += 1;
+    for (let index = BUCKETS_S.length - 1; index >= 0 && seconds <= BUCKETS_S[index]!; index -= 1) this.saleLatency.buckets[index]! += 1;
+    this.saleLatency.sum += seconds;
+    this.saleLatency.count += 1;
   }
 
   text(view: KioskView, memoryBytes: number): string {
     const { kiosk, site, kiosks, events, certificate } = view;
-    const others = kiosks.filter(({ self }) => !self);
+    const peers = kiosks.filter(({ self }) => !self);
     const families: readonly Family[] = [
       gauge('info', 'Which kiosk this is.', [
         [
@@ -63,18 +63,18 @@ export class Meter {
       gauge(
         'peer_linked',
         '1 while another kiosk is linked.',
-        others.map(({ id, linked }) => [`peer="${id}"`, linked ? 1 : 0]),
+        peers.map(({ id, linked }) => [`peer="${id}"`, linked ? 1 : 0]),
       ),
       gauge(
         'peer_lag_slots',
         'Slots that another kiosk is behind.',
-        others.flatMap(({ id, lag }) => (lag === null ? [] : [[`peer="${id}"`, lag] as const])),
+        peers.flatMap(({ id, lag }) => (lag === null ? [] : [[`peer="${id}"`, lag] as const])),
       ),
       gauge('certificate_expiry_timestamp_seconds', 'When its certificate expires.', [['', certificate.expiresAt / MS_PER_SECOND]]),
       counter(
         'requests_total',
         'Answered requests of clerks and clients.',
-        [...this.responses].flatMap(([op, outcomes]) =>
+        [...this.responseCounts].flatMap(([op, outcomes]) =>
           [...outcomes].map(([outcome, count]) => [`op="${escapeLabel(op)}",outcome="${outcome}"`, count] as const),
         ),
       ),
@@ -83,10 +83,10 @@ export class Meter {
         help: 'Time to answer a buy request that sold tickets.',
         type: 'histogram',
         samples: [
-          ...BUCKETS_S.map((bound, index) => ['_bucket', `le="${bound}"`, this.sale.buckets[index]!] as const),
-          ['_bucket', 'le="+Inf"', this.sale.count],
-          ['_sum', '', this.sale.sum],
-          ['_count', '', this.sale.count],
+          ...BUCKETS_S.map((bound, index) => ['_bucket', `le="${bound}"`, this.saleLatency.buckets[index]!] as const),
+          ['_bucket', 'le="+Inf"', this.saleLatency.count],
+          ['_sum', '', this.saleLatency.sum],
+          ['_count', '', this.saleLatency.count],
         ],
       },
       gauge('resident_memory_bytes', 'Memory that the process holds.', [['', memoryBytes]]),

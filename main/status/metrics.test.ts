@@ -7,8 +7,8 @@ import { Meter } from './meter';
 import { type Metrics, startMetrics } from './metrics';
 import { readMetricsAddress } from './metricsAddress';
 
-const open: Metrics[] = [];
-afterEach(() => Promise.all(open.splice(0).map((metrics) => metrics.close())));
+const servers: Metrics[] = [];
+afterEach(() => Promise.all(servers.splice(0).map((metrics) => metrics.close())));
 
 const VIEW = {
   kiosk: { id: 2, name: 'Two' },
@@ -69,26 +69,26 @@ describe('metrics', () => {
   it('are only served to this machine by default, and nothing else is served', { timeout: 30_000 }, async () => {
     const [port = 0] = await freePorts(1);
     expect(readMetricsAddress(String(port))).toEqual({ host: '127.0.0.1', port });
-    const lines: string[] = [];
+    const logLines: string[] = [];
     const start = async (text: string) => {
       const metrics = await startMetrics(
         { host: '127.0.0.1', port },
         () => text,
-        (line) => lines.push(line),
+        (line) => logLines.push(line),
       );
-      open.push(metrics);
+      servers.push(metrics);
       return metrics;
     };
-    const first = await start('a 1\n');
-    expect(lines).toEqual([]);
+    const firstServer = await start('a 1\n');
+    expect(logLines).toEqual([]);
     expect(await get(port, '/metrics')).toEqual({ status: 200, type: 'text/plain; version=0.0.4; charset=utf-8', body: 'a 1\n' });
     expect(await get(port, '/')).toMatchObject({ status: 404, body: '' });
     expect(await get(port, '/metrics', 'POST')).toMatchObject({ status: 404 });
     // If the port is in use, the error is logged once, and the server binds the port as soon as it is free.
     await start('b 2\n');
-    await first.close();
+    await firstServer.close();
     await expect.poll(() => get(port, '/metrics').catch(() => null), { timeout: 20_000 }).toMatchObject({ body: 'b 2\n' });
-    expect(lines).toEqual([expect.stringMatching(/can't be served at 127\.0\.0\.1:\d+ \(EADDRINUSE\)/)]);
+    expect(logLines).toEqual([expect.stringMatching(/can't be served at 127\.0\.0\.1:\d+ \(EADDRINUSE\)/)]);
   });
 
   it.each([

@@ -7,7 +7,7 @@ import type { MetricsAddress } from './metricsAddress';
 const CONNECTIONS_MAX = 8;
 const TIMEOUT_MS = 5_000;
 const RETRY_MS = 2_000;
-const HEAD_BYTES = 4_096;
+const HEADER_BYTES_MAX = 4_096;
 
 export interface Metrics {
   close(): Promise<void>;
@@ -16,15 +16,19 @@ export interface Metrics {
 /**
  * Serves `GET /metrics` and nothing else. The endpoint is read-only and exposes no secrets. If the address is unavailable, the kiosk runs
  * without metrics and keeps retrying.
- * @param text returns the response body for each request
+ * @param renderMetrics returns the response body for each request
  */
-export async function startMetrics({ host, port }: MetricsAddress, text: () => string, log: (line: string) => void): Promise<Metrics> {
+export async function startMetrics(
+  { host, port }: MetricsAddress,
+  renderMetrics: () => string,
+  log: (line: string) => void,
+): Promise<Metrics> {
   const server = http.createServer(
-    { maxHeaderSize: HEAD_BYTES, headersTimeout: TIMEOUT_MS, requestTimeout: TIMEOUT_MS },
+    { maxHeaderSize: HEADER_BYTES_MAX, headersTimeout: TIMEOUT_MS, requestTimeout: TIMEOUT_MS },
     (request, response) => {
       const isMetricsRequest = request.method === 'GET' && request.url?.split('?')[0] === '/metrics';
       if (!isMetricsRequest) response.writeHead(404, { connection: 'close' }).end();
-      else response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text());
+      else response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(renderMetrics());
     },
   );
   server.maxConnections = CONNECTIONS_MAX;

@@ -3,7 +3,7 @@ import { buy, event } from '../tickets/fixtures';
 import { Office } from '../tickets/testing/office';
 import { missingReserveWarnings, reserveAlarms } from './reserveViews';
 
-const alarms = ({ tickets }: Office) => reserveAlarms(tickets, []).map(({ code }) => code);
+const alarmCodes = ({ tickets }: Office) => reserveAlarms(tickets, []).map(({ code }) => code);
 
 it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
   const office = new Office();
@@ -12,19 +12,19 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
   office.execute(buy('b', '1 match'));
   office.settle();
   office.admit('3.1001', 1);
-  expect(alarms(office)).toEqual(['note_sold_twice']);
+  expect(alarmCodes(office)).toEqual(['note_sold_twice']);
   office.execute({ op: 'void', sale: '3.1001', tickets: [{ event: 'match', number: 1 }], manager: true });
-  expect(alarms(office)).toEqual([]);
+  expect(alarmCodes(office)).toEqual([]);
 });
 
 it('has one alarm for a sale of a lost event, until it is entered', () => {
   const office = new Office();
   const sale = { ...office.sellOffline('a', '1 match'), items: [{ event: 'cup', category: 'gone', price: 1_200, tickets: [4] }] };
   office.settle([sale, sale]);
-  expect(alarms(office)).toEqual(['note_event_lost']);
+  expect(alarmCodes(office)).toEqual(['note_event_lost']);
   office.execute({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });
   office.execute({ op: 'import', sale });
-  expect(alarms(office)).toEqual([]);
+  expect(alarmCodes(office)).toEqual([]);
   expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
 });
 
@@ -33,8 +33,8 @@ it('warns of events that get no reserve: those with quotas only, and the last on
   expect(missingReserveWarnings(office.tickets)).toEqual([]);
   office.change({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
   for (const day of [9, 1, 2, 3, 4, 5, 6, 7, 8]) {
-    const created = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
-    office.execute({ op: 'event', action: { kind: 'create', event: created } });
+    const newEvent = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
+    office.execute({ op: 'event', action: { kind: 'create', event: newEvent } });
   }
   expect(missingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
 });

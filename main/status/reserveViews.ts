@@ -11,11 +11,12 @@ import { numbersOfReserve, type Tickets } from '../tickets';
 /** An alarm expires after this time, unless it is resolved sooner. An alarm for a ticket sold twice also lasts until the event is over. */
 const ALARM_MS = 24 * 60 * 60 * 1_000;
 
-/** Returns the non-empty reserves, ordered by kiosk. `running` lists this kiosk and its linked peers. */
-export function reserveViews(tickets: Tickets, running: readonly Identity[]): readonly ReserveView[] {
+/** Returns the non-empty reserves, ordered by kiosk. `runningKiosks` lists this kiosk and its linked peers. */
+export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[]): readonly ReserveView[] {
   const views = tickets.reserves.all.map((reserve): ReserveView => {
     const { id, kiosk, incarnation, since, state } = reserve;
-    const isLost = !tickets.isMember(incarnation) || running.some((other) => other.kiosk === kiosk && other.incarnation !== incarnation);
+    const isLost =
+      !tickets.isMember(incarnation) || runningKiosks.some((other) => other.kiosk === kiosk && other.incarnation !== incarnation);
     return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: numbersOfReserve(reserve) };
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
@@ -29,7 +30,7 @@ export function currentReserves(driver: Driver): readonly ReserveView[] {
 export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
     ...tickets.reserves.alarms
-      .filter(({ note, at }) => isOpen(tickets, note, at))
+      .filter(({ note, at }) => isUnresolved(tickets, note, at))
       .map(({ note }) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
@@ -46,18 +47,18 @@ export function missingReserveWarnings({ inventory, reserves, memberships, now }
   if (reservePools.length === 0) return [];
   const { members } = memberships.at(-1)!;
   const shares = reserves.fairShares(null, members.length, now);
-  const names = (pools: typeof reservePools) => pools.map(({ spec }) => spec.name).join(', ');
+  const joinNames = (pools: typeof reservePools) => pools.map(({ spec }) => spec.name).join(', ');
   const withQuotas = reservePools.filter(({ sellsOffline }) => !sellsOffline);
   const withoutRoom = reservePools.filter((pool) => pool.sellsOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length));
   return [
-    ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', names(withQuotas))]),
-    ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE, names(withoutRoom))]),
+    ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', joinNames(withQuotas))]),
+    ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE, joinNames(withoutRoom))]),
   ];
 }
 
-function isOpen(tickets: Tickets, note: Note, at: number): boolean {
+function isUnresolved(tickets: Tickets, note: Note, raisedAt: number): boolean {
   const { now, inventory } = tickets;
-  const isRecent = now - at < ALARM_MS;
+  const isRecent = now - raisedAt < ALARM_MS;
   if ('scan' in note) return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);

@@ -14,11 +14,11 @@ import { buildView } from './view';
 import type { ViewFeed } from './viewFeed';
 
 /** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
-const STARTING_MS = 1_000;
+const STARTUP_GRACE_MS = 1_000;
 /** If writing a file other than the journal takes this long, the kiosk warns of it. */
 const WRITE_STALLED_MS = 5_000;
 /** A link may be missing for this long before the kiosk warns of it. */
-const UNLINKED_MS = 10_000;
+const UNLINKED_WARNING_MS = 10_000;
 const MINUTE_MS = 60_000;
 
 export interface StatusDeps {
@@ -47,7 +47,7 @@ export class Status {
   ) {}
 
   onOpen(): void {
-    this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTING_MS);
+    this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTUP_GRACE_MS);
   }
 
   /** Updates the view after an engine step, immediately if the kiosk has started or stopped selling. */
@@ -99,12 +99,17 @@ export class Status {
     const { driver, self } = this.deps;
     const { members, peers } = driver.view();
     const now = driver.now();
-    const reached = peers.filter((peer) => peer.reached);
-    const unlinked = members
+    const reachedPeers = peers.filter((peer) => peer.reached);
+    const unlinkedKiosks = members
       .map(({ kiosk }) => kiosk)
-      .filter((id) => id !== self.id && !reached.some(({ kiosk }) => kiosk === id) && reached.some(({ reaches }) => reaches?.includes(id)));
-    this.unlinkedSince = new Map(unlinked.map((id) => [id, this.unlinkedSince.get(id) ?? now]));
-    return unlinked.filter((id) => now - this.unlinkedSince.get(id)! >= UNLINKED_MS).map((id) => localized('link_missing', id));
+      .filter(
+        (id) =>
+          id !== self.id && !reachedPeers.some(({ kiosk }) => kiosk === id) && reachedPeers.some(({ reaches }) => reaches?.includes(id)),
+      );
+    this.unlinkedSince = new Map(unlinkedKiosks.map((id) => [id, this.unlinkedSince.get(id) ?? now]));
+    return unlinkedKiosks
+      .filter((id) => now - this.unlinkedSince.get(id)! >= UNLINKED_WARNING_MS)
+      .map((id) => localized('link_missing', id));
   }
 
   private warnings(): readonly LocalizedMessage[] {
@@ -128,11 +133,11 @@ export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | '
   return engine.tickets.locality ?? pickLocality(files.site);
 }
 
-/** Returns a warning about a wrong clock, or null if `offMs` is 0. `offMs` is how far this machine is ahead of the site's time. */
-function clockWarning(offMs: number): LocalizedMessage | null {
-  if (offMs === 0) return null;
-  const minutes = Math.round(Math.abs(offMs) / MINUTE_MS);
-  return offMs > 0
+/** Returns a warning about a wrong clock, or null if `offsetMs` is 0. That is how far this machine is ahead of the site's time. */
+function clockWarning(offsetMs: number): LocalizedMessage | null {
+  if (offsetMs === 0) return null;
+  const minutes = Math.round(Math.abs(offsetMs) / MINUTE_MS);
+  return offsetMs > 0
     ? localized('clock_ahead', Math.floor(minutes / 60), minutes % 60)
     : localized('clock_behind', Math.floor(minutes / 60), minutes % 60);
 }
@@ -143,6 +148,6 @@ export function localityWarning(file: Locality, log: Locality | null): Localized
   const [fileValues, logValues] = [values(file), values(log ?? file)];
   const differs = fileValues.map((value, index) => value !== logValues[index]);
   if (!differs.includes(true)) return null;
-  const listDiffering = (all: readonly string[]) => all.filter((_, index) => differs[index]).join(', ');
+  const listDiffering = (fieldValues: readonly string[]) => fieldValues.filter((_, index) => differs[index]).join(', ');
   return localized('site_file_differs', listDiffering(fileValues), listDiffering(logValues));
 }

@@ -15,8 +15,8 @@ const ISOLATED_KIOSK = {
   reportedRemovedFrom: null,
 } as unknown as Parameters<typeof classifyConnection>[0];
 
-function connection(rest: Partial<Omit<typeof ISOLATED_KIOSK, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
-  return classifyConnection({ ...ISOLATED_KIOSK, ...rest, replica: { ...ISOLATED_KIOSK.replica, ...replica } }, reached);
+function connection(overrides: Partial<Omit<typeof ISOLATED_KIOSK, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
+  return classifyConnection({ ...ISOLATED_KIOSK, ...overrides, replica: { ...ISOLATED_KIOSK.replica, ...replica } }, reached);
 }
 
 describe('the connection on the screen', () => {
@@ -46,7 +46,7 @@ describe('the list of kiosks', () => {
     port: 7400 + kiosk,
     priority: 0,
   });
-  const peer = (kiosk: number, rest: object) => ({
+  const peer = (kiosk: number, overrides: object) => ({
     kiosk,
     incarnation: `i${kiosk}`,
     heardMs: 20,
@@ -55,7 +55,7 @@ describe('the list of kiosks', () => {
     applied: 40,
     firstSlot: 1,
     reaches: [1],
-    ...rest,
+    ...overrides,
   });
   const site = {
     site: 'e2e',
@@ -64,7 +64,7 @@ describe('the list of kiosks', () => {
   type Sources = Parameters<typeof buildView>[0];
 
   /** Builds the view of kiosk 1, one of three members. Kiosk 2 leads, 3 is unreachable, 4 is a learner, and 5 has never been seen. */
-  function view(rest: Partial<Sources> = {}, replica: object = {}) {
+  function view(overrides: Partial<Sources> = {}, replica: object = {}) {
     return buildView({
       replica: {
         role: 'follower',
@@ -104,7 +104,7 @@ describe('the list of kiosks', () => {
       reserves: [],
       reserve: null,
       unplugged: false,
-      ...rest,
+      ...overrides,
     });
   }
 
@@ -124,9 +124,15 @@ describe('the list of kiosks', () => {
   });
 
   it('says that this kiosk was removed, not that the site is not open yet', () => {
-    const fresh = { role: 'learner', canPropose: false, members: [], majority: false, bootstrap: { kind: 'founding', awaited: [2] } };
-    expect(view({}, fresh).why).toMatchObject({ kind: 'founding' });
-    expect(view({ reportedRemovedFrom: 40 }, fresh).why).toEqual({ kind: 'removed', slot: 40 });
+    const freshReplica = {
+      role: 'learner',
+      canPropose: false,
+      members: [],
+      majority: false,
+      bootstrap: { kind: 'founding', awaited: [2] },
+    };
+    expect(view({}, freshReplica).why).toMatchObject({ kind: 'founding' });
+    expect(view({ reportedRemovedFrom: 40 }, freshReplica).why).toEqual({ kind: 'removed', slot: 40 });
   });
 
   it('shows who lost its data, who is joining, and who was removed', () => {

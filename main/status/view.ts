@@ -101,8 +101,8 @@ export function classifyConnection(
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (starting && !isCertain) return 'starting';
-  const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
-  return others.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
+  const reachedPeers = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
+  return reachedPeers.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
 
 function explainNotSelling(
@@ -112,9 +112,9 @@ function explainNotSelling(
   if (problem !== null) return { kind: 'problem', said: problem };
   const isCutOff = early || (!replica.majority && replica.bootstrap?.kind !== 'disagreement');
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
-  const slot = reportedRemovedFrom ?? replica.removedFrom;
+  const removedFrom = reportedRemovedFrom ?? replica.removedFrom;
   // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
-  if (slot !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot };
+  if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot: removedFrom };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.fetching !== null) return { kind: 'fetching', ...replica.fetching };
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
@@ -126,7 +126,7 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
     const reachedPeer = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
-    const chosen = isSelf ? replica.commitIndex : peer?.commitIndex;
+    const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
     return {
       id: kiosk,
       name,
@@ -136,7 +136,7 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
       self: isSelf,
       linked: isSelf || peer !== undefined,
       chosen: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
-      lag: chosen === undefined ? null : highestCommitIndex - chosen,
+      lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
       printer: printers.of(kiosk),
@@ -146,8 +146,8 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
 
 function roundElapsed(ms: number | null): number | null {
   if (ms === null || !Number.isFinite(ms)) return null;
-  const step = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;
-  return Math.floor(ms / step) * step;
+  const stepMs = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;
+  return Math.floor(ms / stepMs) * stepMs;
 }
 
 function membershipStatus(replica: EngineView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskSummary['standing'] {

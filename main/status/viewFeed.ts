@@ -9,11 +9,11 @@ export const FOLLOW_UP_VIEW_MS = 200;
 
 /** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
 export class ViewFeed {
-  private readonly changes = new EventEmitter<{ change: [KioskView] }>();
+  private readonly emitter = new EventEmitter<{ change: [KioskView] }>();
   private timer: NodeJS.Timeout | undefined;
   /** How long the next change will wait before it is published. */
   private delayMs = 0;
-  private published: unknown = null;
+  private lastPublishedView: unknown = null;
   private version = 0;
 
   constructor(private readonly build: () => Omit<KioskView, 'version'>) {}
@@ -25,12 +25,12 @@ export class ViewFeed {
 
   /** Calls the listener with each view that differs from the one before. Returns a function that unsubscribes. */
   subscribe(listener: (view: KioskView) => void): () => void {
-    this.changes.on('change', listener);
-    return () => this.changes.off('change', listener);
+    this.emitter.on('change', listener);
+    return () => this.emitter.off('change', listener);
   }
 
   changed(): void {
-    if (this.timer === undefined && this.changes.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
+    if (this.timer === undefined && this.emitter.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }
 
   /** Reports a change that the clerk is waiting for. It is published at once, and the next one after `FOLLOW_UP_VIEW_MS`. */
@@ -47,9 +47,9 @@ export class ViewFeed {
     this.timer = undefined;
     this.delayMs = this.delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_MS;
     const view = this.build();
-    if (isDeepStrictEqual(view, this.published)) return;
-    this.published = structuredClone(view);
+    if (isDeepStrictEqual(view, this.lastPublishedView)) return;
+    this.lastPublishedView = structuredClone(view);
     this.version += 1;
-    this.changes.emit('change', { version: this.version, ...view });
+    this.emitter.emit('change', { version: this.version, ...view });
   }
 }

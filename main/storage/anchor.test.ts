@@ -8,16 +8,16 @@ import { Store } from './store';
 type StatOverride = (real: BigIntStats) => Partial<BigIntStats>;
 const fileSystem = vi.hoisted(() => ({ reports: (() => ({})) as StatOverride }));
 
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof import('node:fs/promises')>();
-  const alter = (stats: BigIntStats) => (typeof stats.ino === 'bigint' ? Object.assign(stats, fileSystem.reports(stats)) : stats);
+vi.mock('node:fs/promises', async (importOriginal) => {
+  const real = await importOriginal<typeof import('node:fs/promises')>();
+  const applyOverride = (stats: BigIntStats) => (typeof stats.ino === 'bigint' ? Object.assign(stats, fileSystem.reports(stats)) : stats);
   return {
     ...real,
-    stat: (file: string, options: { bigint: true }) => real.stat(file, options).then(alter),
+    stat: (file: string, options: { bigint: true }) => real.stat(file, options).then(applyOverride),
     async open(...args: Parameters<typeof real.open>) {
       const handle = await real.open(...args);
       const stat = handle.stat.bind(handle);
-      return Object.assign(handle, { stat: (options: { bigint: true }) => stat(options).then(alter) });
+      return Object.assign(handle, { stat: (options: { bigint: true }) => stat(options).then(applyOverride) });
     },
   };
 });
@@ -45,9 +45,9 @@ describe.each<[string, StatOverride]>([
   ['the birth time is that of the last change', ({ ctimeNs }) => ({ birthtimeNs: ctimeNs })],
   ['there is no birth time', () => ({ birthtimeNs: 0n })],
   ['there is no birth time, and a copy gets the same inode', () => ({ birthtimeNs: 0n, ino: 7n })],
-])('where %s', (_, reports) => {
+])('where %s', (_, override) => {
   beforeEach(() => {
-    fileSystem.reports = reports;
+    fileSystem.reports = override;
   });
 
   it('a restart and a renamed folder keep the incarnation, even without the witness', async () => {
@@ -72,12 +72,12 @@ describe.each<[string, StatOverride]>([
 it('accepts an old folder without an anchor or a birth time only on the machine that has its witness', async () => {
   fileSystem.reports = () => ({ birthtimeNs: 0n });
   const incarnation = await startAndStop('a');
-  const marker = pathTo('a', 'data', 'journal.exists');
-  const { anchor: _, ...old } = JSON.parse(await readFile(marker, 'utf8'));
-  await writeFile(marker, JSON.stringify(old));
-  await writeFile(pathTo('a', 'state', incarnation), `2\n${old.made}\n`);
+  const markerFile = pathTo('a', 'data', 'journal.exists');
+  const { anchor: _, ...oldMarker } = JSON.parse(await readFile(markerFile, 'utf8'));
+  await writeFile(markerFile, JSON.stringify(oldMarker));
+  await writeFile(pathTo('a', 'state', incarnation), `2\n${oldMarker.made}\n`);
   await copy('data');
   expect(await startAndStop('b')).not.toBe(incarnation);
   expect(await startAndStop('a')).toBe(incarnation);
-  expect(JSON.parse(await readFile(marker, 'utf8'))).toHaveProperty('anchor');
+  expect(JSON.parse(await readFile(markerFile, 'utf8'))).toHaveProperty('anchor');
 });

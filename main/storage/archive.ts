@@ -12,12 +12,12 @@ export const ARCHIVE_FOLDER = 'archive';
 const SEALED_NAME = /^(\d{12})-(\d{12})\.db$/;
 const OPEN_NAME = /^(\d{12})-open\.db$/;
 /** A file is sealed, that is, closed permanently, when it reaches either of these limits. */
-const FILE_BYTES = 1024 * 1024;
-const FILE_ENTRIES = 4_096;
+const FILE_BYTES_MAX = 1024 * 1024;
+const FILE_ENTRIES_MAX = 4_096;
 /** The initial size of the buffer that mirrors the open file. It doubles whenever it is full. */
 const INITIAL_BUFFER_BYTES = 64 * 1024;
 const DATA_LOSS_CODES: ReadonlySet<string> = new Set(['ENOENT', 'EIO']);
-const CACHED_FILES = 2;
+const CACHED_FILES_MAX = 2;
 
 interface SlotRange {
   readonly first: Slot;
@@ -45,15 +45,15 @@ class OpenFile {
   }
 
   get isFull(): boolean {
-    return this.length >= FILE_BYTES || this.lineOffsets.length >= FILE_ENTRIES;
+    return this.length >= FILE_BYTES_MAX || this.lineOffsets.length >= FILE_ENTRIES_MAX;
   }
 
   /** Writes consecutive entries until the file is full. Returns how many it wrote. */
   async append(entries: readonly AppliedEntry[]): Promise<number> {
-    const from = this.length;
+    const startOffset = this.length;
     let count = 0;
     for (; count < entries.length && entries[count]!.slot === this.last + 1 && !this.isFull; count += 1) this.add(entries[count]!);
-    await writeBytes(this.handle, this.bytes.subarray(from, this.length));
+    await writeBytes(this.handle, this.bytes.subarray(startOffset, this.length));
     return count;
   }
 
@@ -65,11 +65,11 @@ class OpenFile {
     this.length = writeLine(this.bytes, this.length, payload, lineBytes(payload));
   }
 
-  /** Reads as many entries of slots [from, to] as fit into `bytes`, starting at the given end. It returns at least one. */
-  read(from: Slot, to: Slot, bytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
+  /** Reads as many entries of slots [from, to] as fit into `maxBytes`, starting at the given end. It returns at least one. */
+  read(from: Slot, to: Slot, maxBytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
     const offsetAt = (slot: Slot) => this.lineOffsets[slot - this.first] ?? this.length;
-    if (end === 'first') while (to > from && offsetAt(to + 1) - offsetAt(from) > bytes) to -= 1;
-    else while (from < to && offsetAt(to + 1) - offsetAt(from) > bytes) from += 1;
+    if (end === 'first') while (to > from && offsetAt(to + 1) - offsetAt(from) > maxBytes) to -= 1;
+    else while (from < to && offsetAt(to + 1) - offsetAt(from) > maxBytes) from += 1;
     return decodeEntries(this.bytes.subarray(offsetAt(from), offsetAt(to + 1)), from);
   }
 }
@@ -81,8 +81,8 @@ class OpenFile {
  */
 export class Archive {
   private readonly folder: string;
-  private sealed: SlotRange[] = [];
-  private current: OpenFile | null = null;
+  private sealedFiles: SlotRange[] = [];
+  private openFile: OpenFile | null = null;
   private spareBuffer: Buffer = Buffer.allocUnsafeSlow(INITIAL_BUFFER_BYTES);
   private readonly cache = new Map<string, readonly AppliedEntry[]>();
   /** The newest slot when the archive was opened. */
@@ -100,26 +100,26 @@ export class Archive {
     await syncFolder(archive.folder);
     for (const name of (await readdir(archive.folder)).sort()) {
       const [, first, last] = SEALED_NAME.exec(name) ?? [];
-      if (first !== undefined && last !== undefined) archive.sealed.push({ first: Number(first), last: Number(last) });
+      if (first !== undefined && last !== undefined) archive.sealedFiles.push({ first: Number(first), last: Number(last) });
       else if (OPEN_NAME.test(name)) await archive.sealLeftover(name);
       else if (name.endsWith(UNFINISHED)) await rm(path.join(archive.folder, name));
     }
-    archive.sealed.sort((a, b) => a.first - b.first || b.last - a.last);
-    archive.sealed = archive.sealed.filter(({ last }, index, all) => all.slice(0, index).every((before) => before.last < last));
+    archive.sealedFiles.sort((a, b) => a.first - b.first || b.last - a.last);
+    archive.sealedFiles = archive.sealedFiles.filter(({ last }, index, all) => all.slice(0, index).every((earlier) => earlier.last < last));
     archive.lastAtOpen = archive.last;
     return archive;
   }
 
   /** The last archived slot, or 0 if the archive is empty. */
   get last(): Slot {
-    return this.current?.last ?? this.sealed.at(-1)?.last ?? 0;
+    return this.openFile?.last ?? this.sealedFiles.at(-1)?.last ?? 0;
   }
 
   /** The oldest slot from which the archive has no gaps. */
   get firstSlot(): Slot {
-    let first = this.current?.first ?? (this.sealed.at(-1)?.last ?? 0) + 1;
-    for (let index = this.sealed.length - 1; index >= 0 && this.sealed[index]!.last >= first - 1; index -= 1)
-      first = Math.min(first, this.sealed[index]!.first);
+    let first = this.openFile?.first ?? (this.sealedFiles.at(-1)?.last ?? 0) + 1;
+    for (let index = this.sealedFiles.length - 1; index >= 0 && this.sealedFiles[index]!.last >= first - 1; index -= 1)
+      first = Math.min(first, this.sealedFiles[index]!.first);
     return first;
   }
 
@@ -138,28 +138,29 @@ export class Archive {
 
   /** Resolves once everything appended is durable. */
   async sync(): Promise<void> {
-    await this.current?.handle.datasync();
+    await this.openFile?.handle.datasync();
     await syncFolder(this.folder);
   }
 
-  /** Reads about `bytes` of consecutive entries, starting at slot `from`. It returns at least one if the archive has that slot. */
-  async read(from: Slot, bytes: number): Promise<readonly AppliedEntry[]> {
-    const { current } = this;
-    if (current !== null && from >= current.first) return from > current.last ? [] : current.read(from, current.last, bytes, 'first');
-    const file = this.sealed.find(({ first, last }) => first <= from && from <= last);
+  /** Reads about `maxBytes` of consecutive entries, starting at slot `from`. It returns at least one if the archive has that slot. */
+  async read(from: Slot, maxBytes: number): Promise<readonly AppliedEntry[]> {
+    const { openFile } = this;
+    if (openFile !== null && from >= openFile.first)
+      return from > openFile.last ? [] : openFile.read(from, openFile.last, maxBytes, 'first');
+    const file = this.sealedFiles.find(({ first, last }) => first <= from && from <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : takeBytes(entries.slice(from - file.first), bytes);
+    return entries === null ? [] : takeBytes(entries.slice(from - file.first), maxBytes);
   }
 
   /** Like `read`, but returns the entries that end at slot `to`. */
-  async readBack(to: Slot, bytes: number): Promise<readonly AppliedEntry[]> {
-    const { current } = this;
-    if (current !== null && to >= current.first) return current.read(current.first, Math.min(to, current.last), bytes, 'last');
-    const file = this.sealed.find(({ first, last }) => first <= to && to <= last);
+  async readBack(to: Slot, maxBytes: number): Promise<readonly AppliedEntry[]> {
+    const { openFile } = this;
+    if (openFile !== null && to >= openFile.first) return openFile.read(openFile.first, Math.min(to, openFile.last), maxBytes, 'last');
+    const file = this.sealedFiles.find(({ first, last }) => first <= to && to <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : takeBytes(entries.slice(0, to - file.first + 1).reverse(), bytes).toReversed();
+    return entries === null ? [] : takeBytes(entries.slice(0, to - file.first + 1).reverse(), maxBytes).toReversed();
   }
 
   /**
@@ -168,7 +169,7 @@ export class Archive {
    * @throws StorageError if the write fails
    */
   async insert(page: readonly AppliedEntry[]): Promise<void> {
-    const files = [...this.sealed, ...(this.current === null ? [] : [this.current])];
+    const files = [...this.sealedFiles, ...(this.openFile === null ? [] : [this.openFile])];
     const entries = page.slice(1 + page.findLastIndex(({ slot }) => files.some(({ first, last }) => first <= slot && slot <= last)));
     if (entries.length === 0) return;
     const first = entries[0]!.slot;
@@ -176,18 +177,18 @@ export class Archive {
     invariant(last - first + 1 === entries.length, 'inserted history must not have a gap');
     try {
       // The new entries come after the open file, which therefore can't be appended to any more.
-      if (this.current !== null && this.last < first) await this.seal();
+      if (this.openFile !== null && this.last < first) await this.seal();
       await this.writeSealed({ first, last }, entries);
     } catch (error) {
       throw ioError('history', this.folder, error);
     }
-    this.sealed.push({ first, last });
-    this.sealed.sort((a, b) => a.first - b.first);
+    this.sealedFiles.push({ first, last });
+    this.sealedFiles.sort((a, b) => a.first - b.first);
   }
 
   async close(): Promise<void> {
-    await this.current?.handle.close();
-    this.current = null;
+    await this.openFile?.handle.close();
+    this.openFile = null;
   }
 
   private async appendAll(entries: readonly AppliedEntry[]): Promise<void> {
@@ -198,13 +199,13 @@ export class Archive {
       if (archivedEntry !== undefined && archivedEntry.hash !== replayedEntry.hash)
         throw new StorageError('damaged', localized('history_contradicts', replayedEntry.slot));
     }
-    let rest = entries.filter(({ slot }) => slot > this.last);
-    while (rest.length > 0) {
-      const first = rest[0]!.slot;
-      if (this.current !== null && first !== this.last + 1) await this.seal();
-      this.current ??= await this.createOpenFile(first);
-      rest = rest.slice(await this.current.append(rest));
-      if (this.current.isFull) await this.seal();
+    let remainingEntries = entries.filter(({ slot }) => slot > this.last);
+    while (remainingEntries.length > 0) {
+      const first = remainingEntries[0]!.slot;
+      if (this.openFile !== null && first !== this.last + 1) await this.seal();
+      this.openFile ??= await this.createOpenFile(first);
+      remainingEntries = remainingEntries.slice(await this.openFile.append(remainingEntries));
+      if (this.openFile.isFull) await this.seal();
     }
   }
 
@@ -218,17 +219,17 @@ export class Archive {
   }
 
   private async seal(): Promise<void> {
-    const { current } = this;
-    if (current === null) return;
-    await current.handle.sync();
-    const file = { first: current.first, last: current.last };
-    await rename(path.join(this.folder, openName(current.first)), path.join(this.folder, sealedName(file)));
+    const { openFile } = this;
+    if (openFile === null) return;
+    await openFile.handle.sync();
+    const file = { first: openFile.first, last: openFile.last };
+    await rename(path.join(this.folder, openName(openFile.first)), path.join(this.folder, sealedName(file)));
     await syncFolder(this.folder);
-    this.current = null;
-    this.spareBuffer = current.bytes;
-    this.sealed.push(file);
+    this.openFile = null;
+    this.spareBuffer = openFile.bytes;
+    this.sealedFiles.push(file);
     // Close the file last, because a snapshot that is being saved may still be syncing it.
-    await current.handle.close();
+    await openFile.handle.close();
   }
 
   /** Seals the complete lines of a file that an earlier run left open. The journal has the remaining entries. */
@@ -242,17 +243,17 @@ export class Archive {
 
   /** Reads a sealed file. If it is damaged, it is renamed and null is returned. A peer then fills the gap. */
   private async readSealed(file: SlotRange): Promise<readonly AppliedEntry[] | null> {
-    const name = path.join(this.folder, sealedName(file));
-    const cached = this.cache.get(name);
+    const filePath = path.join(this.folder, sealedName(file));
+    const cached = this.cache.get(filePath);
     if (cached !== undefined) return cached;
-    const entries = await readEntries(name, file.first);
+    const entries = await readEntries(filePath, file.first);
     if (entries.length !== file.last - file.first + 1) {
-      this.sealed = this.sealed.filter((other) => other !== file);
-      await rename(name, `${name}.damaged`).catch(nullIfMissing);
+      this.sealedFiles = this.sealedFiles.filter((other) => other !== file);
+      await rename(filePath, `${filePath}.damaged`).catch(nullIfMissing);
       return null;
     }
-    this.cache.set(name, entries);
-    if (this.cache.size > CACHED_FILES) this.cache.delete(this.cache.keys().next().value!);
+    this.cache.set(filePath, entries);
+    if (this.cache.size > CACHED_FILES_MAX) this.cache.delete(this.cache.keys().next().value!);
     return entries;
   }
 }
@@ -288,12 +289,12 @@ async function writeBytes(handle: FileHandle, bytes: Buffer): Promise<void> {
     position += (await handle.write(bytes, position, bytes.length - position, null)).bytesWritten;
 }
 
-/** Returns the first entries that fit into `bytes`, but at least one. */
-function takeBytes(entries: readonly AppliedEntry[], bytes: number): readonly AppliedEntry[] {
-  let sum = 0;
+/** Returns the first entries that fit into `maxBytes`, but at least one. */
+function takeBytes(entries: readonly AppliedEntry[], maxBytes: number): readonly AppliedEntry[] {
+  let totalBytes = 0;
   const end = entries.findIndex((entry, index) => {
-    sum += JSON.stringify(entry).length;
-    return sum > bytes && index > 0;
+    totalBytes += JSON.stringify(entry).length;
+    return totalBytes > maxBytes && index > 0;
   });
   return end === -1 ? entries : entries.slice(0, end);
 }
@@ -332,30 +333,30 @@ interface ArchiveFile {
  */
 export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEntry, ArchiveEnd> {
   const folder = path.join(dataFolder, ARCHIVE_FOLDER);
-  let next: Slot = 1;
+  let nextSlot: Slot = 1;
   for (;;) {
     const files = await listFiles(folder);
-    const file = files.find(({ first, last }) => first <= next && (last === null || last >= next));
+    const file = files.find(({ first, last }) => first <= nextSlot && (last === null || last >= nextSlot));
     if (file === undefined) {
-      const laterStarts = files.map(({ first }) => first).filter((first) => first > next);
+      const laterStarts = files.map(({ first }) => first).filter((first) => first > nextSlot);
       return laterStarts.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...laterStarts) - 1 };
     }
     const bytes = await readWhole(path.join(folder, file.name)).catch(nullIfMissing);
     // The file was sealed or replaced since the folder was listed.
     if (bytes === null) continue;
-    let position = file.first;
+    let expectedSlot = file.first;
     const { payloads, tail } = scan(bytes);
     for (const payload of payloads) {
       const entry = JSON.parse(payload) as AppliedEntry;
-      if (entry.slot !== position) break;
-      position += 1;
-      if (entry.slot < next) continue;
-      next += 1;
+      if (entry.slot !== expectedSlot) break;
+      expectedSlot += 1;
+      if (entry.slot < nextSlot) continue;
+      nextSlot += 1;
       yield entry;
     }
     // The file that is still being written may end in the middle of a line, which is not damage.
-    const isComplete = file.last === null ? tail !== 'damaged' && position === file.first + payloads.length : position > file.last;
-    if (!isComplete) return { kind: 'damaged', file: path.join(folder, file.name), slot: position };
+    const isComplete = file.last === null ? tail !== 'damaged' && expectedSlot === file.first + payloads.length : expectedSlot > file.last;
+    if (!isComplete) return { kind: 'damaged', file: path.join(folder, file.name), slot: expectedSlot };
     if (file.last === null) return { kind: 'end' };
   }
 }

@@ -35,28 +35,28 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
     await writeDurably(`${MOUNT}/a.json`, '"a old"');
     // Each value begins with its id.
     let savedValues = ['a old'];
-    let inFlight = savedValues;
-    const runOnce = async (run: number, isChecked: boolean) => {
+    let pendingValues = savedValues;
+    const runOnce = async (run: number, shouldVerify: boolean) => {
       const collection = open(`${MOUNT}/values.db`);
-      if (isChecked) {
+      if (shouldVerify) {
         const loadedValues = await collection.load();
-        expect([savedValues, inFlight], `seed ${seed}, run ${run}`).toContainEqual(loadedValues);
+        expect([savedValues, pendingValues], `seed ${seed}, run ${run}`).toContainEqual(loadedValues);
         savedValues = loadedValues;
-        inFlight = loadedValues;
+        pendingValues = loadedValues;
       }
       const fault = random.pick(['kill', 'EIO', 'ENOSPC'] as const);
-      const injected = disk.scheduleFault(fault, random.int(0, isChecked ? 12 : 20), '');
+      const faultInjected = disk.scheduleFault(fault, random.int(0, shouldVerify ? 12 : 20), '');
       const work = async () => {
-        for (let turn = 0; turn < 6; turn += 1) {
+        for (let step = 0; step < 6; step += 1) {
           const id = random.pick(['a', 'b', 'c']);
-          const value = random.chance(0.3) ? [] : [`${id} ${run} ${turn} ${'ë'.repeat(random.int(0, 150))}`];
-          inFlight = [...savedValues.filter((stored) => stored[0] !== id), ...value].sort();
-          const change = value[0] === undefined ? collection.remove(id) : collection.set(id, value[0]);
-          savedValues = await change.then(() => inFlight).catch(() => savedValues);
-          inFlight = savedValues;
+          const newValues = random.chance(0.3) ? [] : [`${id} ${run} ${step} ${'ë'.repeat(random.int(0, 150))}`];
+          pendingValues = [...savedValues.filter((stored) => stored[0] !== id), ...newValues].sort();
+          const change = newValues[0] === undefined ? collection.remove(id) : collection.set(id, newValues[0]);
+          savedValues = await change.then(() => pendingValues).catch(() => savedValues);
+          pendingValues = savedValues;
         }
       };
-      await (fault === 'kill' ? Promise.race([injected, work()]) : work());
+      await (fault === 'kill' ? Promise.race([faultInjected, work()]) : work());
       await disk.restart(random.pick(['cut', 'kept']));
     };
     // The first run skips the initial load, so that its fault can hit the import of the old JSON file.
@@ -67,24 +67,24 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
 
 it('loses only a damaged line, and keeps a copy of the file', async () => {
   await open().insert(['one', 'two', 'three'].map((value) => [value, value]));
-  const damaged = (await readFile(file, 'utf8')).replace('"two"}', '"too"}');
-  await writeFile(file, damaged);
+  const damagedText = (await readFile(file, 'utf8')).replace('"two"}', '"too"}');
+  await writeFile(file, damagedText);
   for (const collection of [open(), open()]) expect(await collection.load()).toEqual(['one', 'three']);
   expect(logLines).toEqual([expect.stringContaining('is damaged')]);
-  expect(await readFile(`${file}.damaged`, 'utf8')).toBe(damaged);
+  expect(await readFile(`${file}.damaged`, 'utf8')).toBe(damagedText);
 });
 
 it('does not grow with the number of changes', async () => {
   const collection = open();
-  for (let turn = 0; turn < 30; turn += 1) await collection.set('a', String(turn).padEnd(10_000));
+  for (let step = 0; step < 30; step += 1) await collection.set('a', String(step).padEnd(10_000));
   expect((await stat(file)).size).toBeLessThan(100_000);
   expect((await open().load()).map(Number)).toEqual([29]);
 });
 
 it('reports a write that waits for the disk', async () => {
-  const now = vi.spyOn(performance, 'now').mockReturnValue(-1e9);
+  const nowSpy = vi.spyOn(performance, 'now').mockReturnValue(-1e9);
   (await spyOnSync()).mockImplementationOnce(async () => {
-    now.mockReturnValue(0);
+    nowSpy.mockReturnValue(0);
     expect(findStalledWrite(1e9)).toBe(file);
   });
   await open().set('a', 'one');

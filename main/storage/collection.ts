@@ -24,8 +24,8 @@ export interface CollectionOptions<T> {
  * durable. If it fails, it is rolled back and rejects with the system's error, and the next change tries the disk again.
  */
 export class Collection<T> {
-  private data: DataFile | null = null;
-  private compactAt = 0;
+  private dataFile: DataFile | null = null;
+  private compactAtBytes = 0;
   private queue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly options: CollectionOptions<T>) {}
@@ -57,22 +57,22 @@ export class Collection<T> {
   }
 
   private enqueue<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
-    const done = this.queue.then(() => watchWrite(this.options.file, this.attempt(action)));
-    this.queue = done.catch(() => undefined);
-    return done;
+    const result = this.queue.then(() => watchWrite(this.options.file, this.attempt(action)));
+    this.queue = result.catch(() => undefined);
+    return result;
   }
 
   private async attempt<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
     const { file } = this.options;
     const size = await fileSize(file);
-    const data = this.data?.bytes === size && size < this.compactAt ? this.data : await this.open();
+    const data = this.dataFile?.bytes === size && size < this.compactAtBytes ? this.dataFile : await this.open();
     const { bytes } = data;
     try {
       const result = await action(data);
-      this.data = data;
+      this.dataFile = data;
       return result;
     } catch (error) {
-      this.data = null;
+      this.dataFile = null;
       // Roll back, so that the failed change does not reappear after a restart. Truncating works even on a full disk.
       await truncate(file, bytes)
         .then(() => syncFile(file))
@@ -86,7 +86,7 @@ export class Collection<T> {
   private async open(): Promise<DataFile> {
     const { file, oldFiles } = this.options;
     const folder = path.dirname(file);
-    this.data = null;
+    this.dataFile = null;
     await makeFolder(folder, FOLDER_MODE);
     if ((await fileSize(file)) !== null) await this.repair(await readFile(file));
     const data = await DataFile.open(file);
@@ -100,7 +100,7 @@ export class Collection<T> {
       // Make the deletion durable. If a power cut brought the old file back, it would be imported again over newer values.
       await syncFolder(folder);
     }
-    this.compactAt = 2 * data.bytes + SLACK_BYTES;
+    this.compactAtBytes = 2 * data.bytes + SLACK_BYTES;
     return data;
   }
 
@@ -131,11 +131,11 @@ export class Collection<T> {
     if (tail === 'whole') return payloads;
     // Damage that zeroes the end of the file looks like a torn write, so both count as lost lines.
     const lines = tail === 'torn' ? [...payloads, null] : bytes.toString('latin1').trimEnd().split('\n').map(intactPayload);
-    const lastLost = lines.lastIndexOf(null);
+    const lastLostIndex = lines.lastIndexOf(null);
     return lines.filter((line, index): line is string => {
       if (line === null) return false;
       const { data: value } = schema.safeParse(JSON.parse(line).value);
-      return index > lastLost || value === undefined || !isUnsafeIfStale?.(value);
+      return index > lastLostIndex || value === undefined || !isUnsafeIfStale?.(value);
     });
   }
 

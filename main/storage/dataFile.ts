@@ -31,13 +31,14 @@ function toEntry(document: Document): Entry {
  * overlap. After a failure the object must not be used again: NeDB keeps the change in memory, and the file may end in half a line.
  */
 export class DataFile {
+  /** The size of the file, in bytes and in lines. */
   bytes = 0;
   lines = 0;
   private store!: ReturnType<typeof Datastore.create>;
   private inode = 0;
   /** Used for fsync only. NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
-  private writing: Promise<void> = Promise.resolve();
+  private pendingWrite: Promise<void> = Promise.resolve();
   /** The length that the file will have after the newest `insert`. */
   private groupEnd = 0;
 
@@ -79,7 +80,7 @@ export class DataFile {
 
   /** Waits for the change in flight and releases the file descriptor. A later change opens another. */
   async close(): Promise<void> {
-    await this.writing.catch(() => undefined);
+    await this.pendingWrite.catch(() => undefined);
     await this.handle?.close();
     this.handle = null;
   }
@@ -90,9 +91,9 @@ export class DataFile {
     this.handle = null;
     // If the file is missing, NeDB would load an unfinished rewrite as if it were the data.
     await rm(`${file}~`, { force: true });
-    const before = (await fileSize(file)) === null ? null : await readFile(file);
+    const originalContents = (await fileSize(file)) === null ? null : await readFile(file);
     // Sync the file here first. NeDB syncs it too, but discards the error code if that fails.
-    if (before !== null) await syncFile(file);
+    if (originalContents !== null) await syncFile(file);
     [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];
     let linesRead = 0;
     this.store = Datastore.create({
@@ -110,8 +111,8 @@ export class DataFile {
       throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
     });
     // NeDB treats any error in looking up a file as "not found", and then empties the file. Restore it.
-    if (before?.length && linesRead === 0) {
-      await writeDurably(file, before);
+    if (originalContents?.length && linesRead === 0) {
+      await writeDurably(file, originalContents);
       throw new Error('the file could not be looked up');
     }
     this.inode = (await stat(file)).ino;
@@ -120,29 +121,29 @@ export class DataFile {
   /** Encodes an entry or a NeDB tombstone as a line. Except during `insert`, each line is its own append group. */
   private encode(serialized: string): string {
     const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? asciiJson(serialized);
-    const remaining = Math.max(this.groupEnd - this.bytes, lineBytes(payload));
+    const remainingBytes = Math.max(this.groupEnd - this.bytes, lineBytes(payload));
     this.bytes += lineBytes(payload);
     this.lines += 1;
-    return encodeLine(payload, remaining);
+    return encodeLine(payload, remainingBytes);
   }
 
   private commit(change: () => Promise<unknown>): Promise<void> {
     let attempts = 0;
-    this.writing = retryWhileBusy(async () => {
+    this.pendingWrite = retryWhileBusy(async () => {
       attempts += 1;
       // On Windows, another program may keep NeDB from opening the file. Reload before retrying, so that NeDB forgets the failed change.
       if (attempts > 1) await this.load();
       await this.writeAndSync(change);
     });
-    return this.writing;
+    return this.pendingWrite;
   }
 
   private async writeAndSync(change: () => Promise<unknown>): Promise<void> {
     // Open the handle before the write, because fsync may not report errors that occurred before its descriptor was opened.
     this.handle ??= await open(this.file, 'r+');
-    const before = this.bytes;
+    const sizeBefore = this.bytes;
     await change();
-    if (this.bytes === before) return;
+    if (this.bytes === sizeBefore) return;
     await this.handle.datasync();
     // Check that the synced file has not been replaced. These calls are synchronous, so they run only after the disk has responded.
     const { ino, size } = statSync(this.file);
@@ -162,12 +163,12 @@ function decode(line: string): string {
 
 /**
  * Opens a file that is only appended to: a segment of the journal, or the ledger.
- * @param count the number of records that `scan` has found
+ * @param recordCount the number of records that `scan` has found
  * @throws StorageError
  */
-export async function openLog(file: string, count: number): Promise<DataFile> {
+export async function openLog(file: string, recordCount: number): Promise<DataFile> {
   const data = await DataFile.open(file).catch((error) => Promise.reject(ioError('load', file, error)));
-  if (data.lines !== count) throw new StorageError('damaged', localized('journal_miscounted', file, count, data.lines));
+  if (data.lines !== recordCount) throw new StorageError('damaged', localized('journal_miscounted', file, recordCount, data.lines));
   return data;
 }
 

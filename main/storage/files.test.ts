@@ -6,8 +6,8 @@ import { createDurably, makeFolder, writeDurably } from './files';
 
 const disk = vi.hoisted(() => ({ calls: [] as string[], busyRenames: 0 }));
 
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof import('node:fs/promises')>();
+vi.mock('node:fs/promises', async (importOriginal) => {
+  const real = await importOriginal<typeof import('node:fs/promises')>();
   return {
     ...real,
     async rename(from: string, to: string) {
@@ -36,10 +36,10 @@ afterEach(async () => {
 });
 
 it.skipIf(process.platform === 'win32')("syncs a new folder's name, then the contents, then the file's name", async () => {
-  const key = path.join(root, 'keys', 'key');
-  await makeFolder(path.dirname(key));
-  await writeDurably(key, 'secret');
-  expect(disk.calls).toEqual([`sync ${root}`, `sync ${key}.new`, 'rename', `sync ${path.dirname(key)}`]);
+  const keyFile = path.join(root, 'keys', 'key');
+  await makeFolder(path.dirname(keyFile));
+  await writeDurably(keyFile, 'secret');
+  expect(disk.calls).toEqual([`sync ${root}`, `sync ${keyFile}.new`, 'rename', `sync ${path.dirname(keyFile)}`]);
 });
 
 it('waits on Windows for a program that has the file open, and opens no folder', async () => {
@@ -79,12 +79,14 @@ const EXCEPTIONS = {
 };
 
 it('is the only module of the product that writes whole files', async () => {
-  const main = path.join(import.meta.dirname, '..');
+  const mainFolder = path.join(import.meta.dirname, '..');
   const writersByFile: Record<string, string[]> = {};
-  for (const entry of await readdir(main, { recursive: true })) {
+  for (const entry of await readdir(mainFolder, { recursive: true })) {
     const name = entry.replaceAll(path.sep, '/');
     if (!name.endsWith('.ts') || /\.test\.ts$|\/testing\/|fixtures\.ts$|^storage\/files\.ts$/.test(name)) continue;
-    const imports = (await readFile(path.join(main, name), 'utf8')).matchAll(/(?:import \{([^}]*)\} from )?'(?:node:)?fs(?:\/promises)?'/g);
+    const imports = (await readFile(path.join(mainFolder, name), 'utf8')).matchAll(
+      /(?:import \{([^}]*)\} from )?'(?:node:)?fs(?:\/promises)?'/g,
+    );
     const names = [...imports].flatMap(([, list = 'the whole module']) => list.split(',').map((specifier) => specifier.trim()));
     const writers = names.filter((specifier) => specifier !== '' && !READ_ONLY_IMPORTS.test(specifier));
     if (writers.length > 0) writersByFile[name] = writers.sort();

@@ -9,7 +9,7 @@ export const FOLDER_MODE = 0o700;
 export const UNFINISHED = '.new';
 /** The error codes and retry delays for a file that Windows won't replace because another program, such as a virus scanner, has it open. */
 const BUSY_CODES = ['EPERM', 'EACCES', 'EBUSY'];
-const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
+const BUSY_RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
 /**
  * Returns the size of a file, or null if it does not exist. Other errors are thrown, so that NeDB never replaces an unreadable journal with
@@ -31,13 +31,13 @@ export async function readWhole(file: string): Promise<Buffer> {
   try {
     const { size } = await handle.stat();
     const bytes = Buffer.from(new ArrayBuffer(size));
-    let at = 0;
-    while (at < size) {
-      const { bytesRead } = await handle.read(bytes, at, size - at, at);
+    let offset = 0;
+    while (offset < size) {
+      const { bytesRead } = await handle.read(bytes, offset, size - offset, offset);
       if (bytesRead === 0) break;
-      at += bytesRead;
+      offset += bytesRead;
     }
-    return at === size ? bytes : bytes.subarray(0, at);
+    return offset === size ? bytes : bytes.subarray(0, offset);
   } finally {
     await handle.close();
   }
@@ -99,23 +99,23 @@ export async function writeDurably(file: string, contents: FileContents, mode = 
 }
 
 async function replaceFile(file: string, contents: FileContents, mode: number): Promise<void> {
-  const temporary = `${file}${UNFINISHED}`;
-  const fill = async (handle: FileHandle) => {
+  const temporaryFile = `${file}${UNFINISHED}`;
+  const writeContents = async (handle: FileHandle) => {
     const data = typeof contents === 'function' ? contents(await birthTime(handle)) : contents;
     for await (const chunk of typeof data === 'string' || ArrayBuffer.isView(data) ? [data] : data) await handle.writeFile(chunk);
     await handle.sync();
   };
   // Remove a leftover temporary file first, because it may be a symbolic link or readable by others.
-  await rm(temporary, { force: true });
+  await rm(temporaryFile, { force: true });
   try {
-    await withHandle(temporary, 'wx', fill, mode);
-    await retryWhileBusy(() => rename(temporary, file));
+    await withHandle(temporaryFile, 'wx', writeContents, mode);
+    await retryWhileBusy(() => rename(temporaryFile, file));
   } catch (error) {
-    await rm(temporary, { force: true }).catch(() => undefined);
+    await rm(temporaryFile, { force: true }).catch(() => undefined);
     throw error;
   }
   // Windows can't sync a folder, so sync the file there instead, which also flushes its metadata.
-  await (process.platform === 'win32' ? retryWhileBusy(() => syncFile(file)) : syncName(file));
+  await (process.platform === 'win32' ? retryWhileBusy(() => syncFile(file)) : syncDirectoryEntry(file));
 }
 
 /**
@@ -134,7 +134,7 @@ export async function createDurably(file: string, contents: FileContents): Promi
 
 /** On Windows, repeats an action for about two seconds while another program has its file open. */
 export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
-  for (const ms of process.platform === 'win32' ? BUSY_WAITS_MS : []) {
+  for (const ms of process.platform === 'win32' ? BUSY_RETRY_DELAYS_MS : []) {
     try {
       return await action();
     } catch (error) {
@@ -149,7 +149,7 @@ export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
  * Makes a file's directory entry durable. It tolerates file systems that can't sync a folder, so that a backup can go to a network share.
  * The store itself calls `syncFolder`, which fails on such file systems.
  */
-async function syncName(file: string): Promise<void> {
+async function syncDirectoryEntry(file: string): Promise<void> {
   await syncFolder(path.dirname(file)).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EINVAL') throw error;
   });
@@ -172,13 +172,18 @@ export async function backUpAndTruncate(file: string, bytes: number, contents: B
  */
 export async function makeFolder(folder: string, mode?: number): Promise<void> {
   const missingFolders: string[] = [];
-  for (let at = path.resolve(folder); at !== path.dirname(at) && !(await isFolder(at)); at = path.dirname(at)) missingFolders.unshift(at);
-  for (const next of missingFolders) {
-    await mkdir(next, mode === undefined ? {} : { mode }).catch(async (error: NodeJS.ErrnoException) => {
+  for (
+    let ancestor = path.resolve(folder);
+    ancestor !== path.dirname(ancestor) && !(await isFolder(ancestor));
+    ancestor = path.dirname(ancestor)
+  )
+    missingFolders.unshift(ancestor);
+  for (const missingFolder of missingFolders) {
+    await mkdir(missingFolder, mode === undefined ? {} : { mode }).catch(async (error: NodeJS.ErrnoException) => {
       // Either another process has just created the folder, or the path is a file.
-      if (error.code !== 'EEXIST' || !(await isFolder(next))) throw error;
+      if (error.code !== 'EEXIST' || !(await isFolder(missingFolder))) throw error;
     });
-    await syncName(next);
+    await syncDirectoryEntry(missingFolder);
   }
 }
 

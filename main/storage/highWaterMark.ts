@@ -6,7 +6,7 @@ import type { Incarnation } from '../../shared/ballot';
 import { checkOrigin, ensureAnchor } from './anchor';
 import { birthTime, createDurably, FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from './files';
 
-const DIGITS = 16;
+const MARK_DIGITS = 16;
 
 export interface MarkReading {
   /** The number of the newest journal record, or 0 if there is no mark. */
@@ -22,7 +22,7 @@ export interface MarkReading {
 export class HighWaterMark {
   /** The newest record number that has not been written yet, or 0 if there is none. */
   private pendingMark = 0;
-  private writing: Promise<void> | null = null;
+  private pendingWrite: Promise<void> | null = null;
 
   private constructor(private handle: FileHandle | null) {}
 
@@ -35,24 +35,24 @@ export class HighWaterMark {
   /**
    * Opens the mark for writing. If that fails, the kiosk runs without it, because this is only one of several checks.
    * @param folder the folder of all marks, which is created if it is missing
-   * @param last the number of the newest journal record
+   * @param lastId the number of the newest journal record
    */
-  static async open(folder: string, dataFolder: string, incarnation: Incarnation, last: number): Promise<HighWaterMark> {
+  static async open(folder: string, dataFolder: string, incarnation: Incarnation, lastId: number): Promise<HighWaterMark> {
     for (const file of markFiles(folder, dataFolder, incarnation)) {
-      const handle = await openMarkFile(file, last).catch(() => null);
+      const handle = await openMarkFile(file, lastId).catch(() => null);
       if (handle !== null) return new HighWaterMark(handle);
     }
     return new HighWaterMark(null);
   }
 
   /** Raises the mark to a durable journal record. It does not wait for the write, because the mark's disk may hang too. */
-  raise(last: number): void {
-    this.pendingMark = last;
-    this.writing ??= this.flush();
+  raise(lastId: number): void {
+    this.pendingMark = lastId;
+    this.pendingWrite ??= this.flush();
   }
 
   async close(): Promise<void> {
-    await this.writing;
+    await this.pendingWrite;
     await this.handle?.close();
     this.handle = null;
   }
@@ -70,7 +70,7 @@ export class HighWaterMark {
       await this.handle?.close();
       this.handle = null;
     }
-    this.writing = null;
+    this.pendingWrite = null;
   }
 }
 
@@ -107,11 +107,11 @@ async function readMarkFile(file: string): Promise<MarkReading> {
   return { last: Number(last), original: (await checkOrigin(file, { made, anchor: anchor || undefined })) !== 'copy' };
 }
 
-async function openMarkFile(file: string, last: number): Promise<FileHandle> {
+async function openMarkFile(file: string, lastId: number): Promise<FileHandle> {
   await makeFolder(path.dirname(file), FOLDER_MODE);
   const handle = await open(file, constants.O_WRONLY | constants.O_CREAT, FILE_MODE);
   try {
-    const text = Buffer.from(`${encodeMark(last)}${await birthTime(handle)}\n${await ensureAnchor(file)}\n`);
+    const text = Buffer.from(`${encodeMark(lastId)}${await birthTime(handle)}\n${await ensureAnchor(file)}\n`);
     await handle.write(text, 0, text.length, 0);
     await handle.truncate(text.length);
     return handle;
@@ -121,6 +121,6 @@ async function openMarkFile(file: string, last: number): Promise<FileHandle> {
   }
 }
 
-function encodeMark(last: number): string {
-  return `${String(last).padStart(DIGITS, '0')}\n`;
+function encodeMark(lastId: number): string {
+  return `${String(lastId).padStart(MARK_DIGITS, '0')}\n`;
 }

@@ -31,7 +31,7 @@ function snapshot(slot: number, ...parts: SnapshotPart[]): Snapshot {
   return { slot, hash: HASH, parts };
 }
 
-function texts(source: Snapshot | null): string[] | undefined {
+function partTexts(source: Snapshot | null): string[] | undefined {
   return source?.parts.map(({ bytes }) => Buffer.from(bytes).toString());
 }
 
@@ -43,26 +43,26 @@ function entries(from: number, to: number, padding = ''): AppliedEntry[] {
   return Array.from({ length: to - from + 1 }, (_, index) => entry(from + index, padding));
 }
 
-async function files(folder: string): Promise<string[]> {
+async function listFiles(folder: string): Promise<string[]> {
   return (await readdir(path.join(options.folder, folder))).sort();
 }
 
-async function journals(): Promise<string[]> {
+async function listSegments(): Promise<string[]> {
   return (await readdir(options.folder)).filter((name) => name.endsWith('.db')).sort();
 }
 
-let current: Store | null = null;
+let currentStore: Store | null = null;
 
 /** Opens the store, after closing the one that this test opened before. */
 async function reopen(): Promise<Store> {
   await close();
-  current = await Store.open(options);
-  return current;
+  currentStore = await Store.open(options);
+  return currentStore;
 }
 
 async function close(): Promise<void> {
-  await current?.close();
-  current = null;
+  await currentStore?.close();
+  currentStore = null;
 }
 
 describe('an archive that is ahead of the journal after a crash', () => {
@@ -72,24 +72,24 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await store.archive.append(entries(1, 3));
     await close();
     const learnRecord = (slot: number) => ({ t: 'learn', slot, ballot: BALLOT, value: { kind: 'no-op' } });
-    const reopened = await reopen();
+    const reopenedStore = await reopen();
     // The journal already records slots 1 and 2 as chosen.
-    const first = [accept(1), accept(2), accept(3), learnRecord(3)];
-    expect(reopened.takeState().records).toEqual(first);
+    const firstRecords = [accept(1), accept(2), accept(3), learnRecord(3)];
+    expect(reopenedStore.takeState().records).toEqual(firstRecords);
     const staleAccept = {
       ...accept(4),
       ballot: { ...BALLOT, round: 6 },
       value: { kind: 'version', version: 2 },
       chosen: 3,
     } as JournalRecord;
-    await reopened.append([staleAccept]);
+    await reopenedStore.append([staleAccept]);
     // The other kiosks chose slots 5 and 6 before this kiosk's slow journal had them.
-    await reopened.archive.append(entries(4, 6));
+    await reopenedStore.archive.append(entries(4, 6));
     await close();
-    const expectedRecords = [...first, staleAccept, learnRecord(4), learnRecord(5), learnRecord(6)];
+    const expectedRecords = [...firstRecords, staleAccept, learnRecord(4), learnRecord(5), learnRecord(6)];
     for (let restart = 0; restart < 2; restart += 1) {
-      const next = await reopen();
-      expect(next.takeState().records).toEqual(expectedRecords);
+      const restartedStore = await reopen();
+      expect(restartedStore.takeState().records).toEqual(expectedRecords);
     }
   });
 
@@ -97,35 +97,35 @@ describe('an archive that is ahead of the journal after a crash', () => {
     const store = await reopen();
     await store.append([accept(1), { ...accept(2), value: { kind: 'version', version: 2 } } as JournalRecord]);
     await store.archive.append(entries(1, 2));
-    const reopened = await reopen();
-    expect(reopened).toMatchObject({ rejoins: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
+    const reopenedStore = await reopen();
+    expect(reopenedStore).toMatchObject({ rejoins: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
   });
 
   it('stops the kiosk if an entry now has another result', async () => {
     const store = await reopen();
     await store.archive.append(entries(1, 3));
-    const reopened = await reopen();
+    const reopenedStore = await reopen();
     const changedEntries = entries(1, 3).map((entry) => ({ ...entry, hash: 'b'.repeat(64) }));
-    await expect(reopened.archive.append(changedEntries)).rejects.toThrow(/differ up to slot 3.*--rejoin/);
+    await expect(reopenedStore.archive.append(changedEntries)).rejects.toThrow(/differ up to slot 3.*--rejoin/);
   });
 });
 
 describe('snapshots on disk', () => {
   it('are restored whole; unchanged parts are not written again', async () => {
     const store = await reopen();
-    const old = part('never changed');
-    await store.saveSnapshot(snapshot(5, part('head 5'), old));
-    const before = await files('snapshot');
-    await store.saveSnapshot(snapshot(9, part('head 9'), old));
-    const after = await files('snapshot');
-    expect(after.filter((name) => before.includes(name))).toHaveLength(1);
-    expect(after).toHaveLength(3);
-    const reopened = await reopen();
-    const { snapshot: loaded } = reopened.takeState();
-    expect(loaded?.slot).toBe(9);
-    expect(texts(loaded)).toEqual(['head 9', 'never changed']);
-    await reopened.saveSnapshot(snapshot(12, part('head 12'), loaded!.parts[1]!));
-    expect((await files('snapshot')).filter((name) => before.includes(name))).toHaveLength(1);
+    const unchangedPart = part('never changed');
+    await store.saveSnapshot(snapshot(5, part('head 5'), unchangedPart));
+    const filesBefore = await listFiles('snapshot');
+    await store.saveSnapshot(snapshot(9, part('head 9'), unchangedPart));
+    const filesAfter = await listFiles('snapshot');
+    expect(filesAfter.filter((name) => filesBefore.includes(name))).toHaveLength(1);
+    expect(filesAfter).toHaveLength(3);
+    const reopenedStore = await reopen();
+    const { snapshot: loadedSnapshot } = reopenedStore.takeState();
+    expect(loadedSnapshot?.slot).toBe(9);
+    expect(partTexts(loadedSnapshot)).toEqual(['head 9', 'never changed']);
+    await reopenedStore.saveSnapshot(snapshot(12, part('head 12'), loadedSnapshot!.parts[1]!));
+    expect((await listFiles('snapshot')).filter((name) => filesBefore.includes(name))).toHaveLength(1);
   });
 
   it('leave the old snapshot if writing a new one is cut short (S16)', async () => {
@@ -135,10 +135,10 @@ describe('snapshots on disk', () => {
     const folder = path.join(options.folder, 'snapshot');
     await writeFile(path.join(folder, 'part-000000000008-00000.bin'), 'half of a part');
     await writeFile(path.join(folder, 'manifest-000000000008.db.new'), 'half of a manifest');
-    const reopened = await reopen();
-    expect(texts(reopened.takeState().snapshot)).toEqual(['five']);
+    const reopenedStore = await reopen();
+    expect(partTexts(reopenedStore.takeState().snapshot)).toEqual(['five']);
     await close();
-    expect(await files('snapshot')).toHaveLength(2);
+    expect(await listFiles('snapshot')).toHaveLength(2);
   });
 
   it('make the kiosk join again if they are damaged', async () => {
@@ -146,11 +146,11 @@ describe('snapshots on disk', () => {
     await store.append([accept(1)]);
     await store.saveSnapshot(snapshot(5, part('five')));
     await close();
-    const [name = ''] = (await files('snapshot')).filter((file) => file.startsWith('part'));
+    const [name = ''] = (await listFiles('snapshot')).filter((file) => file.startsWith('part'));
     await writeFile(path.join(options.folder, 'snapshot', name), 'fivf');
-    const reopened = await reopen();
-    expect(reopened.rejoins).toBe(true);
-    expect(reopened.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
+    const reopenedStore = await reopen();
+    expect(reopenedStore.rejoins).toBe(true);
+    expect(reopenedStore.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
   });
 });
 
@@ -160,36 +160,36 @@ describe('the journal below a snapshot', () => {
     await store.append([{ t: 'promise', ballot: { ...BALLOT, round: 99 } }, accept(1), accept(2)]);
     await store.saveSnapshot(snapshot(2, part('two')));
     await store.checkpoint([{ t: 'chosen', slot: 2 }]);
-    expect(await journals()).toEqual(['journal-000002.db']);
+    expect(await listSegments()).toEqual(['journal-000002.db']);
     await store.append([accept(3)]);
     // Slot 3 is newer than the snapshot, so the segment that holds it is kept.
     await store.checkpoint([{ t: 'chosen', slot: 2 }]);
-    expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
-    const reopened = await reopen();
-    const restored = reopened.takeState();
-    expect(restored.promised.round).toBe(99);
-    expect(restored.records).toEqual([{ t: 'chosen', slot: 2 }, accept(3), { t: 'chosen', slot: 2 }]);
-    expect(restored.snapshot?.slot).toBe(2);
-    await reopened.append([accept(4)]);
+    expect(await listSegments()).toEqual(['journal-000002.db', 'journal-000003.db']);
+    const reopenedStore = await reopen();
+    const restoredState = reopenedStore.takeState();
+    expect(restoredState.promised.round).toBe(99);
+    expect(restoredState.records).toEqual([{ t: 'chosen', slot: 2 }, accept(3), { t: 'chosen', slot: 2 }]);
+    expect(restoredState.snapshot?.slot).toBe(2);
+    await reopenedStore.append([accept(4)]);
   });
 
   it('is summarized with the promises that its acceptances imply, also after a restart', async () => {
     const store = await reopen();
     await store.append([accept(1)]);
-    const second = await reopen();
-    await second.append([{ ...accept(2), ballot: { ...BALLOT, round: 8 } } as JournalRecord]);
-    await second.saveSnapshot(snapshot(2, part('two')));
-    await second.checkpoint([]);
-    expect(await journals()).toEqual(['journal-000002.db']);
-    const third = await reopen();
-    expect(third.takeState().promised).toEqual({ ...BALLOT, round: 8 });
-    await third.append([{ ...accept(3), ballot: { ...BALLOT, round: 9 } } as JournalRecord]);
-    await third.saveSnapshot(snapshot(3, part('three')));
-    const fourth = await reopen();
-    await fourth.checkpoint([]);
-    expect(await journals()).toEqual(['journal-000003.db']);
-    const last = await reopen();
-    expect(last.takeState().promised).toEqual({ ...BALLOT, round: 9 });
+    const secondStore = await reopen();
+    await secondStore.append([{ ...accept(2), ballot: { ...BALLOT, round: 8 } } as JournalRecord]);
+    await secondStore.saveSnapshot(snapshot(2, part('two')));
+    await secondStore.checkpoint([]);
+    expect(await listSegments()).toEqual(['journal-000002.db']);
+    const thirdStore = await reopen();
+    expect(thirdStore.takeState().promised).toEqual({ ...BALLOT, round: 8 });
+    await thirdStore.append([{ ...accept(3), ballot: { ...BALLOT, round: 9 } } as JournalRecord]);
+    await thirdStore.saveSnapshot(snapshot(3, part('three')));
+    const fourthStore = await reopen();
+    await fourthStore.checkpoint([]);
+    expect(await listSegments()).toEqual(['journal-000003.db']);
+    const lastStore = await reopen();
+    expect(lastStore.takeState().promised).toEqual({ ...BALLOT, round: 9 });
   });
 
   it('is reported missing if it is still needed, and so is its snapshot', async () => {
@@ -200,7 +200,7 @@ describe('the journal below a snapshot', () => {
       await store.checkpoint([]);
       await store.append([accept(3)]);
       await store.checkpoint([]);
-      expect(await journals()).toEqual(['journal-000001.db', 'journal-000002.db', 'journal-000003.db']);
+      expect(await listSegments()).toEqual(['journal-000001.db', 'journal-000002.db', 'journal-000003.db']);
       await close();
     };
     await writeThreeSegments();
@@ -218,17 +218,17 @@ describe('the journal below a snapshot', () => {
   it('opens after a kill between writing the new file and deleting the old ones', async () => {
     const store = await reopen();
     await store.append([accept(1)]);
-    const old = await readFile(path.join(options.folder, 'journal-000001.db'));
+    const oldSegment = await readFile(path.join(options.folder, 'journal-000001.db'));
     await store.saveSnapshot(snapshot(1, part('one')));
     await store.checkpoint([]);
     await store.append([accept(2)]);
     await close();
-    await writeFile(path.join(options.folder, 'journal-000001.db'), old);
-    const reopened = await reopen();
-    expect(reopened.rejoins).toBe(false);
-    expect(reopened.takeState().records).toEqual([accept(1), accept(2)]);
-    await reopened.checkpoint([]);
-    expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
+    await writeFile(path.join(options.folder, 'journal-000001.db'), oldSegment);
+    const reopenedStore = await reopen();
+    expect(reopenedStore.rejoins).toBe(false);
+    expect(reopenedStore.takeState().records).toEqual([accept(1), accept(2)]);
+    await reopenedStore.checkpoint([]);
+    expect(await listSegments()).toEqual(['journal-000002.db', 'journal-000003.db']);
   });
 });
 
@@ -238,7 +238,7 @@ describe('the archive', () => {
     const padding = 'x'.repeat(400);
     await store.archive.append(entries(1, 6_000, padding));
     await store.archive.sync();
-    expect((await files('archive')).length).toBeGreaterThan(2);
+    expect((await listFiles('archive')).length).toBeGreaterThan(2);
     store = await reopen();
     expect([store.archive.firstSlot, store.archive.last]).toEqual([1, 6_000]);
     // The journal replays entries that are already here.
@@ -288,13 +288,14 @@ describe('the archive', () => {
       await store.archive.append(entries(from, to, 'x'.repeat(400)));
       return concatSpy.mock.calls.filter(([, length = 0]) => length > 64 * 1024).length;
     };
-    const first = await countReallocations(1, 3_000);
-    const sealed = (await files('archive')).filter((name) => !name.includes('open')).length;
-    const later = await countReallocations(3_001, 9_000);
+    const initialReallocations = await countReallocations(1, 3_000);
+    const sealedCount = (await listFiles('archive')).filter((name) => !name.includes('open')).length;
+    const laterReallocations = await countReallocations(3_001, 9_000);
     concatSpy.mockRestore();
-    expect(sealed).toBeGreaterThan(0);
-    expect([first > 0, later]).toEqual([true, 0]);
-    for (const slot of [1, 2_999, 3_001, 9_000]) expect((await store.archive.read(slot, 1)).map((read) => read.slot)).toEqual([slot]);
+    expect(sealedCount).toBeGreaterThan(0);
+    expect([initialReallocations > 0, laterReallocations]).toEqual([true, 0]);
+    for (const slot of [1, 2_999, 3_001, 9_000])
+      expect((await store.archive.read(slot, 1)).map((readEntry) => readEntry.slot)).toEqual([slot]);
   });
 
   it('names folder, reason and remedy if it cannot be written', async () => {
@@ -309,10 +310,10 @@ describe('the archive', () => {
   it('deletes unfinished files', async () => {
     await reopen();
     await close();
-    const unfinished = path.join(options.folder, 'archive', '000000000001-000000000009.db.new');
-    await writeFile(unfinished, 'half');
+    const unfinishedFile = path.join(options.folder, 'archive', '000000000001-000000000009.db.new');
+    await writeFile(unfinishedFile, 'half');
     const store = await reopen();
-    expect(await files('archive')).toEqual([]);
+    expect(await listFiles('archive')).toEqual([]);
     await store.archive.insert(entries(1, 9));
     expect(store.archive.firstSlot).toBe(1);
   });
@@ -354,22 +355,22 @@ describe('the archive', () => {
     let store = await reopen();
     await store.archive.append(entries(1, 10));
     await close();
-    const [open = ''] = await files('archive');
-    const file = path.join(options.folder, 'archive', open);
+    const [openName = ''] = await listFiles('archive');
+    const file = path.join(options.folder, 'archive', openName);
     await truncate(file, (await readFile(file)).length - 30);
     store = await reopen();
     expect(store.archive.last).toBe(9);
     await store.archive.append(entries(10, 20));
     await close();
-    const [first = ''] = (await files('archive')).filter((name) => name.includes('-00000'));
-    const sealed = path.join(options.folder, 'archive', first);
-    const bytes = await readFile(sealed);
+    const [sealedName = ''] = (await listFiles('archive')).filter((name) => name.includes('-00000'));
+    const sealedFile = path.join(options.folder, 'archive', sealedName);
+    const bytes = await readFile(sealedFile);
     bytes[200]! ^= 1;
-    await writeFile(sealed, bytes);
+    await writeFile(sealedFile, bytes);
     store = await reopen();
     expect(await store.archive.read(3, 1_000)).toEqual([]);
     expect(store.archive.firstSlot).toBe(10);
-    expect((await files('archive')).some((name) => name.endsWith('.damaged'))).toBe(true);
+    expect((await listFiles('archive')).some((name) => name.endsWith('.damaged'))).toBe(true);
     expect(store.rejoins).toBe(false);
     await store.archive.insert(entries(1, 9));
     expect(store.archive.firstSlot).toBe(1);

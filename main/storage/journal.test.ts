@@ -5,8 +5,8 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { Store } from './store';
 
 const disk = vi.hoisted(() => ({ fails: false }));
-vi.mock('./files', async (original) => {
-  const files = await original<typeof import('./files')>();
+vi.mock('./files', async (importOriginal) => {
+  const files = await importOriginal<typeof import('./files')>();
   return {
     ...files,
     syncFile: (file: string) =>

@@ -53,7 +53,9 @@ export interface JournalOwner {
 /** Summary of the records so far, for the head of the next segment. */
 export class JournalSummary {
   promised = ZERO_BALLOT;
+  /** The bootstrap entry that this kiosk has signed, or null. */
   signed: Head['signed'] = null;
+  /** The highest slot known to be chosen (the commit index). */
   chosen = 0;
 
   add(record: JournalRecord): void {
@@ -69,6 +71,7 @@ export class JournalSummary {
 /** What the store needs to know to decide when a segment can be deleted. */
 export interface SegmentInfo {
   readonly number: number;
+  /** The highest slot that any record in the segment accepts or learns. */
   highest: Slot;
 }
 
@@ -82,6 +85,7 @@ export class JournalReader {
   readonly summary = new JournalSummary();
   readonly segments: SegmentInfo[] = [];
   head: Head | null = null;
+  /** The highest ballot promised before the oldest remaining segment. */
   promisedBefore = ZERO_BALLOT;
   lastId = 0;
   lastSegment: DataFile | null = null;
@@ -96,15 +100,15 @@ export class JournalReader {
    * @param hasMarker whether the data folder has a marker, which proves that it had a journal
    * @throws StorageError if the segment is damaged, has a newer format, or belongs to another kiosk or site
    */
-  async read(number: number, last: boolean, hasMarker: boolean): Promise<void> {
+  async read(number: number, isLast: boolean, hasMarker: boolean): Promise<void> {
     const file = segmentFile(this.owner.folder, number);
     const bytes = await readFile(file);
     const result = scan(bytes);
     const hasFault = result.tail !== 'whole';
-    if (hasFault && (result.tail === 'damaged' || !last)) throw this.damaged(file, `is damaged at byte ${result.at}`);
+    if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.at}`);
     if (result.payloads.length === 0) {
       // Only the last segment may lack a complete head, which means that a crash interrupted its creation.
-      if (!last || (this.head === null && hasMarker)) throw this.damaged(file, 'is empty');
+      if (!isLast || (this.head === null && hasMarker)) throw this.damagedError(file, 'is empty');
       await this.dropUnused(file, bytes);
       return;
     }
@@ -130,17 +134,17 @@ export class JournalReader {
     await syncFolder(this.owner.folder);
   }
 
-  private checkLine(file: string, payload: string, first: boolean): void {
+  private checkLine(file: string, payload: string, isFirst: boolean): void {
     const document = tryParseJson(payload) as { _id?: unknown; h?: unknown } | undefined;
-    if (document === undefined) throw this.damaged(file, 'holds a record that is not JSON');
-    if (first) this.loadHead(file, document.h);
-    if (document._id !== this.lastId + 1) throw this.damaged(file, `holds record ${String(document._id)} after record ${this.lastId}`);
+    if (document === undefined) throw this.damagedError(file, 'holds a record that is not JSON');
+    if (isFirst) this.loadHead(file, document.h);
+    if (document._id !== this.lastId + 1) throw this.damagedError(file, `holds record ${String(document._id)} after record ${this.lastId}`);
     this.lastId += 1;
   }
 
   private loadHead(file: string, value: unknown): void {
     const version = (value as { version?: unknown } | undefined)?.version;
-    if (version === undefined) throw this.damaged(file, 'does not begin with its head');
+    if (version === undefined) throw this.damagedError(file, 'does not begin with its head');
     const parsed = headSchema.safeParse(value);
     if (Number(version) > JOURNAL_VERSION || !parsed.success) throw newerFormatError(file);
     const head = parsed.data;
@@ -154,12 +158,12 @@ export class JournalReader {
       summary.signed = head.signed;
       summary.chosen = head.chosen;
     }
-    const continues =
+    const isContinuation =
       head.last === this.lastId &&
       sameBallot(head.promised, summary.promised) &&
       head.chosen === summary.chosen &&
       (this.head === null || this.head.incarnation === head.incarnation);
-    if (!continues) throw this.damaged(file, 'does not continue the segment before it');
+    if (!isContinuation) throw this.damagedError(file, 'does not continue the segment before it');
     this.head = head;
   }
 
@@ -172,7 +176,7 @@ export class JournalReader {
     segment.highest = Math.max(segment.highest, recordSlot(parsed.data));
   }
 
-  private damaged(file: string, problem: string): StorageError {
+  private damagedError(file: string, problem: string): StorageError {
     return new StorageError('damaged', `the journal ${file} ${problem}, and it may have held a vote`);
   }
 }
@@ -183,17 +187,17 @@ export function recordSlot(record: JournalRecord): Slot {
 }
 
 /** Checks that a data folder belongs to this kiosk and site. @throws StorageError if it does not */
-export function checkOwner(options: JournalOwner, kiosk: number, uid: string): void {
-  if (kiosk !== options.kiosk) {
+export function checkOwner(owner: JournalOwner, kiosk: number, uid: string): void {
+  if (kiosk !== owner.kiosk) {
     throw new StorageError(
       'foreign',
-      `the data folder ${options.folder} belongs to kiosk ${kiosk}, not to kiosk ${options.kiosk}; give each kiosk a folder of its own`,
+      `the data folder ${owner.folder} belongs to kiosk ${kiosk}, not to kiosk ${owner.kiosk}; give each kiosk a folder of its own`,
     );
   }
-  if (uid !== options.uid) {
+  if (uid !== owner.uid) {
     throw new StorageError(
       'foreign',
-      `the data folder ${options.folder} belongs to another site (uid ${uid}, this site's is ${options.uid}); give this site a folder of its own`,
+      `the data folder ${owner.folder} belongs to another site (uid ${uid}, this site's is ${owner.uid}); give this site a folder of its own`,
     );
   }
 }

@@ -16,11 +16,11 @@ let incarnation: string;
 let oneRecordBytes: Buffer;
 let twoRecordBytes: Buffer;
 const folder = () => path.join(root, 'data');
-const ledger = () => path.join(folder(), 'ledger.db');
-const counter = () => path.join(root, 'state', `ledger-${incarnation}`);
+const ledgerFile = () => path.join(folder(), 'ledger.db');
+const counterFile = () => path.join(root, 'state', `ledger-${incarnation}`);
 const open = () => Store.open({ folder: folder(), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
 
-const copy = () => rename(folder(), `${folder()}.old`).then(() => cp(`${folder()}.old`, folder(), { recursive: true }));
+const replaceWithCopy = () => rename(folder(), `${folder()}.old`).then(() => cp(`${folder()}.old`, folder(), { recursive: true }));
 
 async function restart() {
   const store = await open();
@@ -33,63 +33,63 @@ beforeEach(async () => {
   const store = await open();
   ({ incarnation } = store);
   await store.record(RECORDS.slice(0, 1));
-  oneRecordBytes = await readFile(ledger());
+  oneRecordBytes = await readFile(ledgerFile());
   await store.record(RECORDS.slice(1));
-  twoRecordBytes = await readFile(ledger());
+  twoRecordBytes = await readFile(ledgerFile());
   await store.close();
 });
 afterEach(() => rm(root, { recursive: true }));
 
 describe('the ledger', () => {
   it('keeps a record that a crash left uncounted, and counts it', async () => {
-    await writeFile(counter(), '1\n');
+    await writeFile(counterFile(), '1\n');
     expect(await restart()).toEqual({ isSame: true, ledger: RECORDS });
-    expect(await readFile(counter(), 'utf8')).toBe('2\n');
+    expect(await readFile(counterFile(), 'utf8')).toBe('2\n');
   });
 
   it('drops a torn record that was never counted', async () => {
-    await writeFile(counter(), '1\n');
-    await writeFile(ledger(), twoRecordBytes.subarray(0, -9));
+    await writeFile(counterFile(), '1\n');
+    await writeFile(ledgerFile(), twoRecordBytes.subarray(0, -9));
     expect(await restart()).toEqual({ isSame: true, ledger: RECORDS.slice(0, 1) });
   });
 
   it.each([
-    ['put back in place', () => writeFile(ledger(), oneRecordBytes)],
-    ['cut short', () => writeFile(ledger(), twoRecordBytes.subarray(0, -9))],
-    ['changed', () => writeFile(ledger(), String(twoRecordBytes).replace('3.1', '4.1'))],
-    ['out of order', () => writeFile(ledger(), Buffer.concat([twoRecordBytes.subarray(oneRecordBytes.length), oneRecordBytes]))],
-    ['deleted', () => rm(ledger())],
+    ['put back in place', () => writeFile(ledgerFile(), oneRecordBytes)],
+    ['cut short', () => writeFile(ledgerFile(), twoRecordBytes.subarray(0, -9))],
+    ['changed', () => writeFile(ledgerFile(), String(twoRecordBytes).replace('3.1', '4.1'))],
+    ['out of order', () => writeFile(ledgerFile(), Buffer.concat([twoRecordBytes.subarray(oneRecordBytes.length), oneRecordBytes]))],
+    ['deleted', () => rm(ledgerFile())],
   ])('begins a new incarnation if it is %s', async (_, corrupt) => {
     await corrupt();
     expect(await restart()).toEqual({ isSame: false, ledger: [] });
   });
 
   type Change = () => Promise<unknown>;
-  const highWaterMark = () => path.join(root, 'state', incarnation);
+  const markFile = () => path.join(root, 'state', incarnation);
   const noChange = async () => {};
   const markChanges: Record<string, Change> = {
     current: noChange,
-    missing: () => rm(highWaterMark()),
-    damaged: () => writeFile(highWaterMark(), '\0\0'),
-    copied: () => rm(`${highWaterMark()}.anchor`),
-    ahead: async () => writeFile(highWaterMark(), (await readFile(highWaterMark(), 'utf8')).replace(/^\d+/, '9')),
+    missing: () => rm(markFile()),
+    damaged: () => writeFile(markFile(), '\0\0'),
+    copied: () => rm(`${markFile()}.anchor`),
+    ahead: async () => writeFile(markFile(), (await readFile(markFile(), 'utf8')).replace(/^\d+/, '9')),
   };
-  const counters: Record<string, Change> = {
+  const counterChanges: Record<string, Change> = {
     current: noChange,
-    old: () => writeFile(counter(), '1\n'),
-    missing: () => rm(counter()),
-    damaged: () => writeFile(counter(), '\0\0'),
-    ahead: () => writeFile(counter(), '3\n'),
+    old: () => writeFile(counterFile(), '1\n'),
+    missing: () => rm(counterFile()),
+    damaged: () => writeFile(counterFile(), '\0\0'),
+    ahead: () => writeFile(counterFile(), '3\n'),
   };
-  const folders: Record<string, Change> = {
+  const folderChanges: Record<string, Change> = {
     intact: noChange,
-    copied: copy,
+    copied: replaceWithCopy,
   };
   const KEEPS_ALL = /^intact folder, (current|old) counter, (?!ahead)/;
   const KEEPS_VOTE = /^(intact|copied) folder, (?!ahead)\w+ counter, current witness/;
 
-  for (const [folderState, changeFolder] of Object.entries(folders))
-    for (const [counterState, changeCounter] of Object.entries(counters))
+  for (const [folderState, changeFolder] of Object.entries(folderChanges))
+    for (const [counterState, changeCounter] of Object.entries(counterChanges))
       for (const [markState, changeMark] of Object.entries(markChanges)) {
         const name = `${folderState} folder, ${counterState} counter, ${markState} witness`;
         const expectedLoss = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
@@ -104,7 +104,7 @@ describe('the ledger', () => {
       }
 
   it('sets the original aside once its copy has run', async () => {
-    await copy();
+    await replaceWithCopy();
     await restart();
     await rm(folder(), { recursive: true });
     await rename(`${folder()}.old`, folder());
@@ -115,20 +115,20 @@ describe('the ledger', () => {
     const store = await open();
     await store.record([{ t: 'ended' }]);
     await store.close();
-    await copy();
+    await replaceWithCopy();
     expect(await restart()).toMatchObject({ isSame: true });
   });
 
   it('is not set aside while its counter cannot be read', async () => {
-    await rm(counter());
-    await mkdir(counter());
+    await rm(counterFile());
+    await mkdir(counterFile());
     await expect(open()).rejects.toMatchObject({ fault: 'io' });
   });
 
   it('stops the store if its counter cannot be written', async (context) => {
     skipOnWindows(context, 'Windows does not delete a folder with an open file');
     const store = await open();
-    await rm(path.dirname(counter()), { recursive: true });
+    await rm(path.dirname(counterFile()), { recursive: true });
     await expect(store.record(RECORDS.slice(1))).rejects.toThrow(/ledger-/);
     await expect(store.append([{ t: 'chosen', slot: 1 }])).rejects.toThrow();
     await store.close();

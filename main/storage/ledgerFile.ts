@@ -8,7 +8,7 @@ import { markFiles } from './highWaterMark';
 import { salvage, scan } from './line';
 
 export const LEDGER = 'ledger.db';
-const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;
+const DAMAGED_FAULT = { reason: 'is damaged', loses: 'folder' } as const;
 
 /**
  * Reads all intact records of a ledger. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
@@ -22,15 +22,15 @@ export async function readLedger(file: string) {
   const intactPayloads = tail === 'damaged' ? salvage(bytes) : payloads;
   const documents = intactPayloads.map((payload): Document => JSON.parse(payload));
   const ids = new Set(documents.map(({ _id }) => Number(_id)));
-  const last = Number(documents.at(-1)?._id ?? 0);
-  const missing = Array.from({ length: last }, (_, index) => index + 1).filter((id) => !ids.has(id));
+  const lastId = Number(documents.at(-1)?._id ?? 0);
+  const missingIds = Array.from({ length: lastId }, (_, index) => index + 1).filter((id) => !ids.has(id));
   const endsIntact = () => {
     const text = bytes.toString('latin1').trimEnd();
     return text.endsWith(intactPayloads.at(-1) ?? '\n');
   };
-  if (tail === 'damaged' && !endsIntact()) missing.push(last + 1);
+  if (tail === 'damaged' && !endsIntact()) missingIds.push(lastId + 1);
   const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
-  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing, goodBytes, bytes };
+  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing: missingIds, goodBytes, bytes };
 }
 
 function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {
@@ -47,11 +47,11 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
  */
 export class LedgerFile {
   private readonly file: string;
-  /** The paths at which the counter may be stored. `counter` is the one in use. */
+  /** The paths at which the counter may be stored. `activeCounterPath` is the one in use. */
   private readonly counterPaths: readonly string[];
-  private counter: string | null = null;
+  private activeCounterPath: string | null = null;
   private data: DataFile | null = null;
-  private appending: Promise<void> = Promise.resolve();
+  private pendingAppend: Promise<void> = Promise.resolve();
 
   constructor({ folder, marksFolder }: { readonly folder: string; readonly marksFolder: string }, incarnation: string) {
     this.file = path.join(folder, LEDGER);
@@ -68,7 +68,7 @@ export class LedgerFile {
     const contents = (await fileSize(file)) === null ? null : await readLedger(file);
     const scannedRecords = contents?.records ?? [];
     const counterValue = await this.readCounter(scannedRecords.length > 0);
-    const fault = contents?.tail === 'damaged' ? DAMAGED : ledgerFault({ records: scannedRecords, counted: counterValue, ...folder });
+    const fault = contents?.tail === 'damaged' ? DAMAGED_FAULT : ledgerFault({ records: scannedRecords, counted: counterValue, ...folder });
     if (fault?.loses === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
     if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.goodBytes, contents.bytes);
@@ -87,37 +87,37 @@ export class LedgerFile {
 
   /** Makes the records durable, and then the counter. Calls must not overlap. @throws StorageError or the system's error */
   append(records: readonly LedgerRecord[]): Promise<void> {
-    this.appending = this.write(records);
-    return this.appending;
+    this.pendingAppend = this.write(records);
+    return this.pendingAppend;
   }
 
   async close(): Promise<void> {
-    await this.appending.catch(() => undefined);
+    await this.pendingAppend.catch(() => undefined);
     await this.data?.close();
   }
 
   private async write(records: readonly LedgerRecord[]): Promise<void> {
     // Create the counter first, because a ledger without one is not trusted.
-    const counter = await this.ensureCounter();
+    const counterPath = await this.ensureCounter();
     this.data ??= await openLog(this.file, 0);
-    const first = this.data.lines + 1;
+    const firstId = this.data.lines + 1;
     await appendToLog(
       this.data,
-      records.map((record, index) => ({ _id: first + index, record })),
+      records.map((record, index) => ({ _id: firstId + index, record })),
     );
-    await writeCounter(counter, this.data.lines);
+    await writeCounter(counterPath, this.data.lines);
   }
 
   private async ensureCounter(): Promise<string> {
-    this.counter ??= await makeCounter(this.counterPaths[0]!).catch(() => makeCounter(this.counterPaths[1]!));
-    return this.counter;
+    this.activeCounterPath ??= await makeCounter(this.counterPaths[0]!).catch(() => makeCounter(this.counterPaths[1]!));
+    return this.activeCounterPath;
   }
 
   /**
    * Returns the counter, or null if there is none.
    * @throws the system's error if a counter is expected and can't be read. That may be temporary, so it does not count as damage
    */
-  private async readCounter(expected: boolean): Promise<number | null> {
+  private async readCounter(isExpected: boolean): Promise<number | null> {
     let highest: number | null = null;
     const errors: NodeJS.ErrnoException[] = [];
     for (const counterPath of this.counterPaths) {
@@ -127,9 +127,9 @@ export class LedgerFile {
       });
       if (!/^\d+\n$/.test(text) || Number(text) < (highest ?? 0)) continue;
       highest = Number(text);
-      this.counter = counterPath;
+      this.activeCounterPath = counterPath;
     }
-    if (expected && highest === null && errors.length > 0) throw errors[0];
+    if (isExpected && highest === null && errors.length > 0) throw errors[0];
     return highest;
   }
 }
@@ -142,6 +142,6 @@ async function makeCounter(file: string): Promise<string> {
   return file;
 }
 
-function writeCounter(file: string, records: number): Promise<void> {
-  return writeDurably(file, `${records}\n`);
+function writeCounter(file: string, recordCount: number): Promise<void> {
+  return writeDurably(file, `${recordCount}\n`);
 }

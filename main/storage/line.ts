@@ -33,16 +33,16 @@ export function asciiJson(json: string): string {
   return json.replace(/[\u007f-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** Encodes a payload as a line without its newline. `remaining` is the number of bytes from its start to the end of its append group. */
-export function encodeLine(payload: string, remaining: number): string {
-  return encodeHeader(payload, remaining) + payload;
+/** Encodes a payload as a line without its newline. `remainingBytes` counts from its start to the end of its append group. */
+export function encodeLine(payload: string, remainingBytes: number): string {
+  return encodeHeader(payload, remainingBytes) + payload;
 }
 
-/** Writes a payload's line and newline at offset `at`, and returns the offset of its end. `remaining` is as in `encodeLine`. */
-export function writeLine(bytes: Buffer, at: number, payload: string, remaining: number): number {
-  bytes.write(encodeHeader(payload, remaining), at, 'latin1');
-  bytes.write(payload, at + HEADER_BYTES, 'latin1');
-  const end = at + lineBytes(payload);
+/** Writes a payload's line and newline at `offset`, and returns the offset of its end. `remainingBytes` is as in `encodeLine`. */
+export function writeLine(bytes: Buffer, offset: number, payload: string, remainingBytes: number): number {
+  bytes.write(encodeHeader(payload, remainingBytes), offset, 'latin1');
+  bytes.write(payload, offset + HEADER_BYTES, 'latin1');
+  const end = offset + lineBytes(payload);
   bytes[end - 1] = NEWLINE;
   return end;
 }
@@ -50,13 +50,13 @@ export function writeLine(bytes: Buffer, at: number, payload: string, remaining:
 /** Encodes each payload as a line that forms its own append group. */
 export function encodeLines(payloads: readonly string[]): Buffer {
   const lines = Buffer.allocUnsafe(payloads.reduce((sum, payload) => sum + lineBytes(payload), 0));
-  let at = 0;
-  for (const payload of payloads) at = writeLine(lines, at, payload, lineBytes(payload));
+  let offset = 0;
+  for (const payload of payloads) offset = writeLine(lines, offset, payload, lineBytes(payload));
   return lines;
 }
 
-function encodeHeader(payload: string, remaining: number): string {
-  const fields = hex(payload.length) + hex(remaining) + hex(crc32(payload));
+function encodeHeader(payload: string, remainingBytes: number): string {
+  const fields = hex(payload.length) + hex(remainingBytes) + hex(crc32(payload));
   return `${fields}${hex(crc32(fields))} `;
 }
 
@@ -110,35 +110,35 @@ export interface Scan {
  */
 export function scan(bytes: Buffer): Scan {
   const payloads: string[] = [];
-  let at = 0;
+  let offset = 0;
   /** End of the current append group; null between groups. */
   let groupEnd: number | null = null;
-  const stop = (torn: boolean): Scan => ({ payloads, goodBytes: at, tail: torn ? 'torn' : 'damaged', at });
-  while (at < bytes.length) {
-    const header = readHeader(bytes.toString('latin1', at, at + HEADER_BYTES));
-    if (header === null) return stop(isTornHeader(bytes, at, groupEnd));
-    const end = at + HEADER_BYTES + header.length;
-    const endOfGroup: number = groupEnd ?? at + header.remaining;
-    if (endOfGroup !== at + header.remaining || end + 1 > endOfGroup) return stop(false);
+  const stop = (isTorn: boolean): Scan => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged', at: offset });
+  while (offset < bytes.length) {
+    const header = readHeader(bytes.toString('latin1', offset, offset + HEADER_BYTES));
+    if (header === null) return stop(isTornHeader(bytes, offset, groupEnd));
+    const end = offset + HEADER_BYTES + header.length;
+    const endOfGroup: number = groupEnd ?? offset + header.remaining;
+    if (endOfGroup !== offset + header.remaining || end + 1 > endOfGroup) return stop(false);
     if (end > bytes.length) return stop(bytes.length < endOfGroup);
-    const payload = bytes.toString('latin1', at + HEADER_BYTES, end);
+    const payload = bytes.toString('latin1', offset + HEADER_BYTES, end);
     const isIntact = hex(crc32(payload)) === header.payloadCrc && (end === bytes.length || bytes[end] === NEWLINE);
-    if (!isIntact) return stop(bytes.length <= endOfGroup && hasNulSector(bytes, at, Math.min(end + 1, bytes.length)));
+    if (!isIntact) return stop(bytes.length <= endOfGroup && hasNulSector(bytes, offset, Math.min(end + 1, bytes.length)));
     payloads.push(payload);
-    at = Math.min(end + 1, bytes.length);
-    groupEnd = at >= endOfGroup ? null : endOfGroup;
+    offset = Math.min(end + 1, bytes.length);
+    groupEnd = offset >= endOfGroup ? null : endOfGroup;
   }
-  return { payloads, goodBytes: at, tail: 'whole', at };
+  return { payloads, goodBytes: offset, tail: 'whole', at: offset };
 }
 
 /** Whether an unreadable header can come from a torn write: it is cut short, or in sectors that were never written. */
-function isTornHeader(bytes: Buffer, at: number, groupEnd: number | null): boolean {
-  const rest = bytes.subarray(at);
+function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): boolean {
+  const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;
-  if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasNulSector(bytes, at, bytes.length);
+  if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasNulSector(bytes, offset, bytes.length);
   // The length of a new group is unknown without its header, so only zeros may follow.
-  if (groupEnd === null) return endsInZeros(bytes, at, at + HEADER_BYTES);
-  return hasNulSector(bytes, at, Math.min(at + HEADER_BYTES, bytes.length));
+  if (groupEnd === null) return endsInZeros(bytes, offset, offset + HEADER_BYTES);
+  return hasNulSector(bytes, offset, Math.min(offset + HEADER_BYTES, bytes.length));
 }
 
 function isHeaderPrefix(rest: Buffer): boolean {

@@ -14,16 +14,16 @@ import { Disk, MOUNT, mount, openStore } from './testing/disk';
 
 skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, which Windows does not offer' : null);
 
-const SEEDS = Number(process.env.QK_SEEDS ?? 200);
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? 200);
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
-const RUNS = 12;
+const RUNS_PER_SEED = 12;
 const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/marks`, kiosk: 1, uid: 'uid00000' };
 const HASH = 'a'.repeat(64);
 /** This entry is large enough to fill a whole archive file. */
-const LARGE = { slot: 50, hash: HASH.padEnd(2 ** 20) };
+const LARGE_ENTRY = { slot: 50, hash: HASH.padEnd(2 ** 20) };
 
 function entry(slot: Slot): AppliedEntry {
-  const hash = slot === LARGE.slot ? LARGE.hash : `hash of ${slot}`;
+  const hash = slot === LARGE_ENTRY.slot ? LARGE_ENTRY.hash : `hash of ${slot}`;
   return { slot, ballot: ballot(1), value: { kind: 'version', version: slot }, results: [], hash };
 }
 
@@ -54,8 +54,8 @@ class Kiosk {
   private submittedSlots = new Set<Slot>();
   private writtenSlots = new Set<Slot>();
   private syncedSlots = new Set<Slot>();
-  private applied: Slot = 0;
-  private count = 0;
+  private appliedSlot: Slot = 0;
+  private recordCount = 0;
   /** The probabilities of a checkpoint and of a snapshot in each step. They vary from seed to seed. */
   private readonly checkpointChance: number;
   private readonly snapshotChance: number;
@@ -72,37 +72,37 @@ class Kiosk {
     const store = await openStore(OPTIONS);
     await this.check(store);
     for (let turns = random.int(0, 12); turns > 0; turns -= 1) {
-      const { applied } = this;
-      const base = this.snapshot?.slot ?? 0;
-      const work = [random.chance(this.checkpointChance) ? this.checkpoint(store) : this.append(store)];
-      if (random.chance(0.05)) work.push(this.install(store, applied + random.int(1, 20)));
+      const { appliedSlot } = this;
+      const snapshotSlot = this.snapshot?.slot ?? 0;
+      const operations = [random.chance(this.checkpointChance) ? this.checkpoint(store) : this.append(store)];
+      if (random.chance(0.05)) operations.push(this.install(store, appliedSlot + random.int(1, 20)));
       else
-        work.push(
-          this.writeArchive(store, base),
-          ...(applied > base && random.chance(this.snapshotChance) ? [this.save(store, applied)] : []),
+        operations.push(
+          this.writeArchive(store, snapshotSlot),
+          ...(appliedSlot > snapshotSlot && random.chance(this.snapshotChance) ? [this.save(store, appliedSlot)] : []),
         );
-      await Promise.all(work);
+      await Promise.all(operations);
     }
     if (random.chance(0.05)) await this.retire(store);
     await store.close();
   }
 
   private async check(store: Store): Promise<void> {
-    const restored = store.takeState();
+    const restoredState = store.takeState();
     const { incarnation, rejoins, notes } = store;
     if (this.retired === 'yes' || (this.retired === 'maybe' && incarnation !== this.incarnation)) {
       expect(incarnation).not.toBe(this.incarnation);
       Object.assign(this, new Kiosk(this.random), { rejoins: true });
     }
     expect({ incarnation, rejoins }, notes.join()).toEqual({ incarnation: this.incarnation ?? incarnation, rejoins: this.rejoins });
-    const { snapshot, records } = restored;
+    const { snapshot, records } = restoredState;
     expect([formatSnapshot(this.snapshot), formatSnapshot(this.pendingSnapshot)]).toContain(formatSnapshot(snapshot));
     const history = await this.checkHistory(store);
-    this.checkJournal(restored, history);
+    this.checkJournal(restoredState, history);
     Object.assign(this, { incarnation, retired: 'no', records, pendingRecords: [], snapshot, pendingSnapshot: null });
     this.submittedSlots = new Set(history);
     this.writtenSlots = new Set(history);
-    this.applied = snapshot?.slot ?? 0;
+    this.appliedSlot = snapshot?.slot ?? 0;
   }
 
   private async checkHistory({ archive }: Store): Promise<ReadonlySet<Slot>> {
@@ -125,21 +125,21 @@ class Kiosk {
    */
   private checkJournal({ snapshot, promised, records }: PersistedState, history: ReadonlySet<Slot>): void {
     const actual = records.map(canonicalJson);
-    const first = this.records.findIndex((record) => canonicalJson(record) === actual[0]);
-    const dropped = first === -1 ? this.records : this.records.slice(0, first);
-    const expected = [...this.records.slice(dropped.length), ...this.pendingRecords].map(canonicalJson);
-    const end = actual.findIndex((record, index) => record !== expected[index]);
-    const matchCount = end === -1 ? actual.length : end;
-    expect(matchCount).toBeGreaterThanOrEqual(this.records.length - dropped.length);
+    const firstKeptIndex = this.records.findIndex((record) => canonicalJson(record) === actual[0]);
+    const droppedRecords = firstKeptIndex === -1 ? this.records : this.records.slice(0, firstKeptIndex);
+    const expected = [...this.records.slice(droppedRecords.length), ...this.pendingRecords].map(canonicalJson);
+    const mismatchIndex = actual.findIndex((record, index) => record !== expected[index]);
+    const matchCount = mismatchIndex === -1 ? actual.length : mismatchIndex;
+    expect(matchCount).toBeGreaterThanOrEqual(this.records.length - droppedRecords.length);
     expect(records.slice(matchCount)).toEqual(records.slice(matchCount).map((record) => learnRecord((record as { slot: Slot }).slot)));
 
-    const base = snapshot?.slot ?? 0;
-    for (let slot = base + 1; history.has(slot); slot += 1) expect(actual).toContain(canonicalJson(learnRecord(slot)));
+    const snapshotSlot = snapshot?.slot ?? 0;
+    for (let slot = snapshotSlot + 1; history.has(slot); slot += 1) expect(actual).toContain(canonicalJson(learnRecord(slot)));
     const promises = [promised, ...records.flatMap((record) => (record.t === 'promise' || record.t === 'accept' ? [record.ballot] : []))];
-    const highest = promises.reduce((a, b) => (compareBallots(a, b) > 0 ? a : b));
-    for (const record of dropped) {
-      if (record.t === 'accept' || record.t === 'learn') expect(record.slot).toBeLessThanOrEqual(base);
-      if (record.t === 'accept' || record.t === 'promise') expect(compareBallots(record.ballot, highest)).toBeLessThanOrEqual(0);
+    const highestPromise = promises.reduce((a, b) => (compareBallots(a, b) > 0 ? a : b));
+    for (const record of droppedRecords) {
+      if (record.t === 'accept' || record.t === 'learn') expect(record.slot).toBeLessThanOrEqual(snapshotSlot);
+      if (record.t === 'accept' || record.t === 'promise') expect(compareBallots(record.ballot, highestPromise)).toBeLessThanOrEqual(0);
       if (record.t === 'follow') expect(records.some(({ t }) => t === 'follow')).toBe(true);
     }
   }
@@ -151,13 +151,13 @@ class Kiosk {
 
   private async append(store: Store): Promise<void> {
     await this.pause();
-    this.pendingRecords = Array.from({ length: this.random.int(1, 5) }, () => this.record());
+    this.pendingRecords = Array.from({ length: this.random.int(1, 5) }, () => this.randomRecord());
     await this.write(store, store.append(this.pendingRecords));
   }
 
   private async checkpoint(store: Store): Promise<void> {
     await this.pause();
-    this.pendingRecords = [this.follow(), ...Array.from({ length: this.random.int(0, 5) }, () => this.record())];
+    this.pendingRecords = [this.followRecord(), ...Array.from({ length: this.random.int(0, 5) }, () => this.randomRecord())];
     await this.write(store, store.checkpoint(this.pendingRecords));
   }
 
@@ -170,45 +170,45 @@ class Kiosk {
   /** Awaits a write. If it fails, checks that the store refuses the next one too. */
   private async awaitWrite(store: Store, work: Promise<void>): Promise<void> {
     await work.catch(async (error: Error) => {
-      await expect(store.append([this.follow()])).rejects.toBe(error);
+      await expect(store.append([this.followRecord()])).rejects.toBe(error);
       throw error;
     });
   }
 
   /** Returns a random record that differs from all earlier ones. */
-  private record(): JournalRecord {
+  private randomRecord(): JournalRecord {
     const { random } = this;
-    if (random.chance(0.2)) return this.follow();
-    this.count += 1;
-    const recordBallot = { ...ballot(random.int(1, 1_000)), priority: this.count };
+    if (random.chance(0.2)) return this.followRecord();
+    this.recordCount += 1;
+    const recordBallot = { ...ballot(random.int(1, 1_000)), priority: this.recordCount };
     if (random.chance(0.3)) return { t: 'promise', ballot: recordBallot };
-    const slot = this.applied + random.int(1, 5);
+    const slot = this.appliedSlot + random.int(1, 5);
     return { t: 'accept', slot, ballot: recordBallot, value: entry(slot).value, chosen: this.snapshot?.slot ?? 0 };
   }
 
   /** Returns a unique `follow` record. It represents the state that a checkpoint must carry over into the new segment. */
-  private follow(): JournalRecord {
-    this.count += 1;
-    return { t: 'follow', generation: this.count, recovery: 'r'.repeat(this.random.int(1, 80)) };
+  private followRecord(): JournalRecord {
+    this.recordCount += 1;
+    return { t: 'follow', generation: this.recordCount, recovery: 'r'.repeat(this.random.int(1, 80)) };
   }
 
   /** Appends newly applied entries to the archive, or inserts entries that are missing below a snapshot. */
-  private async writeArchive({ archive }: Store, base: Slot): Promise<void> {
+  private async writeArchive({ archive }: Store, snapshotSlot: Slot): Promise<void> {
     const { random } = this;
-    const first = archive.last >= base ? archive.firstSlot : base + 1;
-    if (first > 1 && random.chance(0.5)) {
-      const page = entries(Math.max(1, first - random.int(1, 10)), first - 1);
-      const missing = page.slice(1 + page.findLastIndex(({ slot }) => this.submittedSlots.has(slot))).map(({ slot }) => slot);
-      for (const slot of missing) this.submittedSlots.add(slot);
+    const firstSlot = archive.last >= snapshotSlot ? archive.firstSlot : snapshotSlot + 1;
+    if (firstSlot > 1 && random.chance(0.5)) {
+      const page = entries(Math.max(1, firstSlot - random.int(1, 10)), firstSlot - 1);
+      const missingSlots = page.slice(1 + page.findLastIndex(({ slot }) => this.submittedSlots.has(slot))).map(({ slot }) => slot);
+      for (const slot of missingSlots) this.submittedSlots.add(slot);
       await archive.insert(page);
-      for (const slot of missing) this.syncedSlots.add(slot);
+      for (const slot of missingSlots) this.syncedSlots.add(slot);
       return;
     }
-    const page = entries(this.applied + 1, this.applied + random.int(1, 6));
+    const page = entries(this.appliedSlot + 1, this.appliedSlot + random.int(1, 6));
     for (const { slot } of page) this.submittedSlots.add(slot);
     await archive.append(page);
     for (const { slot } of page) this.writtenSlots.add(slot);
-    this.applied += page.length;
+    this.appliedSlot += page.length;
   }
 
   private async save(store: Store, slot: Slot): Promise<void> {
@@ -228,7 +228,7 @@ class Kiosk {
   /** Installs a snapshot from another kiosk, which is ahead of this one. */
   private async install(store: Store, slot: Slot): Promise<void> {
     await this.save(store, slot);
-    this.applied = slot;
+    this.appliedSlot = slot;
   }
 
   private async retire(store: Store): Promise<void> {
@@ -242,7 +242,7 @@ class Kiosk {
 async function runUntilFault(kiosk: Kiosk, disk: Disk, random: Random): Promise<void> {
   const fault = random.pick(['kill', 'kill', 'kill', 'EIO', 'ENOSPC'] as const);
   let wasInjected = false;
-  const end = disk
+  const killed = disk
     .scheduleFault(fault, random.int(0, random.pick([30, 150])), random.pick(['', 'sync ']) + (fault === 'kill' ? MOUNT : OPTIONS.folder))
     .then(() => {
       wasInjected = true;
@@ -252,18 +252,18 @@ async function runUntilFault(kiosk: Kiosk, disk: Disk, random: Random): Promise<
     () => null,
     (error: Error) => error,
   );
-  const failure = await Promise.race([end, outcome]);
+  const failure = await Promise.race([killed, outcome]);
   if (wasInjected && fault !== 'kill') expect(failure).toMatchObject({ fault: 'io' });
   else if (failure !== null) throw failure;
 }
 
-it(`what storage acknowledged survives power cuts, kills and disk errors at any call, in ${SEEDS} seeds from ${FIRST_SEED} on`, async () => {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
+it(`what storage acknowledged survives power cuts, kills and disk errors at any call, in ${SEED_COUNT} seeds from ${FIRST_SEED} on`, async () => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
     const random = new Random(seed);
     const disk = new Disk(random);
     mount(disk);
     const kiosk = new Kiosk(random);
-    for (let run = 1; run <= RUNS; run += 1) {
+    for (let run = 1; run <= RUNS_PER_SEED; run += 1) {
       await runUntilFault(kiosk, disk, random).catch((error: Error) => {
         const calls = disk.calls.slice(-150).join('\n');
         throw new Error(`run ${run} (repeat: QK_FIRST_SEED=${seed} QK_SEEDS=1), after these calls:\n${calls}\n${error.stack}`);

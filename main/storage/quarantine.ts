@@ -30,14 +30,14 @@ export async function readRetirement(folder: string): Promise<string | null> {
  */
 export async function quarantine(folder: string): Promise<string> {
   const names = (await readdir(folder)).filter((name) => name !== RETIRED && !KEPT_IN_PLACE.has(name) && !name.endsWith('.sock'));
-  const base = path.join(folder, QUARANTINE_FOLDER);
-  await mkdir(base, { recursive: true, mode: FOLDER_MODE });
-  let number = (await readdir(base)).length + 1;
-  while ((await fileSize(path.join(base, String(number)))) !== null) number += 1;
-  const quarantined = path.join(base, String(number));
-  await mkdir(quarantined, { mode: FOLDER_MODE });
-  for (const name of names) await rename(path.join(folder, name), path.join(quarantined, name));
-  await syncFolder(quarantined);
+  const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
+  await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
+  let number = (await readdir(quarantineRoot)).length + 1;
+  while ((await fileSize(path.join(quarantineRoot, String(number)))) !== null) number += 1;
+  const targetFolder = path.join(quarantineRoot, String(number));
+  await mkdir(targetFolder, { mode: FOLDER_MODE });
+  for (const name of names) await rename(path.join(folder, name), path.join(targetFolder, name));
+  await syncFolder(targetFolder);
   await syncFolder(folder);
-  return quarantined;
+  return targetFolder;
 }

@@ -37,7 +37,7 @@ type Manifest = z.infer<typeof manifestSchema>;
  */
 export class SnapshotFolder {
   private readonly folder: string;
-  private readonly files = new WeakMap<Uint8Array, Manifest['parts'][number]>();
+  private readonly storedParts = new WeakMap<Uint8Array, Manifest['parts'][number]>();
 
   constructor(dataFolder: string) {
     this.folder = path.join(dataFolder, FOLDER);
@@ -60,12 +60,12 @@ export class SnapshotFolder {
   async save(snapshot: Snapshot): Promise<void> {
     const parts: Manifest['parts'] = [];
     for (const [index, part] of snapshot.parts.entries()) {
-      const existingPart = this.files.get(part.bytes);
+      const existingPart = this.storedParts.get(part.bytes);
       parts.push(existingPart ?? (await this.writePart(snapshot.slot, index, part)));
     }
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
     await writeDurably(this.manifestFile(snapshot.slot), encodeLines([JSON.stringify({ _id: 1, m: manifest })]));
-    for (const [index, part] of snapshot.parts.entries()) this.files.set(part.bytes, parts[index]!);
+    for (const [index, part] of snapshot.parts.entries()) this.storedParts.set(part.bytes, parts[index]!);
     await this.removeUnused(manifest);
   }
 
@@ -82,7 +82,7 @@ export class SnapshotFolder {
   /** The newest manifest, or null. Changes nothing. @throws StorageError if it is damaged */
   async newest(): Promise<Manifest | null> {
     const name = (await readdir(this.folder))
-      .filter((other) => MANIFEST_NAME.test(other))
+      .filter((fileName) => MANIFEST_NAME.test(fileName))
       .sort()
       .at(-1);
     if (name === undefined) return null;
@@ -97,8 +97,8 @@ export class SnapshotFolder {
 
   private async readParts(manifest: Manifest): Promise<Snapshot> {
     const parts: SnapshotPart[] = [];
-    for (let at = 0; at < manifest.parts.length; at += PARALLEL_READS) {
-      parts.push(...(await Promise.all(manifest.parts.slice(at, at + PARALLEL_READS).map((part) => this.readPart(part)))));
+    for (let start = 0; start < manifest.parts.length; start += PARALLEL_READS) {
+      parts.push(...(await Promise.all(manifest.parts.slice(start, start + PARALLEL_READS).map((part) => this.readPart(part)))));
     }
     return { slot: manifest.slot, hash: manifest.hash, parts };
   }
@@ -107,7 +107,7 @@ export class SnapshotFolder {
     const file = path.join(this.folder, part.file);
     const bytes = await readWhole(file).catch(nullIfMissing);
     if (bytes === null || bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damagedError(file);
-    this.files.set(bytes, part);
+    this.storedParts.set(bytes, part);
     return { kind: part.kind, bytes };
   }
 

@@ -48,11 +48,11 @@ async function reopen(): Promise<{ records: readonly JournalRecord[]; notes: rea
 }
 
 /** Expects that the damaged data are quarantined, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
-async function expectRejoin(before: string, reason: RegExp): Promise<void> {
+async function expectRejoin(oldIncarnation: string, reason: RegExp): Promise<void> {
   const store = await Store.open(options);
   expect(store.notes.join()).toMatch(reason);
   expect(store.rejoins).toBe(true);
-  expect(store.incarnation).not.toBe(before);
+  expect(store.incarnation).not.toBe(oldIncarnation);
   expect(store.takeState()).toMatchObject({ snapshot: null, records: [] });
   await store.close();
   const quarantineFolders = await readdir(path.join(options.folder, 'aside'));
@@ -71,11 +71,11 @@ function journalFile(number = 1): string {
 
 describe('the journal', () => {
   it('returns every record in order, with the same incarnation', async () => {
-    const first = await Store.open(options);
-    await first.append([{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')]);
-    await first.append([{ t: 'chosen', slot: 2 }]);
-    const { incarnation } = first;
-    await first.close();
+    const store = await Store.open(options);
+    await store.append([{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')]);
+    await store.append([{ t: 'chosen', slot: 2 }]);
+    const { incarnation } = store;
+    await store.close();
     const reopened = await reopen();
     expect(reopened.incarnation).toBe(incarnation);
     expect(reopened.records).toEqual([
@@ -103,16 +103,16 @@ describe('the journal', () => {
       release = resolve;
     });
     const store = await Store.open(options);
-    const sync = (await spyOnSync()).mockImplementationOnce(async () => {
+    const syncSpy = (await spyOnSync()).mockImplementationOnce(async () => {
       expect(await readFile(journalFile(), 'utf8')).toContain('"r1"');
       await gate;
       order.push('durable');
     });
-    const append = store.append([accept(1)]).then(() => order.push('resolved'));
-    await expect.poll(() => sync).toHaveBeenCalledOnce();
+    const pendingAppend = store.append([accept(1)]).then(() => order.push('resolved'));
+    await expect.poll(() => syncSpy).toHaveBeenCalledOnce();
     expect(order).toEqual([]);
     release();
-    await append;
+    await pendingAppend;
     expect(order).toEqual(['durable', 'resolved']);
     await store.close();
   });
@@ -163,23 +163,30 @@ describe('a damaged journal (S13)', () => {
   it('truncated anywhere in the last group opens with the complete lines', async () => {
     const records = await writeJournal(groups);
     const bytes = await readFile(journalFile());
-    const whole = [0, ...[...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1)];
-    const lastGroup = whole[whole.length - 4]!;
-    for (const length of [lastGroup, lastGroup + 1, lastGroup + 40, bytes.length - 300, bytes.length - 2, bytes.length - 1]) {
+    const lineStarts = [0, ...[...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1)];
+    const lastGroupStart = lineStarts[lineStarts.length - 4]!;
+    for (const length of [
+      lastGroupStart,
+      lastGroupStart + 1,
+      lastGroupStart + 40,
+      bytes.length - 300,
+      bytes.length - 2,
+      bytes.length - 1,
+    ]) {
       await writeFile(journalFile(), bytes.subarray(0, length));
       await cutPower();
       const reopened = await reopen();
       expect(records.slice(0, reopened.records.length)).toEqual(reopened.records);
       expect(reopened.records.length).toBeGreaterThanOrEqual(3);
-      if (length > lastGroup && length < bytes.length - 1) expect(reopened.notes.join()).toMatch(/cut short by a crash/);
+      if (length > lastGroupStart && length < bytes.length - 1) expect(reopened.notes.join()).toMatch(/cut short by a crash/);
     }
   });
 
   it('cut in an earlier group is damaged only if a later group exists', async () => {
     await writeJournal(groups);
     const bytes = await readFile(journalFile());
-    const middle = Buffer.concat([bytes.subarray(0, 700), bytes.subarray(705)]);
-    await writeFile(journalFile(), middle);
+    const cutBytes = Buffer.concat([bytes.subarray(0, 700), bytes.subarray(705)]);
+    await writeFile(journalFile(), cutBytes);
     await expectRejoin(await readIncarnation(), /is damaged at byte/);
   });
 
@@ -187,43 +194,43 @@ describe('a damaged journal (S13)', () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     expect(scan(bytes).payloads.length).toBeGreaterThan(300);
-    const ends = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
+    const lineEnds = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
     // The scanner keeps no state between append groups, so each bit flip is scanned from the start of its group only. A sample of the flips
     // is also scanned from the start of the file.
-    const sizes = [1, ...longGroups().map(({ length }) => length)];
-    const starts = sizes.map((_, index) => ends[sizes.slice(0, index).reduce((sum, size) => sum + size, 0) - 1] ?? 0);
+    const groupSizes = [1, ...longGroups().map(({ length }) => length)];
+    const groupStarts = groupSizes.map((_, index) => lineEnds[groupSizes.slice(0, index).reduce((sum, size) => sum + size, 0) - 1] ?? 0);
     const undetectedBits: number[] = [];
-    const flip = (bit: number, from: number) => {
+    const checkFlip = (bit: number, from: number) => {
       bytes[bit >> 3]! ^= 1 << (bit & 7);
       if (scan(bytes.subarray(from)).tail !== 'damaged') undetectedBits.push(bit);
       bytes[bit >> 3]! ^= 1 << (bit & 7);
     };
-    for (const [index, start] of starts.entries())
-      for (let bit = start * 8; bit < (starts[index + 1] ?? bytes.length) * 8; bit += 1) flip(bit, start);
-    for (let bit = 0; bit < bytes.length * 8; bit += 101) flip(bit, 0);
+    for (const [index, start] of groupStarts.entries())
+      for (let bit = start * 8; bit < (groupStarts[index + 1] ?? bytes.length) * 8; bit += 1) checkFlip(bit, start);
+    for (let bit = 0; bit < bytes.length * 8; bit += 101) checkFlip(bit, 0);
     expect(undetectedBits).toEqual([]);
   });
 
   it('of 300 records, cut at any byte, has only complete records and is recognized as torn', async () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
-    const intact = scan(bytes).payloads;
-    const ends = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
-    const lastGroup = ends[ends.length - 1 - longGroups().at(-1)!.length]!;
-    for (let length = bytes.length; length >= lastGroup; length -= 1) {
+    const allPayloads = scan(bytes).payloads;
+    const lineEnds = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
+    const lastGroupStart = lineEnds[lineEnds.length - 1 - longGroups().at(-1)!.length]!;
+    for (let length = bytes.length; length >= lastGroupStart; length -= 1) {
       const result = scan(bytes.subarray(0, length));
       // A line that lacks only its newline counts as complete.
-      const whole = ends.filter((end) => end <= length + 1).length;
+      const completeLineCount = lineEnds.filter((end) => end <= length + 1).length;
       expect({ length, tail: result.tail === 'damaged', payloads: result.payloads.length }).toEqual({
         length,
         tail: false,
-        payloads: whole,
+        payloads: completeLineCount,
       });
     }
     // However short the file is, the records read from it are a prefix of those that were written.
-    for (let length = lastGroup - 1; length > 0; length -= 7) {
+    for (let length = lastGroupStart - 1; length > 0; length -= 7) {
       const { payloads } = scan(bytes.subarray(0, length));
-      expect(payloads).toEqual(intact.slice(0, payloads.length));
+      expect(payloads).toEqual(allPayloads.slice(0, payloads.length));
     }
   });
 
@@ -235,20 +242,20 @@ describe('a damaged journal (S13)', () => {
     const marker = await readFile(path.join(options.folder, 'journal.exists'));
     const incarnation = await readIncarnation();
     const step = Math.max(1, Math.floor((bytes.length * 8) / 500));
-    let flips = 0;
-    for (let bit = 3; bit < bytes.length * 8 && flips < 500; bit += step, flips += 1) {
+    let flipCount = 0;
+    for (let bit = 3; bit < bytes.length * 8 && flipCount < 500; bit += step, flipCount += 1) {
       await rm(options.folder, { recursive: true });
       await mkdir(options.folder);
       await writeFile(path.join(options.folder, 'journal.exists'), marker);
-      const flipped = Buffer.from(bytes);
-      flipped[bit >> 3]! ^= 1 << (bit & 7);
-      await writeFile(journalFile(), flipped);
+      const flippedBytes = Buffer.from(bytes);
+      flippedBytes[bit >> 3]! ^= 1 << (bit & 7);
+      await writeFile(journalFile(), flippedBytes);
       const store = await Store.open(options);
       expect({ bit, rejoins: store.rejoins, same: store.incarnation === incarnation }).toEqual({ bit, rejoins: true, same: false });
       expect(store.takeState().records).toEqual([]);
       await store.close();
     }
-    expect(flips).toBe(500);
+    expect(flipCount).toBe(500);
   });
 
   it('has a torn tail if sectors of the last group are zeros; elsewhere that is damage', async () => {
@@ -256,10 +263,10 @@ describe('a damaged journal (S13)', () => {
     const records = await writeJournal([[accept(1)], [accept(2)], [accept(3)], largeGroup]);
     await cutPower();
     const bytes = await readFile(journalFile());
-    const sectors = Math.floor(bytes.length / 512);
-    const tail = Buffer.from(bytes);
-    tail.fill(0, (sectors - 3) * 512, (sectors - 1) * 512);
-    await writeFile(journalFile(), tail);
+    const sectorCount = Math.floor(bytes.length / 512);
+    const zeroedTail = Buffer.from(bytes);
+    zeroedTail.fill(0, (sectorCount - 3) * 512, (sectorCount - 1) * 512);
+    await writeFile(journalFile(), zeroedTail);
     const reopened = await reopen();
     expect(reopened.records.length).toBeLessThan(records.length);
     expect(reopened.records.length).toBeGreaterThanOrEqual(3);
@@ -276,10 +283,10 @@ describe('a damaged journal (S13)', () => {
   ])('with %s lines is quarantined before NeDB can tidy them up', async (_, order) => {
     await writeJournal([[accept(1)], [accept(2)]]);
     const lines = (await readFile(journalFile(), 'utf8')).split(/^/m);
-    const damaged = order.map((index) => lines[index]).join('');
-    await writeFile(journalFile(), damaged);
+    const damagedText = order.map((index) => lines[index]).join('');
+    await writeFile(journalFile(), damagedText);
     await expectRejoin(await readIncarnation(), /holds record 3 after/);
-    expect(await readFile(path.join(options.folder, 'aside/1/journal-000001.db'), 'utf8')).toBe(damaged);
+    expect(await readFile(path.join(options.folder, 'aside/1/journal-000001.db'), 'utf8')).toBe(damagedText);
   });
 
   it('loses zeros after the last group', async () => {
@@ -319,9 +326,9 @@ describe('a damaged journal (S13)', () => {
     const { value, ...vote } = accept(2) as Extract<JournalRecord, { t: 'accept' }>;
     const records = await writeJournal([[accept(1)], [{ ...vote, value: { ...value, added: true } } as unknown as JournalRecord]]);
     expect(records).toHaveLength(2);
-    const before = await readFile(journalFile());
+    const bytesBefore = await readFile(journalFile());
     await expect(Store.open(options)).rejects.toThrow(/newer version.*update this kiosk/);
-    expect(await readFile(journalFile())).toEqual(before);
+    expect(await readFile(journalFile())).toEqual(bytesBefore);
     expect(await readdir(options.folder)).not.toContain('aside');
   });
 
@@ -350,12 +357,12 @@ describe('a data folder', () => {
 
   it('that was copied to another machine does not vote under its old identity', async () => {
     await writeJournal([[accept(1)]]);
-    const before = await readIncarnation();
-    const machine = path.join(root, 'other machine');
-    const copy = path.join(machine, 'kiosk-1');
+    const oldIncarnation = await readIncarnation();
+    const machineFolder = path.join(root, 'other machine');
+    const copy = path.join(machineFolder, 'kiosk-1');
     await cp(options.folder, copy, { recursive: true });
-    options = { ...options, folder: copy, marksFolder: path.join(machine, 'state') };
-    await expectRejoin(before, /is a copy, for example from a backup/);
+    options = { ...options, folder: copy, marksFolder: path.join(machineFolder, 'state') };
+    await expectRejoin(oldIncarnation, /is a copy, for example from a backup/);
   });
 
   it.each([
@@ -365,7 +372,7 @@ describe('a data folder', () => {
   ])('that was restored from an old copy, %s, is recognized', async (_, marksFolder, isRestored) => {
     options = { ...options, marksFolder: path.resolve(root, marksFolder) };
     await writeJournal([[accept(1)]]);
-    const before = await readIncarnation();
+    const oldIncarnation = await readIncarnation();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
     await writeJournal([[accept(2)]]);
@@ -375,30 +382,30 @@ describe('a data folder', () => {
       if (!isRestored(name)) await rm(path.join(options.folder, name), { recursive: true });
       else if ((await stat(file)).isFile()) await writeFile(path.join(options.folder, name), await readFile(file));
     }
-    await expectRejoin(before, /is older than what this kiosk has written there/);
+    await expectRejoin(oldIncarnation, /is older than what this kiosk has written there/);
   });
 
   it('that was restored with the whole home folder is recognized as a copy', async () => {
     await writeJournal([[accept(1)]]);
-    const before = await readIncarnation();
+    const oldIncarnation = await readIncarnation();
     const copy = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
     await cp(root, copy, { recursive: true, preserveTimestamps: true });
     await writeJournal([[accept(2)]]);
     await rm(root, { recursive: true });
     await cp(copy, root, { recursive: true, preserveTimestamps: true });
     await rm(copy, { recursive: true });
-    await expectRejoin(before, /is a copy/);
+    await expectRejoin(oldIncarnation, /is a copy/);
   });
 
   it('that was restored is recognized as a copy even without a high-water mark', async () => {
     await writeJournal([[accept(1)]]);
-    const before = await readIncarnation();
+    const oldIncarnation = await readIncarnation();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
     await rm(options.marksFolder, { recursive: true });
     for (const name of await readdir(options.folder)) await rm(path.join(options.folder, name), { recursive: true });
     await cp(copy, options.folder, { recursive: true, preserveTimestamps: true });
-    await expectRejoin(before, /is a copy/);
+    await expectRejoin(oldIncarnation, /is a copy/);
   });
 
   it('keeps its identity after a move, or when all inodes change', async () => {
@@ -407,24 +414,24 @@ describe('a data folder', () => {
     await rename(options.folder, copy);
     await cp(copy, options.folder, { recursive: true });
     expect((await reopen()).records).toEqual(records);
-    const moved = path.join(root, 'moved');
+    const movedFolder = path.join(root, 'moved');
     await rm(options.folder, { recursive: true });
-    await rename(copy, moved);
-    options = { ...options, folder: moved };
+    await rename(copy, movedFolder);
+    options = { ...options, folder: movedFolder };
     expect((await reopen()).records).toEqual(records);
     // Moving the folder to another disk copies it and deletes the original.
-    const disk = path.join(root, 'disk');
-    await cp(moved, disk, { recursive: true });
-    await rm(moved, { recursive: true });
-    options = { ...options, folder: disk };
+    const otherDiskFolder = path.join(root, 'disk');
+    await cp(movedFolder, otherDiskFolder, { recursive: true });
+    await rm(movedFolder, { recursive: true });
+    options = { ...options, folder: otherDiskFolder };
     expect((await reopen()).records).toEqual(records);
   });
 
   it('is not used beside a copy of it, which would vote a second time', async () => {
     await writeJournal([[accept(1)]]);
-    const original = options.folder;
+    const originalFolder = options.folder;
     const copy = path.join(root, 'copy');
-    await cp(original, copy, { recursive: true });
+    await cp(originalFolder, copy, { recursive: true });
     const store = await Store.open(options);
     options = { ...options, folder: copy };
     await expect(Store.open(options)).rejects.toThrow(/already uses a copy of the data folder/);
@@ -447,9 +454,9 @@ describe('a data folder', () => {
       expect(store.rejoins).toBe(true);
       await store.close();
     }
-    const other = await Store.open({ ...options, uid: 'uid00001' });
-    expect(other.rejoins).toBe(false);
-    await other.close();
+    const otherSiteStore = await Store.open({ ...options, uid: 'uid00001' });
+    expect(otherSiteStore.rejoins).toBe(false);
+    await otherSiteStore.close();
   });
 
   it('that an initial member gives up before the site is open leaves it an initial member', async () => {
@@ -461,9 +468,9 @@ describe('a data folder', () => {
     expect(reopened.rejoins).toBe(false);
     await reopened.append([{ t: 'learn', slot: 1, ballot: ballot(1), value: { kind: 'no-op' } }]);
     await reopened.close();
-    const rejoined = await Store.open({ ...options, rejoin: true });
-    expect(rejoined.rejoins).toBe(true);
-    await rejoined.close();
+    const rejoinedStore = await Store.open({ ...options, rejoin: true });
+    expect(rejoinedStore.rejoins).toBe(true);
+    await rejoinedStore.close();
   });
 
   it('that must not vote again is quarantined at the next start', async () => {

@@ -33,8 +33,8 @@ import { quarantine, RETIRED, readRetirement, retire } from './quarantine';
 import { SnapshotFolder } from './snapshots';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
-const SEGMENT_RECORDS = 5_000;
-const SEGMENT_BYTES = 2 * 1024 * 1024;
+const SEGMENT_RECORDS_MAX = 5_000;
+const SEGMENT_BYTES_MAX = 2 * 1024 * 1024;
 const MARKER = 'journal.exists';
 /** The names that a kiosk creates in its data folder. */
 const DATA_FOLDER_ENTRIES =
@@ -78,22 +78,22 @@ export class Store {
     head: Head,
     private readonly journal: Journal,
     private readonly files: Files,
-    private persisted: PersistedState | null,
+    private persistedState: PersistedState | null,
     /** Messages that describe what was repaired when the folder was opened. */
     readonly notes: readonly string[],
   ) {
     this.incarnation = head.incarnation;
     this.rejoins = head.rejoins;
     this.archive = files.archive;
-    this.snapshotSlot = persisted?.snapshot?.slot ?? 0;
+    this.snapshotSlot = persistedState?.snapshot?.slot ?? 0;
   }
 
   /** Returns the state that earlier runs persisted, and drops the store's reference to it. @throws InvariantError on a second call */
   takeState(): PersistedState {
-    const { persisted } = this;
-    invariant(persisted !== null, 'the journal is handed out twice');
-    this.persisted = null;
-    return persisted;
+    const { persistedState } = this;
+    invariant(persistedState !== null, 'the journal is handed out twice');
+    this.persistedState = null;
+    return persistedState;
   }
 
   /** The first write error, or null. Once a write has failed, all later writes are rejected. */
@@ -108,8 +108,8 @@ export class Store {
   async append(records: readonly JournalRecord[]): Promise<void> {
     if (this.firstError !== null) throw this.firstError;
     try {
-      if (this.journal.lastSegment.lines >= SEGMENT_RECORDS || this.journal.lastSegment.bytes >= SEGMENT_BYTES) await this.rotate();
-      await appendToLog(this.journal.lastSegment, this.documents(records));
+      if (this.journal.lastSegment.lines >= SEGMENT_RECORDS_MAX || this.journal.lastSegment.bytes >= SEGMENT_BYTES_MAX) await this.rotate();
+      await appendToLog(this.journal.lastSegment, this.toDocuments(records));
       this.track(records);
       this.files.highWaterMark.raise(this.journal.lastId);
       if (!this.hasSales && records.some(allocatesTickets)) {
@@ -155,10 +155,11 @@ export class Store {
     if (this.firstError !== null) throw this.firstError;
     try {
       const firstNeeded = this.journal.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
-      const first = firstNeeded ?? this.journal.segments.at(-1)!.number + 1;
-      await this.rotate(first, records);
+      const firstKept = firstNeeded ?? this.journal.segments.at(-1)!.number + 1;
+      await this.rotate(firstKept, records);
       this.files.highWaterMark.raise(this.journal.lastId);
-      while (this.journal.segments[0]!.number < first) await rm(segmentFile(this.options.folder, this.journal.segments.shift()!.number));
+      while (this.journal.segments[0]!.number < firstKept)
+        await rm(segmentFile(this.options.folder, this.journal.segments.shift()!.number));
       await syncFolder(this.options.folder);
     } catch (error) {
       this.firstError ??= ioError('journal', this.options.folder, error);
@@ -174,7 +175,7 @@ export class Store {
     await this.files.lock.release();
   }
 
-  private documents(records: readonly JournalRecord[]): Document[] {
+  private toDocuments(records: readonly JournalRecord[]): Document[] {
     return records.map((record) => {
       this.journal.lastId += 1;
       return { _id: this.journal.lastId, r: record };
@@ -189,8 +190,8 @@ export class Store {
     }
   }
 
-  /** Starts a new segment. `first` is the number of the oldest segment that is still needed. */
-  private async rotate(first = this.journal.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
+  /** Starts a new segment. `firstNeeded` is the number of the oldest segment that is still needed. */
+  private async rotate(firstNeeded = this.journal.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
     const number = this.journal.segments.at(-1)!.number + 1;
     const head: Head = {
       version: JOURNAL_VERSION,
@@ -200,13 +201,13 @@ export class Store {
       ...this.journal.summary,
       last: this.journal.lastId,
       snapshot: this.snapshotSlot,
-      first,
+      first: firstNeeded,
       rejoins: this.rejoins,
     };
     const headId = this.journal.lastId + 1;
     this.journal.lastId = headId;
     const previousSegment = this.journal.lastSegment;
-    this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.documents(records)]);
+    this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.toDocuments(records)]);
     this.journal.segments.push({ number, highest: 0 });
     this.track(records);
     await previousSegment.close();
@@ -269,8 +270,8 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
 async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   const reader = new JournalReader(options, []);
   try {
-    const numbers = await listSegments(options.folder);
-    for (const number of numbers) await reader.read(number, number === numbers.at(-1), true);
+    const segmentNumbers = await listSegments(options.folder);
+    for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), true);
     return reader.summary.chosen > 0;
   } catch {
     return true;
@@ -287,26 +288,27 @@ async function listSegments(folder: string): Promise<number[]> {
 
 async function restore(options: StoreOptions, lock: Lock, notes: string[]): Promise<Store> {
   const { folder } = options;
-  const numbers = await listSegments(folder);
-  const owner = await readMarker(options);
-  if (numbers.length === 0 && (owner !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
+  const segmentNumbers = await listSegments(folder);
+  const marker = await readMarker(options);
+  if (segmentNumbers.length === 0 && (marker !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
   // Set aside the segments before the last gap in the numbering. A power cut during a checkpoint can bring deleted segments back.
-  const staleSegments = numbers.splice(
+  const staleSegments = segmentNumbers.splice(
     0,
-    numbers.findLastIndex((number, index) => number !== (numbers[index - 1] ?? 0) + 1),
+    segmentNumbers.findLastIndex((number, index) => number !== (segmentNumbers[index - 1] ?? 0) + 1),
   );
   const reader = new JournalReader(options, notes);
-  for (const number of numbers) await reader.read(number, number === numbers.at(-1), owner !== null);
+  for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), marker !== null);
   const snapshots = new SnapshotFolder(folder);
   if (reader.head === null) {
-    const isLost = await hadSales(options.marksFolder, folder, options.uid);
-    if (isLost)
+    const hasLostSales = await hadSales(options.marksFolder, folder, options.uid);
+    if (hasLostSales)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
-    return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || isLost });
+    return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || hasLostSales });
   }
   const { head } = reader;
-  if (numbers[0]! > head.first) throw new StorageError('damaged', `the journal in ${folder} lacks its segment ${numbers[0]! - 1}`);
+  if (segmentNumbers[0]! > head.first)
+    throw new StorageError('damaged', `the journal in ${folder} lacks its segment ${segmentNumbers[0]! - 1}`);
   for (const number of staleSegments) await rm(segmentFile(folder, number));
   const snapshot = await snapshots.load();
   if ((snapshot?.slot ?? 0) < head.snapshot)
@@ -315,16 +317,16 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   // Take the lock before reading the high-water mark, so that no other process can raise it afterwards.
   await lock.add(head.incarnation);
   const markReading = await HighWaterMark.read(options.marksFolder, folder, head.incarnation);
-  checkNotOutdated(options, owner, markReading, lastId);
+  checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, head.incarnation);
   const ledger = await ledgerFile.load(
-    { original: owner !== null && owner.origin !== 'copy', journalIsCurrent: markReading.original },
+    { original: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.original },
     notes,
   );
   const archive = await Archive.open(folder);
   const learnRecords = await findArchivedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
-  if (owner?.origin !== 'original' || !owner.hasAnchor) await writeMarker(options, head.incarnation);
+  if (marker?.origin !== 'original' || !marker.hasAnchor) await writeMarker(options, head.incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, head.incarnation, lastId);
   const store = new Store(
     options,
@@ -341,20 +343,24 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
 /**
  * Returns `learn` records for the archived entries that the journal does not know to be chosen. The archive can be ahead because it is
  * written immediately, while the journal may be waiting for a slow disk. Every archived entry was applied, and hence chosen.
- * @param chosen the commit index according to the journal and the snapshot
+ * @param commitIndex the commit index according to the journal and the snapshot
  * @throws StorageError if the archive and the journal contradict each other
  */
-async function findArchivedBeyond(records: readonly JournalRecord[], archive: Archive, chosen: Slot): Promise<readonly JournalRecord[]> {
+async function findArchivedBeyond(
+  records: readonly JournalRecord[],
+  archive: Archive,
+  commitIndex: Slot,
+): Promise<readonly JournalRecord[]> {
   const learnRecords: JournalRecord[] = [];
-  for (let next = chosen + 1; next <= archive.last; ) {
-    const page = await archive.read(next, ARCHIVE_PAGE_BYTES);
+  for (let nextSlot = commitIndex + 1; nextSlot <= archive.last; ) {
+    const page = await archive.read(nextSlot, ARCHIVE_PAGE_BYTES);
     if (page.length === 0) break;
     for (const { slot, ballot, value } of page) learnRecords.push({ t: 'learn', slot, ballot, value });
-    next += page.length;
+    nextSlot += page.length;
   }
-  const values = new Map(learnRecords.map((record) => [recordSlot(record), record]));
+  const learnRecordsBySlot = new Map(learnRecords.map((record) => [recordSlot(record), record]));
   for (const record of records) {
-    const learnRecord = record.t === 'accept' ? values.get(record.slot) : undefined;
+    const learnRecord = record.t === 'accept' ? learnRecordsBySlot.get(record.slot) : undefined;
     if (record.t !== 'accept' || learnRecord?.t !== 'learn' || compareBallots(record.ballot, learnRecord.ballot) < 0) continue;
     if (canonicalJson(record.value) !== canonicalJson(learnRecord.value))
       throw new StorageError('damaged', `the journal and the history hold different entries in slot ${record.slot}`);
@@ -419,17 +425,17 @@ interface Marker {
 async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER);
   const anchor = await ensureAnchor(file);
-  await writeDurably(file, (made) => `${JSON.stringify({ kiosk, uid, incarnation, made, anchor })}\n`);
+  await writeDurably(file, (createdAt) => `${JSON.stringify({ kiosk, uid, incarnation, made: createdAt, anchor })}\n`);
 }
 
 /** Reads the marker, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER);
   if ((await fileSize(file)) === null) return null;
-  const owner = tryParseJson(await readFile(file, 'utf8')) as ({ kiosk?: unknown; uid?: unknown } & Origin) | undefined;
-  if (owner === undefined) throw new StorageError('damaged', `the file ${file} is damaged`);
-  checkOwner(options, Number(owner.kiosk), String(owner.uid));
-  return { origin: await checkOrigin(file, owner), hasAnchor: owner.anchor !== undefined };
+  const contents = tryParseJson(await readFile(file, 'utf8')) as ({ kiosk?: unknown; uid?: unknown } & Origin) | undefined;
+  if (contents === undefined) throw new StorageError('damaged', `the file ${file} is damaged`);
+  checkOwner(options, Number(contents.kiosk), String(contents.uid));
+  return { origin: await checkOrigin(file, contents), hasAnchor: contents.anchor !== undefined };
 }
 
 /**
@@ -437,14 +443,14 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
  * another disk.
  * @throws StorageError if votes may be missing
  */
-function checkNotOutdated({ folder }: StoreOptions, owner: Marker | null, markReading: MarkReading, last: number): void {
-  if (markReading.last > last)
+function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markReading: MarkReading, lastId: number): void {
+  if (markReading.last > lastId)
     throw new StorageError(
       'damaged',
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
     );
   // The marker is written before the second journal record, so an original folder can lack it only if its journal has just one record.
-  const original = owner === null ? last === 1 : owner.origin === 'original';
-  if (!original && !markReading.original)
+  const isOriginal = marker === null ? lastId === 1 : marker.origin === 'original';
+  if (!isOriginal && !markReading.original)
     throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

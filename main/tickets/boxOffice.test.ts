@@ -14,7 +14,7 @@ import { Tickets } from './index';
 
 let counter = 0;
 
-function base(clerk = 'ann', kiosk = 1, at = 0) {
+function commandFields(clerk = 'ann', kiosk = 1, at = 0) {
   counter += 1;
   return { requestId: `t${counter}`, kiosk, clerk, issued: 0, at };
 }
@@ -25,24 +25,24 @@ function openOffice(): Tickets {
   return tickets;
 }
 
-const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1): Command => ({ op: 'shift', ...base(clerk, kiosk), action });
-const change = (action: EventAction): Command => ({ op: 'event', ...base(), action });
-const clerk = (action: ClerkAction): Command => ({ op: 'clerk', ...base(), action });
-const voidSale = (sale: string, rest: object = {}): Command => ({ op: 'void', ...base(), sale, ...rest });
+const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1): Command => ({ op: 'shift', ...commandFields(clerk, kiosk), action });
+const change = (action: EventAction): Command => ({ op: 'event', ...commandFields(), action });
+const clerk = (action: ClerkAction): Command => ({ op: 'clerk', ...commandFields(), action });
+const voidSale = (sale: string, overrides: object = {}): Command => ({ op: 'void', ...commandFields(), sale, ...overrides });
 
-const admit = (sale: string, id: string, number: number, rest: object = {}): Command => ({
+const admit = (sale: string, id: string, number: number, overrides: object = {}): Command => ({
   op: 'admit',
-  ...base(),
+  ...commandFields(),
   action: 'in',
   sale,
   event: id,
   number,
   gate: id,
-  ...rest,
+  ...overrides,
 });
 
-function sell(tickets: Tickets, items: string, rest: Partial<BuyCommand> = {}): CommandResult {
-  return applyOne(tickets, { ...buy(base().requestId, items), ...rest });
+function sell(tickets: Tickets, items: string, overrides: Partial<BuyCommand> = {}): CommandResult {
+  return applyOne(tickets, { ...buy(commandFields().requestId, items), ...overrides });
 }
 
 /** Returns a copy of the state that has gone through a snapshot. */
@@ -58,7 +58,7 @@ describe('a refund', () => {
     sell(tickets, '2 match');
     const refund = (expects: object) => applyOne(tickets, voidSale('2.1', { expects }));
     expect(refund({ cash: 1_200, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
-    applyOne(tickets, { op: 'payment', ...base(), sale: '2.1', payment: { kind: 'card' } });
+    applyOne(tickets, { op: 'payment', ...commandFields(), sale: '2.1', payment: { kind: 'card' } });
     expect(refund({ cash: 2_400, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
     expect(tickets.sale('2.1')).toMatchObject({ status: 'live' });
     expect(refund({ cash: 0, card: 2_400 })).toMatchObject({ ok: true });
@@ -66,12 +66,12 @@ describe('a refund', () => {
 });
 
 describe('a sale that is paid in parts', () => {
-  const parts = { payment: { kind: 'split' as const, cash: 1_000 }, shift: 1 };
+  const splitPayment = { payment: { kind: 'split' as const, cash: 1_000 }, shift: 1 };
 
   it('has both parts in the report, and is refunded in both', () => {
     const tickets = openOffice();
     applyOne(tickets, shift({ kind: 'open', float: 0 }));
-    expect(sell(tickets, '2 match', parts)).toMatchObject({
+    expect(sell(tickets, '2 match', splitPayment)).toMatchObject({
       sale: '3.1',
       total: 2_400,
       payment: { kind: 'split', given: 1_000, change: 0 },
@@ -87,8 +87,8 @@ describe('a sale that is paid in parts', () => {
   it('can be corrected until the shift closes', () => {
     const tickets = openOffice();
     applyOne(tickets, shift({ kind: 'open', float: 0 }));
-    sell(tickets, '2 match', parts);
-    const correct = (payment: Payment) => applyOne(tickets, { op: 'payment', ...base(), sale: '3.1', payment });
+    sell(tickets, '2 match', splitPayment);
+    const correct = (payment: Payment) => applyOne(tickets, { op: 'payment', ...commandFields(), sale: '3.1', payment });
     const report = () => restore(tickets).shifts.view(1)!;
     expect(correct({ kind: 'card' })).toMatchObject({ ok: true, payment: { kind: 'card', given: 2_400 } });
     expect(report()).toMatchObject({ expected: 0, totals: { sold: { cash: { sales: 0 }, card: { sales: 1, tickets: 2, cents: 2_400 } } } });
@@ -115,8 +115,8 @@ describe('cash in francs', () => {
 
   it('is rounded to 5 rappen: for 12.53, 20 given, 7.45 are returned', () => {
     const tickets = openSwissOffice();
-    const sold = sell(tickets, '1 match', { shift: 1, payment: { kind: 'cash', given: 2_000 } });
-    expect(sold).toMatchObject({ total: 1_253, payment: { given: 2_000, change: 745, rounding: 2 } });
+    const saleResult = sell(tickets, '1 match', { shift: 1, payment: { kind: 'cash', given: 2_000 } });
+    expect(saleResult).toMatchObject({ total: 1_253, payment: { given: 2_000, change: 745, rounding: 2 } });
     expect(sell(tickets, '1 match', { payment: { kind: 'cash', given: 1_254 } })).toMatchObject({ ok: false, reason: 'not_paid' });
     expect(sell(tickets, '1 match', { shift: 1, payment: { kind: 'card' } })).toMatchObject({ payment: { given: 1_253, rounding: 0 } });
     expect(drawer(tickets)).toMatchObject({ expected: 11_255, totals: { sold: { cash: { cents: 1_253 } }, rounding: 2 } });
@@ -134,7 +134,7 @@ describe('cash in francs', () => {
   it('leaves the drawer when the sale is cancelled', () => {
     const tickets = openSwissOffice();
     applyOne(tickets, { ...buy('wrong', '1 match'), shift: 1 });
-    applyOne(tickets, { op: 'cancel', ...base(), target: 'wrong' });
+    applyOne(tickets, { op: 'cancel', ...commandFields(), target: 'wrong' });
     expect(drawer(tickets)).toMatchObject({ expected: 10_000, totals: { sold: { cash: { sales: 0, cents: 0 } }, rounding: 0 } });
   });
 });
@@ -144,10 +144,10 @@ describe('events', () => {
     const tickets = openOffice();
     applyOne(tickets, buy('early', '1 match'));
     applyOne(tickets, change({ kind: 'close', event: 'match' }));
-    const before = tickets.findItems('early');
+    const originalItems = tickets.findItems('early');
     expect(tickets.resolve([{ n: 1 }], 0)).toEqual({ ok: true, items: [{ n: 1, event: 'gala', category: 'adult' }] });
-    expect(tickets.resolve([{ n: 1 }], 0, before)).toEqual({ ok: true, items: [{ n: 1, event: 'match', category: 'adult' }] });
-    expect(tickets.resolve([{ n: 2 }], 0, before)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });
+    expect(tickets.resolve([{ n: 1 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 1, event: 'match', category: 'adult' }] });
+    expect(tickets.resolve([{ n: 2 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });
     applyOne(tickets, change({ kind: 'close', event: 'gala' }));
     expect(tickets.resolve([{ n: 1 }], 0)).toMatchObject({ items: [{ event: 'match' }] });
   });
@@ -217,13 +217,16 @@ describe('events', () => {
 });
 
 describe('clerks', () => {
-  const ann: ClerkAction = { kind: 'add', target: 'ann', name: 'Ann', permissions: ['sell', 'clerks'], pin: PIN, first: true };
+  const addAnn: ClerkAction = { kind: 'add', target: 'ann', name: 'Ann', permissions: ['sell', 'clerks'], pin: PIN, first: true };
 
   it('start with a manager, once', () => {
     const tickets = openOffice();
-    expect(applyOne(tickets, clerk({ ...ann, permissions: ['sell'] }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(applyOne(tickets, clerk(ann))).toMatchObject({ ok: true, clerk: 'ann' });
-    expect(applyOne(tickets, clerk({ ...ann, target: 'eve' }))).toMatchObject({ ok: false, message: expect.stringContaining('sign in') });
+    expect(applyOne(tickets, clerk({ ...addAnn, permissions: ['sell'] }))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(applyOne(tickets, clerk(addAnn))).toMatchObject({ ok: true, clerk: 'ann' });
+    expect(applyOne(tickets, clerk({ ...addAnn, target: 'eve' }))).toMatchObject({
+      ok: false,
+      message: expect.stringContaining('sign in'),
+    });
     expect(restore(tickets).clerks.all()).toEqual(tickets.clerks.all());
   });
 });
@@ -280,7 +283,11 @@ describe('shifts', () => {
   it("are numbered in the order of closing, whatever the kiosks' clocks say, and while others are open", () => {
     const tickets = openOffice();
     const midnight = Date.parse('2026-11-29T00:00:00-08:00');
-    const shiftCommand = (kiosk: number, at: number, action: ShiftAction): Command => ({ op: 'shift', ...base('ann', kiosk, at), action });
+    const shiftCommand = (kiosk: number, at: number, action: ShiftAction): Command => ({
+      op: 'shift',
+      ...commandFields('ann', kiosk, at),
+      action,
+    });
     for (const kiosk of [1, 2, 3]) applyOne(tickets, shiftCommand(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
     const close = (kiosk: number, at: number) =>
       applyOne(tickets, shiftCommand(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
@@ -303,7 +310,7 @@ describe('shifts', () => {
 
   it('keep their report once closed, and list later cancellations separately', () => {
     const tickets = openOffice();
-    const cancel = (target: string) => applyOne(tickets, { op: 'cancel', ...base(), target });
+    const cancel = (target: string) => applyOne(tickets, { op: 'cancel', ...commandFields(), target });
     applyOne(tickets, shift({ kind: 'open', float: 1_000 }));
     applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob'));
     applyOne(tickets, { ...buy('before', '1 match'), shift: 1 });
@@ -315,7 +322,7 @@ describe('shifts', () => {
     // Close the shift and cancel a sale in the same batch. The Z report must include only the commands that precede the closing.
     tickets.apply(
       tickets.applied + 1,
-      batch(shift({ kind: 'close', shift: 1, counted: 1_000 }), { op: 'cancel', ...base(), target: 'cash' }),
+      batch(shift({ kind: 'close', shift: 1, counted: 1_000 }), { op: 'cancel', ...commandFields(), target: 'cash' }),
     );
     const zReport = tickets.shifts.view(1);
     for (const target of ['card', 'more', 'more']) cancel(target);
@@ -341,12 +348,12 @@ describe('the gate', () => {
   it('admits one person per ticket, and says where and when that was', () => {
     const tickets = openOffice();
     sell(tickets, '2 gala + 2 match', { secret: 0xffff_ffff });
-    const scan = (id: string, rest: object = {}) => admit('2.1', id, 2, { clerk: 'dora', at: 77, secret: 0xffff_ffff, ...rest });
+    const scan = (id: string, overrides: object = {}) => admit('2.1', id, 2, { clerk: 'dora', at: 77, secret: 0xffff_ffff, ...overrides });
     expect(applyOne(restore(tickets), scan('match', { secret: 7 }))).toMatchObject({ ok: false, reason: 'bad_code' });
     for (const id of ['match', 'gala']) expect(applyOne(tickets, scan(id))).toMatchObject({ ok: true, inside: 1 });
-    const first = { kiosk: 1, clerk: 'dora', at: 77, slot: 3 };
+    const firstAdmission = { kiosk: 1, clerk: 'dora', at: 77, slot: 3 };
     for (const state of [tickets, restore(tickets)])
-      expect(applyOne(state, scan('match', { kiosk: 2 }))).toMatchObject({ reason: 'already_used', first });
+      expect(applyOne(state, scan('match', { kiosk: 2 }))).toMatchObject({ reason: 'already_used', first: firstAdmission });
   });
 
   it.each<[string, Gate, boolean]>([
@@ -362,10 +369,10 @@ describe('the gate', () => {
     sell(tickets, '1 match');
     const scan = (at: string) => admit('3.1', 'match', 1, { at: Date.parse(at), gate });
     // Three weeks later the ticket is refused, and not used up.
-    const tooLate = { ...scan('2026-12-19T22:00:00-08:00'), gate: day('2026-12-19') };
-    const later = restore(tickets);
-    expect(applyOne(later, tooLate)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
-    expect(later.events()[0]!.inside).toBeUndefined();
+    const lateScan = { ...scan('2026-12-19T22:00:00-08:00'), gate: day('2026-12-19') };
+    const laterState = restore(tickets);
+    expect(applyOne(laterState, lateScan)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
+    expect(laterState.events()[0]!.inside).toBeUndefined();
     expect(applyOne(tickets, scan('2026-11-29T00:30:00-08:00'))).toMatchObject(isLetIn ? { ok: true } : { reason: 'wrong_event' });
   });
 
@@ -401,11 +408,11 @@ function day(date: string): Day {
 }
 
 describe('a quota', () => {
-  const quotas = (quota: number | null) => change({ kind: 'change', event: 'match', quotas: [{ category: 'child', quota }] });
+  const setQuota = (quota: number | null) => change({ kind: 'change', event: 'match', quotas: [{ category: 'child', quota }] });
 
   it('limits the tickets of a category', () => {
     const tickets = openOffice();
-    applyOne(tickets, quotas(3));
+    applyOne(tickets, setQuota(3));
     sell(tickets, '2 match/child');
     expect(sell(tickets, '1 match/child + 1 match + 1 match/child')).toMatchObject({
       ok: false,
@@ -419,7 +426,7 @@ describe('a quota', () => {
       applyOne(state, voidSale('3.1', { tickets: [{ event: 'match', number: 1 }] }));
       expect(sell(state, '1 match/child')).toMatchObject({ ok: true, items: [{ tickets: [1] }] });
       expect(sell(state, '1 match/child')).toMatchObject({ ok: false });
-      applyOne(state, quotas(null));
+      applyOne(state, setQuota(null));
       expect(sell(state, '1 match/child')).toMatchObject({ ok: true });
     }
   });
@@ -451,7 +458,7 @@ describe('refunds', () => {
     expect(applyOne(tickets, refund(2))).toMatchObject({ ok: true, total: 1_200, items: [{ category: 'adult', tickets: [2] }], used: [] });
     expect(applyOne(tickets, refund(2))).toMatchObject({ ok: false, reason: 'already_void', said: { code: 'ticket_refunded' } });
     expect(applyOne(tickets, refund(3, 4))).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    const print = (...numbers: number[]): Command => ({ op: 'print', ...base(), sale: '3.1', tickets: galaTickets(numbers) });
+    const print = (...numbers: number[]): Command => ({ op: 'print', ...commandFields(), sale: '3.1', tickets: galaTickets(numbers) });
     for (const state of [tickets, restore(tickets)]) {
       expect(state.events()[1]).toMatchObject({ sold: 2, remaining: 1 });
       expect(state.sale('3.1')).toMatchObject({
@@ -469,8 +476,8 @@ describe('refunds', () => {
       expect(applyOne(state, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
       expect(applyOne(state, admit('3.1', 'gala', 1))).toMatchObject({ ok: true });
       expect(applyOne(state, refund(3))).toMatchObject({ ok: true, total: 500 });
-      const byManager = voidSale('3.1', { shift: 1, manager: true });
-      expect(applyOne(state, byManager)).toMatchObject({ ok: true, total: 1_200, used: [{ tickets: [1] }] });
+      const managerRefund = voidSale('3.1', { shift: 1, manager: true });
+      expect(applyOne(state, managerRefund)).toMatchObject({ ok: true, total: 1_200, used: [{ tickets: [1] }] });
       expect(state.sale('3.1')).toMatchObject({ status: 'void' });
       expect(state.shifts.view(1)).toMatchObject({ expected: 0, totals: { back: { cash: { sales: 3, tickets: 3, cents: 2_900 } } } });
     }

@@ -30,8 +30,8 @@ interface Link {
 export class HashChain {
   private pending: Link[] = [];
 
-  /** @param newest the state hash of the last applied slot, from which the chain continues */
-  constructor(private newest: string) {}
+  /** @param newestHash the state hash of the last applied slot, from which the chain continues */
+  constructor(private newestHash: string) {}
 
   add(slot: Slot, value: Value, results: readonly CommandResult[]): void {
     this.pending.push({ slot, value, results, hash: '' });
@@ -40,9 +40,9 @@ export class HashChain {
   /** Returns a function that computes the hash of the slot that is now the last one, even if more are added before it is called. */
   lazyHash(): () => string {
     const link = this.pending.at(-1);
-    const { newest } = this;
+    const { newestHash } = this;
     return () => {
-      if (link === undefined) return newest;
+      if (link === undefined) return newestHash;
       if (link.hash === '') this.computeThrough(link);
       return link.hash;
     };
@@ -50,8 +50,8 @@ export class HashChain {
 
   private computeThrough(last: Link): void {
     for (const link of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
-      this.newest = chainHash(this.newest, link.slot, link.value, link.results);
-      link.hash = this.newest;
+      this.newestHash = chainHash(this.newestHash, link.slot, link.value, link.results);
+      link.hash = this.newestHash;
     }
   }
 }

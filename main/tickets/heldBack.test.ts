@@ -57,9 +57,9 @@ describe('tickets that a lost part of the log may have sold', () => {
     );
     expect(voidResult).toMatchObject({ ok: true });
     expect(take(restored, 5)).toEqual([6, 7, 8, 9, 10]);
-    const plain = makeSales();
-    plain.apply(4, recovery());
-    expect(plain.hash).not.toBe(tickets.hash);
+    const withoutHeldBack = makeSales();
+    withoutHeldBack.apply(4, recovery());
+    expect(withoutHeldBack.hash).not.toBe(tickets.hash);
   });
 
   it('come last: tickets are now sold from the other end, to collide as late as possible with a majority that still sells', () => {

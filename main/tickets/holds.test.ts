@@ -8,7 +8,7 @@ const MATCH = { ...event('match', 10), starts: '2026-12-18T19:00:00-08:00' };
 const UNTIL = '2026-12-18T18:30:00-08:00';
 
 let tickets: Tickets;
-const hold = '2.1';
+const holdId = '2.1';
 beforeEach(() => {
   tickets = new Tickets();
   tickets.apply(1, bootstrap(MATCH));
@@ -21,13 +21,13 @@ function applyAt(now: number, command: Command) {
 }
 
 function buyHeld(now: number, items: string) {
-  return applyAt(now, { ...buy(`buy-${tickets.applied}`, items), hold });
+  return applyAt(now, { ...buy(`buy-${tickets.applied}`, items), hold: holdId });
 }
 
 describe('held tickets', () => {
   it('return to the pool by themselves, except those that were sold', () => {
     expect(buyHeld(toTime('18:29'), '1 match')).toMatchObject({ ok: true });
-    expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: hold, n: 3, for: 'Smith', until: UNTIL }] });
+    expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: holdId, n: 3, for: 'Smith', until: UNTIL }] });
     expect(tickets.deadline).toBe(Date.parse(UNTIL));
     tickets.apply(tickets.applied + 1, { kind: 'batch', at: Date.parse(UNTIL), commands: [] });
     expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 9 });

@@ -4,19 +4,20 @@ import { parseTime } from '../../shared/domain/eventTimes';
 /** The tickets of one event that are held for customers. A hold is only a count: numbers are assigned when the tickets are sold. */
 export class Holds {
   private readonly byId: Map<string, Hold>;
-  private sum: number;
+  private ticketCount: number;
 
   constructor(holds: readonly Hold[] = []) {
     this.byId = new Map(holds.map((hold) => [hold.id, hold]));
-    this.sum = holds.reduce((total, { n }) => total + n, 0);
+    this.ticketCount = holds.reduce((total, { n }) => total + n, 0);
   }
 
   get all(): readonly Hold[] {
     return [...this.byId.values()];
   }
 
+  /** How many tickets are held in total. */
   get tickets(): number {
-    return this.sum;
+    return this.ticketCount;
   }
 
   /** When the next hold expires, in ms since 1970, or infinity if there is none. */
@@ -30,15 +31,15 @@ export class Holds {
 
   add(hold: Hold): void {
     this.byId.set(hold.id, hold);
-    this.sum += hold.n;
+    this.ticketCount += hold.n;
   }
 
   /** Takes up to `n` tickets from a hold, and removes the hold if none are left. */
   take({ id, n: heldCount, ...rest }: Hold, n = heldCount): void {
-    const taken = Math.min(n, heldCount);
-    if (taken === heldCount) this.byId.delete(id);
-    else this.byId.set(id, { ...rest, id, n: heldCount - taken });
-    this.sum -= taken;
+    const takenCount = Math.min(n, heldCount);
+    if (takenCount === heldCount) this.byId.delete(id);
+    else this.byId.set(id, { ...rest, id, n: heldCount - takenCount });
+    this.ticketCount -= takenCount;
   }
 
   /** Removes the holds that have expired at `now`, the log's time in ms since 1970. */

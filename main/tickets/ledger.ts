@@ -27,6 +27,7 @@ type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
  * caller must make each record durable before revealing the outcome to anybody.
  */
 export class Ledger {
+  /** The number of records. */
   length = 0;
   /** False if the ledger is empty, or if its last record is `ended`. */
   inUse = false;
@@ -62,9 +63,9 @@ export class Ledger {
     if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
     if (record.t === 'sale') this.addSale(record);
     if (record.t === 'command') this.addCommand(record);
-    const printed = record.t === 'page' ? this.sales.get(record.sale) : undefined;
-    if (record.t === 'page' && printed !== undefined)
-      this.sales.set(record.sale, { ...printed, sale: { ...printed.sale, marks: record.marks } });
+    const printedSale = record.t === 'page' ? this.sales.get(record.sale) : undefined;
+    if (record.t === 'page' && printedSale !== undefined)
+      this.sales.set(record.sale, { ...printedSale, sale: { ...printedSale.sale, marks: record.marks } });
   }
 
   /** Reports whether the ledger still has every record about the sale or reserve with this id. */
@@ -105,8 +106,10 @@ export class Ledger {
   standalone(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
     const commands = this.unreportedFor(subjectOf({ op: 'print', sale: sale.sale }));
-    const printed = commands.flatMap((command) => (command.op === 'confirm' && command.missing === undefined ? command.tickets : []));
-    const isPrinted = (ticket: string) => printed.some(({ event, number }) => `${event} ${number}` === ticket);
+    const printedTickets = commands.flatMap((command) =>
+      command.op === 'confirm' && command.missing === undefined ? command.tickets : [],
+    );
+    const isPrinted = (ticket: string) => printedTickets.some(({ event, number }) => `${event} ${number}` === ticket);
     const confirmed = tickets.map((ticket, index) => sale.marks.confirmed[index]! || isPrinted(ticket));
     return asPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
@@ -124,13 +127,13 @@ export class Ledger {
 
   /** Returns up to `limit` commands that can be reported now, in any order: the oldest for each subject, unless its sale is unreported. */
   nextReports(limit: number): readonly OfflineCommand[] {
-    const next: OfflineCommand[] = [];
+    const reports: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
       const [oldest] = this.unreportedFor(subject);
       if (oldest === undefined || (oldest.op !== 'shift' && this.unreportedSale(oldest.sale) !== null)) continue;
-      if (next.push(oldest) === limit) break;
+      if (reports.push(oldest) === limit) break;
     }
-    return next;
+    return reports;
   }
 
   /** Reports whether the ledger must decide this command, because it knows something about its subject that the log does not. */
@@ -275,22 +278,22 @@ export class Ledger {
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
 
-  /** Computes the result of a command. `earlier` lists the unreported commands with the same subject. */
-  private execute(command: OfflineCommand, earlier: readonly OfflineCommand[]): CommandResult {
+  /** Computes the result of a command. `earlierCommands` lists the unreported commands with the same subject. */
+  private execute(command: OfflineCommand, earlierCommands: readonly OfflineCommand[]): CommandResult {
     const state = this.state();
     switch (command.op) {
       case 'admit':
-        return checkAtGate(state, command, earlier as AdmitCommand[]);
+        return checkAtGate(state, command, earlierCommands as AdmitCommand[]);
       case 'shift': {
         const { action, kiosk, clerk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
-        if (earlier.length > 0 || state.shifts.findOpen(kiosk, clerk) !== null)
+        if (earlierCommands.length > 0 || state.shifts.findOpen(kiosk, clerk) !== null)
           return refused('shift', 'not_allowed', messageFields('shift_open_already', clerk));
         return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: state.applied };
       }
       default: {
         const sale = this.findSale(command.sale);
-        return sale === null ? unknownSale(command.op, command.sale) : replayPrints(sale, [...earlier, command]).result!;
+        return sale === null ? unknownSale(command.op, command.sale) : replayPrints(sale, [...earlierCommands, command]).result!;
       }
     }
   }

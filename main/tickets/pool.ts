@@ -88,9 +88,9 @@ export class Pool {
     return this.categories.some(({ quota }) => quota === undefined);
   }
 
-  /** Returns how many numbers each kiosk should hold if there are `kiosks` of them. Lending and settling do not change the result. */
-  fairShare(kiosks: number): number {
-    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kiosks))) : 0;
+  /** Returns how many numbers each kiosk should hold if there are `kioskCount` kiosks. Lending and settling do not change the result. */
+  fairShare(kioskCount: number): number {
+    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kioskCount))) : 0;
   }
 
   /** The size of a reserve for a `lend` command older than version 3. */
@@ -223,18 +223,18 @@ export class Pool {
 
   /** Changes the capacity. Lowering it removes the highest free numbers, and throws InvariantError if too few are free. */
   resize(capacity: number): void {
-    let missing = capacity - this.spec.capacity;
+    let toAdd = capacity - this.spec.capacity;
     let highest = this.highestNumber;
-    if (missing < 0) this.gaps = [...this.gaps, ...this.takeRanges(-missing, true)].sort(([a], [b]) => a - b);
+    if (toAdd < 0) this.gaps = [...this.gaps, ...this.takeRanges(-toAdd, true)].sort(([a], [b]) => a - b);
     for (let last = this.gaps.at(-1); last !== undefined && last[0] + last[1] > highest; last = this.gaps.at(-1))
       highest -= this.gaps.pop()![1];
-    while (missing > 0) {
-      const [first, count] = this.gaps[0] ?? [highest + 1, missing];
-      const part = Math.min(count, missing);
-      this.gaps = subtractRange(this.gaps, first, first + part - 1);
-      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + part };
-      this.add([first, part]);
-      missing -= part;
+    while (toAdd > 0) {
+      const [first, count] = this.gaps[0] ?? [highest + 1, toAdd];
+      const chunkSize = Math.min(count, toAdd);
+      this.gaps = subtractRange(this.gaps, first, first + chunkSize - 1);
+      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + chunkSize };
+      this.add([first, chunkSize]);
+      toAdd -= chunkSize;
     }
     this.currentSpec = { ...this.currentSpec, capacity };
   }
@@ -274,11 +274,11 @@ export class Pool {
 
   /** Takes a number that a kiosk sold from a reserve that was written off. Returns false if the number is not free. */
   takeIfFree(number: number): boolean {
-    const above = number - this.highestNumber;
-    if (above > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
+    const excess = number - this.highestNumber;
+    if (excess > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
       // The capacity was reduced in the meantime. Raise it to cover this number, but hold back the numbers in between.
-      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + Math.max(1, above) };
-      this.heldBack += Math.max(0, above - 1);
+      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + Math.max(1, excess) };
+      this.heldBack += Math.max(0, excess - 1);
       this.gaps = subtractRange(this.gaps, number, number);
       return true;
     }
@@ -309,19 +309,19 @@ export class Pool {
   }
 
   /** Takes the `n` lowest or highest free numbers, and returns them as ascending ranges. */
-  private takeRanges(n: number, highest: boolean): Range[] {
+  private takeRanges(n: number, fromHighest: boolean): Range[] {
     invariant(Number.isSafeInteger(n) && n >= 1, `${n} tickets of ${this.spec.id} taken`);
     invariant(n <= this.freeCount, `${n} tickets of ${this.spec.id} taken while ${this.freeCount} are free`);
     const taken: Range[] = [];
-    for (let missing = n; missing > 0; ) {
-      const [first, count] = this.free.at(highest ? -1 : 0)!;
-      const part = Math.min(count, missing);
-      const from = highest ? first + count - part : first;
-      this.remove(from, from + part - 1);
-      taken.push([from, part]);
-      missing -= part;
+    for (let toTake = n; toTake > 0; ) {
+      const [first, count] = this.free.at(fromHighest ? -1 : 0)!;
+      const chunkSize = Math.min(count, toTake);
+      const from = fromHighest ? first + count - chunkSize : first;
+      this.remove(from, from + chunkSize - 1);
+      taken.push([from, chunkSize]);
+      toTake -= chunkSize;
     }
-    return highest ? taken.reverse() : taken;
+    return fromHighest ? taken.reverse() : taken;
   }
 
   /** Puts the numbers of refunded or cancelled tickets back on sale. */
@@ -336,14 +336,14 @@ export class Pool {
   /**
    * Adapts the pool to a recovery, after which other kiosks may have sold tickets that this log lacks. Reverses the selling order.
    * @param soldTo the last number that others may have sold, in selling order. All free numbers up to that one are held back
-   * @param reserves how many reserves may be missing from this log. For each, another `keep` numbers are held back
+   * @param reserveCount how many reserves may be missing from this log. For each, another `keep` numbers are held back
    * @returns a function that reports whether others may have sold a number
    */
-  recover(soldTo: number | undefined, reserves: number): (number: number) => boolean {
+  recover(soldTo: number | undefined, reserveCount: number): (number: number) => boolean {
     const { downward, freeCount: previousCount } = this;
     this.downward = !downward;
     if (soldTo === undefined) return () => false;
-    const margin = (this.spec.keep ?? 0) * reserves;
+    const margin = (this.spec.keep ?? 0) * reserveCount;
     const [first, last] = downward ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
     this.remove(first, last);
     this.heldBack += previousCount - this.freeCount;
@@ -418,15 +418,15 @@ export class Pool {
   /** Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. */
   private add([first, count]: Range): void {
     const end = first + count;
-    const at = this.indexAbove(first);
-    const [below, above] = [this.free[at - 1], this.free[at]];
+    const index = this.indexAbove(first);
+    const [below, above] = [this.free[index - 1], this.free[index]];
     const isNew = (below === undefined || below[0] + below[1] <= first) && (above === undefined || end <= above[0]);
     invariant(first >= 1 && end - 1 <= this.highestNumber && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
     const joinsBelow = below !== undefined && below[0] + below[1] === first;
     const joinsAbove = above !== undefined && above[0] === end;
     const from = joinsBelow ? below[0] : first;
     const to = joinsAbove ? above[0] + above[1] : end;
-    this.free.splice(joinsBelow ? at - 1 : at, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
+    this.free.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
     this.freeCount += count;
   }
 

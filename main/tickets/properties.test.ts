@@ -11,7 +11,7 @@ import { Tickets } from './index';
 import { listTickets, Model } from './testing/model';
 
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
-const SLOTS = 60;
+const SLOT_COUNT = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
 /** The outcomes that the random logs must reach, so that the comparison with the model covers them. Refusals go by message code. */
@@ -33,17 +33,17 @@ const OUTCOMES = {
 };
 
 /** Generates a random command. It usually refers to existing sales, holds and shifts, and often uses boundary values as amounts. */
-function drawCommand(random: Random, tickets: Tickets, earlier: readonly Command[], now: number): Command {
+function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly Command[], now: number): Command {
   const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
   const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
   const pickEvent = () => pick('match', 'match', 'match', 'gala', 'gala', 'solo', 'opera');
   const pickTime = () => new Date(now + 30_000 * random.int(0, 12)).toISOString();
 
-  const sold = earlier
+  const recentSales = earlierCommands
     .slice(-25)
     .flatMap(({ requestId }) => tickets.findSaleByRequest(requestId) ?? [])
     .slice(-3);
-  const target = sold.length > 0 && random.chance(0.95) ? random.pick(sold) : null;
+  const target = recentSales.length > 0 && random.chance(0.95) ? random.pick(recentSales) : null;
   const sale = target?.sale ?? '1.1';
   const pickTicket = () =>
     target !== null && random.chance(0.95) ? random.pick(listTickets(target.items)) : { event: 'match', number: 9 };
@@ -90,8 +90,8 @@ function drawCommand(random: Random, tickets: Tickets, earlier: readonly Command
     { kind: pick('in', 'out', 'out'), shift, cents: Math.max(1, cash + pick(0, 0, 1)), reason: 'bank' },
     random.chance(0.5) ? { kind: 'close', shift, counted: 0 } : { kind: 'open', float: 0 },
   );
-  const id = (index: number) => `r${index}`;
-  const nearbyId = id(Math.max(0, earlier.length + random.int(-4, 2)));
+  const toRequestId = (index: number) => `r${index}`;
+  const nearbyId = toRequestId(Math.max(0, earlierCommands.length + random.int(-4, 2)));
   const contents = pick(
     ...[buy, buy, buy, buy, admit, admit, admit],
     {
@@ -122,9 +122,9 @@ function drawCommand(random: Random, tickets: Tickets, earlier: readonly Command
   );
   // Some commands are retries, and some reuse the id of another request.
   const request =
-    earlier.length > 0 && random.chance(0.1)
-      ? random.pick(earlier)
-      : { ...contents, requestId: sometimes(0.05, nearbyId) ?? id(earlier.length) };
+    earlierCommands.length > 0 && random.chance(0.1)
+      ? random.pick(earlierCommands)
+      : { ...contents, requestId: sometimes(0.05, nearbyId) ?? toRequestId(earlierCommands.length) };
   return commandSchema.parse(
     throughJson({ ...request, kiosk: pick(1, 1, 2), clerk: pick('ann', 'ann', 'bob'), issued: 0, at: random.int(0, 1e9) }),
   );
@@ -141,7 +141,7 @@ function drawLog(seed: number) {
   const commands: Command[] = [];
   const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
   let value: Value = { ...bootstrap(...EVENTS), locality: { ...LOCALITY, currency: random.pick(['USD', 'CHF']) } };
-  for (let slot = 1; slot <= SLOTS; slot += 1) {
+  for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
     entries.push({ slot, value, results: tickets.apply(slot, value), hash: tickets.hash });
     const at = Math.max(0, tickets.now + random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]));
     const count = random.int(0, 4);
@@ -159,9 +159,9 @@ function readState(tickets: Tickets) {
 
 it('random logs reach every outcome', () => {
   const results = LOGS.flatMap(({ entries }) => entries.flatMap((entry) => entry.results));
-  const reached = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
+  const reachedOutcomes = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
   const expectedOutcomes = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));
-  expect(expectedOutcomes.filter((outcome) => !reached.has(outcome))).toEqual([]);
+  expect(expectedOutcomes.filter((outcome) => !reachedOutcomes.has(outcome))).toEqual([]);
 });
 
 it('a log gives the results, the sales and the ticket counts that the model predicts', () => {
@@ -186,22 +186,22 @@ it('a log gives the results, the sales and the ticket counts that the model pred
 
 it('another kiosk computes the same from a log that was sent as JSON, even if it continues from snapshots', () => {
   for (const { seed, tickets, entries } of LOGS.slice(0, 30)) {
-    let other = new Tickets();
-    let snapshot = other.snapshot();
+    let otherKiosk = new Tickets();
+    let snapshot = otherKiosk.snapshot();
     const hashParts = () => snapshot.parts.map(({ bytes }) => createHash('sha1').update(bytes).digest('hex'));
-    let parts = hashParts();
+    let partHashes = hashParts();
     for (const { slot, value, results, hash } of entries) {
-      expect([other.apply(slot, valueSchema.parse(throughJson(value))), other.hash], `seed ${seed}`).toEqual([results, hash]);
+      expect([otherKiosk.apply(slot, valueSchema.parse(throughJson(value))), otherKiosk.hash], `seed ${seed}`).toEqual([results, hash]);
       if ((slot + seed) % 15 !== 0) continue;
       // Neither the state that made a snapshot nor the one that was restored from it may change it.
-      expect(hashParts()).toEqual(parts);
-      const original = other;
+      expect(hashParts()).toEqual(partHashes);
+      const original = otherKiosk;
       snapshot = original.snapshot();
-      parts = hashParts();
-      other = new Tickets(snapshot);
-      for (const later of entries.slice(slot, slot + 5)) original.apply(later.slot, later.value);
+      partHashes = hashParts();
+      otherKiosk = new Tickets(snapshot);
+      for (const laterEntry of entries.slice(slot, slot + 5)) original.apply(laterEntry.slot, laterEntry.value);
     }
-    expect(readState(other), `seed ${seed}`).toEqual(readState(tickets));
+    expect(readState(otherKiosk), `seed ${seed}`).toEqual(readState(tickets));
   }
 });
 

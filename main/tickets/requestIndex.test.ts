@@ -1,27 +1,27 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { RequestIndex } from './requestIndex';
 
-const IDS = 100_000;
+const ID_COUNT = 100_000;
 
 afterEach(() => vi.unstubAllGlobals());
 
 describe('the index of requests', () => {
   it('grows in small steps, so that no sale waits long', () => {
-    let longest = 0;
+    let maxArrayLength = 0;
     vi.stubGlobal(
       'Uint32Array',
       class extends Uint32Array {
         constructor(length: number) {
           super(length);
-          longest = Math.max(longest, length);
+          maxArrayLength = Math.max(maxArrayLength, length);
         }
       },
     );
     const index = new RequestIndex();
-    for (let row = 0; row < IDS; row += 1) index.add(`till-${row % 7}:${row}`, row);
-    expect(longest).toBeGreaterThan(0);
-    expect(longest).toBeLessThan(IDS / 50);
-    for (let row = 0; row < IDS; row += 997) expect(index.find(`till-${row % 7}:${row}`, (candidate) => candidate === row)).toBe(row);
+    for (let row = 0; row < ID_COUNT; row += 1) index.add(`till-${row % 7}:${row}`, row);
+    expect(maxArrayLength).toBeGreaterThan(0);
+    expect(maxArrayLength).toBeLessThan(ID_COUNT / 50);
+    for (let row = 0; row < ID_COUNT; row += 997) expect(index.find(`till-${row % 7}:${row}`, (candidate) => candidate === row)).toBe(row);
     expect(index.find('till-1:0', () => true)).toBeNull();
   });
 });

@@ -6,7 +6,7 @@ const SHARD_COUNT = 1 << SHARD_BITS;
 const CAPACITY_MIN = 16;
 const MAX_LOAD_FACTOR = 0.7;
 /** The offset basis and the prime of the 32-bit FNV-1a hash. */
-const FNV_START = 0x811c9dc5;
+const FNV_OFFSET_BASIS = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
 /**
@@ -30,7 +30,7 @@ export class RequestIndex {
 
   /** Adds an id that is stored as ASCII bytes in a table. */
   addBytes(view: DataView, at: number, length: number, row: number): void {
-    let hash = FNV_START;
+    let hash = FNV_OFFSET_BASIS;
     for (let index = at; index < at + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);
     hash = mixBits(hash);
     this.findTable(hash).add(hash, row);
@@ -53,9 +53,9 @@ class Table {
 
   find(hash: number, matches: (row: number) => boolean): number | null {
     const mask = this.rows.length - 1;
-    for (let at = hash & mask; this.rows[at] !== 0; at = (at + 1) & mask) {
-      const row = this.rows[at]! - 1;
-      if (this.hashes[at] === hash && matches(row)) return row;
+    for (let bucket = hash & mask; this.rows[bucket] !== 0; bucket = (bucket + 1) & mask) {
+      const row = this.rows[bucket]! - 1;
+      if (this.hashes[bucket] === hash && matches(row)) return row;
     }
     return null;
   }
@@ -67,10 +67,10 @@ class Table {
 
   private put(hash: number, row: number): void {
     const mask = this.rows.length - 1;
-    let at = hash & mask;
-    while (this.rows[at] !== 0) at = (at + 1) & mask;
-    this.rows[at] = row + 1;
-    this.hashes[at] = hash;
+    let bucket = hash & mask;
+    while (this.rows[bucket] !== 0) bucket = (bucket + 1) & mask;
+    this.rows[bucket] = row + 1;
+    this.hashes[bucket] = hash;
     this.count += 1;
   }
 
@@ -79,12 +79,12 @@ class Table {
     this.rows = new Uint32Array(2 * rows.length);
     this.hashes = new Uint32Array(2 * rows.length);
     this.count = 0;
-    for (let at = 0; at < rows.length; at += 1) if (rows[at] !== 0) this.put(hashes[at]!, rows[at]! - 1);
+    for (let bucket = 0; bucket < rows.length; bucket += 1) if (rows[bucket] !== 0) this.put(hashes[bucket]!, rows[bucket]! - 1);
   }
 }
 
 function hashRequestId(id: RequestId): number {
-  let hash = FNV_START;
+  let hash = FNV_OFFSET_BASIS;
   for (let index = 0; index < id.length; index += 1) hash = Math.imul(hash ^ id.charCodeAt(index), FNV_PRIME);
   return mixBits(hash);
 }

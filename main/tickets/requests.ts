@@ -113,6 +113,7 @@ export class ResultTable {
     if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).u53() + this.keptSlots < slot)) this.fillIndex();
   }
 
+  /** The number of the oldest row that is kept. */
   get first(): number {
     return this.rows.first;
   }

@@ -115,12 +115,12 @@ describe('a reported sale', () => {
       'repeated',
       2,
     ],
-  ])('is valid although its request was %s', (_, interveningCommands, kind, sold) => {
+  ])('is valid although its request was %s', (_, interveningCommands, kind, soldCount) => {
     const office = new Office();
     const offlineSale = office.sellOffline('a', '1 match');
     for (const command of interveningCommands) office.execute(command);
     expect(office.settle([{ ...offlineSale, gaveUp: true }])).toMatchObject({ notes: [{ kind }] });
-    expect(office.match.sold).toBe(sold);
+    expect(office.match.sold).toBe(soldCount);
     expect(office.admit('3.1001', 1)).toMatchObject({ ok: true });
   });
 
@@ -209,13 +209,19 @@ describe('a lost reserve', () => {
   });
 
   it('is held back after a recovery that has lost it, even if it was borrowed on top of another', () => {
-    const [lost, recovered] = [new Office(), new Office()];
-    lost.sellOffline('a', '1 match');
-    lost.execute({ op: 'lend', incarnation: 'incarnation1', certificate: 'A', after: RESERVE, wanted: [{ event: 'match', n: 10 }] });
-    lost.settle();
-    recovered.apply({ kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, heldBack: [{ event: 'match', upTo: 1 }] });
-    const highest = lost.tickets.reserves.open[0]!.items[0]!.tickets.at(-1)!;
-    expect(recovered.tickets.inventory.get('match')!.takeIfFree(highest)).toBe(false);
+    const [lostOffice, recoveredOffice] = [new Office(), new Office()];
+    lostOffice.sellOffline('a', '1 match');
+    lostOffice.execute({ op: 'lend', incarnation: 'incarnation1', certificate: 'A', after: RESERVE, wanted: [{ event: 'match', n: 10 }] });
+    lostOffice.settle();
+    recoveredOffice.apply({
+      kind: 'recovery',
+      generation: 2,
+      members: bootstrap().members,
+      at: 0,
+      heldBack: [{ event: 'match', upTo: 1 }],
+    });
+    const highest = lostOffice.tickets.reserves.open[0]!.items[0]!.tickets.at(-1)!;
+    expect(recoveredOffice.tickets.inventory.get('match')!.takeIfFree(highest)).toBe(false);
   });
 });
 

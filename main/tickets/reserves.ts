@@ -95,12 +95,12 @@ export class Reserves {
   }
 
   /**
-   * Returns how many numbers of each event a kiosk should hold if there are `kiosks` of them. Lending and settling do not change the result.
+   * Returns how many numbers of each event a kiosk should hold among `kioskCount` kiosks. Lending and settling do not change the result.
    * @param kiosk null for any member
    * @param now the log's time
    */
-  fairShares(kiosk: KioskId | null, kiosks: number, now: number): ReadonlyMap<string, number> {
-    return this.allot(kiosk, now, (pool) => (pool.sellsOffline ? pool.fairShare(kiosks) : 0));
+  fairShares(kiosk: KioskId | null, kioskCount: number, now: number): ReadonlyMap<string, number> {
+    return this.allot(kiosk, now, (pool) => (pool.sellsOffline ? pool.fairShare(kioskCount) : 0));
   }
 
   /** Returns how many numbers of each event a `lend` gets. */
@@ -115,11 +115,11 @@ export class Reserves {
   private allot(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
-    let remainingSlots = MAX_RESERVE;
+    let room = MAX_RESERVE;
     for (const id of this.listReservableEvents(now)) {
-      const n = Math.min(remainingSlots, share(this.pool(id)));
+      const n = Math.min(room, share(this.pool(id)));
       if (n > 0) shares.set(id, n);
-      remainingSlots -= n;
+      room -= n;
     }
     return shares;
   }
@@ -191,12 +191,12 @@ export class Reserves {
       if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));
   }
 
-  private removeNumbers({ state }: Reserve, item: Item, requested: (number: number) => boolean): number[] {
-    const taken = item.tickets.filter(requested);
+  private removeNumbers({ state }: Reserve, item: Item, shouldRemove: (number: number) => boolean): number[] {
+    const removed = item.tickets.filter(shouldRemove);
     // Make a new array, because earlier results refer to the old one.
-    item.tickets = item.tickets.filter((number) => !requested(number));
-    this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= taken.length;
-    return taken;
+    item.tickets = item.tickets.filter((number) => !shouldRemove(number));
+    this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= removed.length;
+    return removed;
   }
 
   private listReservableEvents(now: number): readonly string[] {

@@ -7,12 +7,14 @@ const LENGTH_BYTES = 2;
 const ROW_BYTES_MAX = 0xffff;
 
 interface Chunk {
+  /** The number of the first row in this chunk. */
   readonly first: number;
   bytes: Uint8Array;
   view: DataView;
   usedBytes: number;
   /** Offsets of the rows' contents. */
   starts: Uint32Array;
+  /** How many rows this chunk holds. */
   rows: number;
   /** True if a snapshot refers to these bytes, so that they must be copied before the next change. */
   shared: boolean;
@@ -21,6 +23,7 @@ interface Chunk {
 /** A view of a row in the table's own memory. It is valid only until the table changes. */
 export interface Row {
   readonly view: DataView;
+  /** The byte offset of the row in `view`. */
   readonly at: number;
   readonly length: number;
 }
@@ -77,10 +80,10 @@ export class Rows {
     chunk.bytes[chunk.starts[row - chunk.first]! + offset] = value;
   }
 
-  /** Drops the oldest chunks while `done` is true of their last row. Returns whether any chunk was dropped. */
-  dropWhile(done: (lastRow: number) => boolean): boolean {
+  /** Drops the oldest chunks while `isExpired` is true of their last row. Returns whether any chunk was dropped. */
+  dropWhile(isExpired: (lastRow: number) => boolean): boolean {
     let dropCount = 0;
-    while (dropCount + 1 < this.chunks.length && done(this.chunks[dropCount + 1]!.first - 1)) dropCount += 1;
+    while (dropCount + 1 < this.chunks.length && isExpired(this.chunks[dropCount + 1]!.first - 1)) dropCount += 1;
     this.chunks.splice(0, dropCount);
     return dropCount > 0;
   }
@@ -105,9 +108,9 @@ export class Rows {
     const rows = new Rows();
     rows.nextRow = first;
     for (const [index, bytes] of chunks.entries()) {
-      const last = index === chunks.length - 1;
+      const isLast = index === chunks.length - 1;
       // The last chunk will grow, so it needs memory of its own.
-      const buffer = last ? enlarge(bytes) : bytes;
+      const buffer = isLast ? enlarge(bytes) : bytes;
       const chunk: Chunk = {
         first: rows.nextRow,
         bytes: buffer,
@@ -115,7 +118,7 @@ export class Rows {
         usedBytes: bytes.length,
         starts: NO_STARTS,
         rows: 0,
-        shared: !last,
+        shared: !isLast,
       };
       for (let at = 0; at < bytes.length; ) {
         const start = at + LENGTH_BYTES;
@@ -125,7 +128,7 @@ export class Rows {
         addRowStart(chunk, start);
       }
       invariant(chunk.rows > 0, 'a table of the snapshot has an empty part');
-      if (!last) chunk.starts = chunk.starts.slice(0, chunk.rows);
+      if (!isLast) chunk.starts = chunk.starts.slice(0, chunk.rows);
       rows.nextRow += chunk.rows;
       rows.chunks.push(chunk);
     }
@@ -157,11 +160,11 @@ export class Rows {
 }
 
 const NO_STARTS = new Uint32Array(0);
-const STARTS_MIN = 256;
+const MIN_STARTS_CAPACITY = 256;
 
 function addRowStart(chunk: Chunk, start: number): void {
   if (chunk.rows === chunk.starts.length) {
-    const grown = new Uint32Array(Math.max(STARTS_MIN, 2 * chunk.rows));
+    const grown = new Uint32Array(Math.max(MIN_STARTS_CAPACITY, 2 * chunk.rows));
     grown.set(chunk.starts);
     chunk.starts = grown;
   }

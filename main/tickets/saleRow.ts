@@ -98,11 +98,11 @@ function linesAt(view: DataView, clerkAt: number): number {
 function hasTicket(view: DataView, linesStart: number, event: number | undefined, ticket: number | undefined): boolean {
   let at = linesStart + 1;
   for (let line = view.getUint8(linesStart); line > 0; line -= 1) {
-    const ranges = view.getUint16(at + LINE_BYTES - 2);
+    const rangeCount = view.getUint16(at + LINE_BYTES - 2);
     const isEventMatch = event === undefined || view.getUint16(at) === event;
     at += LINE_BYTES;
     if (isEventMatch && ticket === undefined) return true;
-    for (let range = 0; range < ranges; range += 1, at += RANGE_BYTES) {
+    for (let range = 0; range < rangeCount; range += 1, at += RANGE_BYTES) {
       const first = view.getUint32(at);
       if (isEventMatch && ticket !== undefined && ticket >= first && ticket < first + view.getUint16(at + 4)) return true;
     }
@@ -134,15 +134,15 @@ export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   const clerkAt = at + ROW.id + 1 + view.getUint8(at + ROW.id);
   const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkAt + 2, view.getUint16(clerkAt)));
   const linesStart = linesAt(view, clerkAt);
-  let next = linesStart + 1;
+  let offset = linesStart + 1;
   const lines = Array.from({ length: view.getUint8(linesStart) }, () => {
-    const event = view.getUint16(next);
-    const category = view.getUint16(next + 2);
-    const price = view.getUint32(next + 4);
-    const ranges = view.getUint16(next + 8);
-    next += LINE_BYTES;
+    const event = view.getUint16(offset);
+    const category = view.getUint16(offset + 2);
+    const price = view.getUint32(offset + 4);
+    const rangeCount = view.getUint16(offset + 8);
+    offset += LINE_BYTES;
     let tickets = 0;
-    for (let range = 0; range < ranges; range += 1, next += RANGE_BYTES) tickets += view.getUint16(next + 4);
+    for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) tickets += view.getUint16(offset + 4);
     return { event, category, tickets, cents: price * tickets };
   });
   return { kiosk: view.getUint8(at + ROW.kiosk), clerk, at: view.getFloat64(at + ROW.at), payment, lines };

@@ -137,8 +137,8 @@ export class Sales {
    * that id twice, the second sale gets its secret appended.
    */
   recordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
-    const holder = this.find(sale);
-    return holder === null || holder.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
+    const existingSale = this.find(sale);
+    return existingSale === null || existingSale.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
   }
 
   private indexOfflineSale(sale: Sale): void {
@@ -171,12 +171,12 @@ export class Sales {
     while (low <= high) {
       const middle = (low + high) >> 1;
       const reader = new RowReader(this.rows.read(middle));
-      const order = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
-      if (order === 0) {
+      const comparison = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
+      if (comparison === 0) {
         const sale = this.read(middle);
         return sale.status === 'never' || sale.name !== undefined ? null : sale;
       }
-      if (order < 0) low = middle + 1;
+      if (comparison < 0) low = middle + 1;
       else high = middle - 1;
     }
     return null;
@@ -192,6 +192,7 @@ export class Sales {
     if (validTicketIndexes(sale).length === ticketIndexes.length) this.rows.set(sale.row, ROW.status, packStatus(status, sale.receipts));
   }
 
+  /** Replaces the recorded payment of a sale. */
   correct({ row }: Sale, { kind, given }: Paid): void {
     this.rows.set(row, ROW.payment, PAYMENT_KINDS.indexOf(kind));
     for (let byte = 0; byte < 4; byte += 1) this.rows.set(row, ROW.payment + 1 + byte, (given >>> (24 - 8 * byte)) & 0xff);
@@ -211,9 +212,9 @@ export class Sales {
 
   /** Claims a ticket for printing, and returns the number of earlier claims. */
   claim(sale: Sale, ticketIndex: number): number {
-    const before = sale.claims[ticketIndex]!;
-    this.mark(sale, ticketIndex, 0, Math.min(CLAIMS_MAX, before + 1));
-    return before;
+    const previousClaims = sale.claims[ticketIndex]!;
+    this.mark(sale, ticketIndex, 0, Math.min(CLAIMS_MAX, previousClaims + 1));
+    return previousClaims;
   }
 
   /** Releases the last claim of a ticket, because no paper came out. */
@@ -266,6 +267,7 @@ export class Sales {
     return null;
   }
 
+  /** The number of the oldest row that is kept. */
   get first(): number {
     return this.rows.first;
   }
@@ -305,9 +307,9 @@ export class Sales {
     const indexWithFlags = reader.u16();
     const index = indexWithFlags & ~FLAGS;
     const kiosk = reader.u8();
-    const state = reader.u8();
-    const status = unpackStatus(state);
-    const receipts = unpackReceipts(state);
+    const statusByte = reader.u8();
+    const status = unpackStatus(statusByte);
+    const receipts = unpackReceipts(statusByte);
     const at = reader.u53();
     const remaining = reader.u32();
     const kind = PAYMENT_KINDS[reader.u8()];
@@ -430,9 +432,9 @@ export function saleResult(sale: NewSale & { readonly status?: Status }): Comman
 export function sameItems({ items }: Sale, requestedItems: readonly BuyItem[]): boolean {
   return (
     requestedItems.length === items.length &&
-    items.every((sold, index) => {
+    items.every((soldItem, index) => {
       const item = requestedItems[index]!;
-      return item.event === sold.pool.spec.id && item.category === itemCategory(sold).id && item.n === sold.tickets.length;
+      return item.event === soldItem.pool.spec.id && item.category === itemCategory(soldItem).id && item.n === soldItem.tickets.length;
     })
   );
 }

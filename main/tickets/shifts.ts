@@ -47,6 +47,7 @@ export class Shifts {
     for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);
   }
 
+  /** The number of the most recently opened shift; 0 for none. */
   get newest(): number {
     return this.lastShift;
   }
@@ -163,11 +164,11 @@ function addAdjustment(sums: Map<number, SumsByKind>, shift: number, sale: Trans
 
 function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): SumsByKind {
   const cents = { cash: takings.cash - takings.rounding, card: takings.card, free: 0 };
-  const row = kind === 'split' ? 'cash' : kind;
-  const updateSums = (other: keyof SumsByKind): Sums => ({
-    sales: sums[other].sales + (other === row ? sign : 0),
-    tickets: sums[other].tickets + (other === row ? sign * tickets : 0),
-    cents: sums[other].cents + sign * cents[other],
+  const countedKind = kind === 'split' ? 'cash' : kind;
+  const updateSums = (paymentKind: keyof SumsByKind): Sums => ({
+    sales: sums[paymentKind].sales + (paymentKind === countedKind ? sign : 0),
+    tickets: sums[paymentKind].tickets + (paymentKind === countedKind ? sign * tickets : 0),
+    cents: sums[paymentKind].cents + sign * cents[paymentKind],
   });
   return { cash: updateSums('cash'), card: updateSums('card'), free: updateSums('free') };
 }

@@ -19,7 +19,7 @@ function run(tickets: Tickets, ...commands: Command[]): readonly CommandResult[]
   return tickets.apply(tickets.applied + 1, batch(...commands));
 }
 
-function fill(tickets: Tickets, slot: number): void {
+function fillWithNoOps(tickets: Tickets, slot: number): void {
   while (tickets.applied < slot) tickets.apply(tickets.applied + 1, NO_OP);
 }
 
@@ -30,10 +30,10 @@ describe('the log', () => {
     expect(tickets.events()).toEqual([]);
     expect(() => tickets.apply(2, NO_OP)).toThrow(InvariantError);
     expect(() => new Tickets().apply(1, NO_OP)).toThrow(/no-op in slot 1/);
-    const open = openOffice(['match', 100]);
-    expect(open.applied).toBe(1);
-    expect(() => open.apply(1, NO_OP)).toThrow(/slot 1 is applied after slot 1/);
-    expect(() => open.apply(2, bootstrap(event('other', 5)))).toThrow(/founding in slot 2/);
+    const bootstrapped = openOffice(['match', 100]);
+    expect(bootstrapped.applied).toBe(1);
+    expect(() => bootstrapped.apply(1, NO_OP)).toThrow(/slot 1 is applied after slot 1/);
+    expect(() => bootstrapped.apply(2, bootstrap(event('other', 5)))).toThrow(/founding in slot 2/);
   });
 
   it('has the events of the bootstrap in the same order', () => {
@@ -51,12 +51,12 @@ it('knows which commands are too new for the version in the log', () => {
   definition.since = ({ expects }: BuyCommand) => (expects === undefined ? 1 : 2);
   try {
     expect(tickets.isTooNew(buy('a', '1 match'))).toBe(false);
-    const newer = { ...buy('b', '1 match'), expects: 0 };
-    expect(tickets.isTooNew(newer)).toBe(true);
+    const newerCommand = { ...buy('b', '1 match'), expects: 0 };
+    expect(tickets.isTooNew(newerCommand)).toBe(true);
     // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
-    expect(tickets.knownResult(newer)).toBeNull();
+    expect(tickets.knownResult(newerCommand)).toBeNull();
     tickets.apply(2, { kind: 'version', version: 2 });
-    expect(tickets.isTooNew(newer)).toBe(false);
+    expect(tickets.isTooNew(newerCommand)).toBe(false);
   } finally {
     delete definition.since;
   }
@@ -131,7 +131,7 @@ describe('printed tickets (S23)', () => {
   const toTickets = (...numbers: readonly number[]) => numbers.map((number) => ({ event: 'match', number }));
   const printCommand = (op: 'print' | 'confirm', requestId: string, sale: string, ...numbers: readonly number[]): Command =>
     commandSchema.parse({ op, requestId, kiosk: 1, clerk: 'ann', issued: 0, at: 1, sale, tickets: toTickets(...numbers) });
-  const marks = (tickets: Tickets) => tickets.sale('2.1')!.items.map(({ printed, confirmed }) => ({ printed, confirmed }));
+  const readMarks = (tickets: Tickets) => tickets.sale('2.1')!.items.map(({ printed, confirmed }) => ({ printed, confirmed }));
 
   it('are each noted as printed after their claim, and stay so after more claims and a snapshot', () => {
     const tickets = openOffice(['match', 10]);
@@ -143,8 +143,8 @@ describe('printed tickets (S23)', () => {
     expect(applyOne(tickets, printCommand('confirm', 'c2', '2.1', 2, 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(applyOne(tickets, printCommand('print', 'p2', '2.1', 2))).toMatchObject({ ok: true, copies: [1] });
     const expected = [{ printed: [1, 2, 0], confirmed: [false, true, false] }];
-    expect(marks(tickets)).toEqual(expected);
-    expect(marks(new Tickets(tickets.snapshot()))).toEqual(expected);
+    expect(readMarks(tickets)).toEqual(expected);
+    expect(readMarks(new Tickets(tickets.snapshot()))).toEqual(expected);
     expect(applyOne(tickets, printCommand('confirm', 'c3', '2.1', 7))).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });
 
@@ -158,22 +158,27 @@ describe('printed tickets (S23)', () => {
     expect(applyOne(tickets, receipt('p2'))).toMatchObject({ ok: true, copies: [1] });
     expect(applyOne(tickets, printCommand('print', 'p2', '2.1', 1))).toMatchObject({ ok: false, reason: 'id_reused' });
     // The receipt was printed, so the sale can only be voided. None of its tickets was printed.
-    const undo = { requestId: 'undo', kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
-    expect(applyOne(tickets, commandSchema.parse({ op: 'cancel', ...undo, target: 'a' }))).toMatchObject({ ok: false, reason: 'printed' });
+    const commandFields = { requestId: 'undo', kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
+    expect(applyOne(tickets, commandSchema.parse({ op: 'cancel', ...commandFields, target: 'a' }))).toMatchObject({
+      ok: false,
+      reason: 'printed',
+    });
     expect(tickets.sale('2.1')).toMatchObject({ status: 'live', receipts: 2, items: [{ printed: [0, 0] }] });
     expect(tickets.sale('2.2')).toMatchObject({ receipts: 0 });
-    expect(applyOne(tickets, commandSchema.parse({ op: 'void', ...undo, requestId: 'void', sale: '2.1' }))).toMatchObject({ ok: true });
+    expect(applyOne(tickets, commandSchema.parse({ op: 'void', ...commandFields, requestId: 'void', sale: '2.1' }))).toMatchObject({
+      ok: true,
+    });
     expect(applyOne(tickets, receipt('p3'))).toMatchObject({ ok: true, copies: [2] });
-    for (const table of [tickets, new Tickets(tickets.snapshot())]) {
-      expect(table.sale('2.1')).toMatchObject({ status: 'void', receipts: 3 });
-      const voidSales = table.sales.search(new SaleMatcher({ status: 'void' }), table.sales.count, 9, 100).sales;
-      expect(voidSales.map((sale) => table.view(sale).sale)).toEqual(['2.1']);
+    for (const state of [tickets, new Tickets(tickets.snapshot())]) {
+      expect(state.sale('2.1')).toMatchObject({ status: 'void', receipts: 3 });
+      const voidSales = state.sales.search(new SaleMatcher({ status: 'void' }), state.sales.count, 9, 100).sales;
+      expect(voidSales.map((sale) => state.view(sale).sale)).toEqual(['2.1']);
     }
     for (let n = 3; n < 80; n += 1) run(tickets, receipt(`more-${n}`));
     expect(tickets.sale('2.1')).toMatchObject({ status: 'void', receipts: 63 });
     expect(applyOne(tickets, receipt('p9', '9.9'))).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    const neither = { ...receipt('x'), receipt: undefined };
-    for (const invalid of [neither, { ...receipt('x'), tickets: toTickets(1) }])
+    const emptyPrint = { ...receipt('x'), receipt: undefined };
+    for (const invalid of [emptyPrint, { ...receipt('x'), tickets: toTickets(1) }])
       expect(commandSchema.safeParse(invalid).success).toBe(false);
   });
 });
@@ -204,14 +209,14 @@ describe('exactly once', () => {
 
   it('refuses a request that is too old, even before it enters the log', () => {
     const tickets = openOffice(['match', 10]);
-    fill(tickets, EXPIRY_SLOTS + 1);
-    const late = buy('a', '1 match', { issued: 1 });
-    expect(tickets.knownResult(late)).toBeNull();
+    fillWithNoOps(tickets, EXPIRY_SLOTS + 1);
+    const lateBuy = buy('a', '1 match', { issued: 1 });
+    expect(tickets.knownResult(lateBuy)).toBeNull();
     // Applied in slot EXPIRY_SLOTS + 2: a command issued in slot 1 is one slot too late, one issued in slot 2 is in time.
-    const [expired, inTime] = run(tickets, late, buy('b', '1 match', { issued: 2 }));
+    const [expired, inTime] = run(tickets, lateBuy, buy('b', '1 match', { issued: 2 }));
     expect(expired).toMatchObject({ ok: false, reason: 'expired' });
     expect(inTime).toMatchObject({ ok: true });
-    expect(tickets.knownResult(late)).toEqual(expired);
+    expect(tickets.knownResult(lateBuy)).toEqual(expired);
     expect(tickets.knownResult(buy('c', '1 match', { issued: 1 }))).toMatchObject({ reason: 'expired' });
     expect(tickets.knownResult(change('d', 'add', 4, { issued: 1 }))).toMatchObject({ op: 'change', reason: 'expired' });
   });
@@ -219,9 +224,9 @@ describe('exactly once', () => {
   it('remembers sales for ever and refusals for a while, and refuses old requests after that', () => {
     const tickets = openOffice(['match', 3]);
     run(tickets, buy('sold', '1 match'), buy('refused', '3 match'), change('done', 'add', 1, { outcome: 'already' }));
-    fill(tickets, 2 + RESULTS_KEPT_SLOTS);
+    fillWithNoOps(tickets, 2 + RESULTS_KEPT_SLOTS);
     expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'not_enough', remaining: 2 });
-    fill(tickets, 3 + RESULTS_KEPT_SLOTS);
+    fillWithNoOps(tickets, 3 + RESULTS_KEPT_SLOTS);
     expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'expired' });
     expect(applyOne(tickets, buy('refused', '2 match'))).toMatchObject({ ok: false, reason: 'expired' });
     expect(tickets.knownResult(buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1' });
@@ -259,7 +264,7 @@ describe('change', () => {
 
   it('never expires, however long it waited for the new kiosk', () => {
     const tickets = openOffice(['match', 3]);
-    fill(tickets, EXPIRY_SLOTS + 5);
+    fillWithNoOps(tickets, EXPIRY_SLOTS + 5);
     const slot = tickets.applied + 1;
     const command = change('c', 'add', 4);
     expect(tickets.apply(slot, { kind: 'configuration', command, members: bootstrap().members })).toEqual([
@@ -318,29 +323,31 @@ describe('resolve', () => {
     const withVip = [{ n: 1 }, { n: 1, event: 'gala', category: 'vip' }];
     expect(tickets.resolve(withVip, 0)).toMatchObject(refusal('event gala has no category "vip"; categories: adult, child'));
     expect(new Tickets().resolve([{ n: 1 }], 0)).toMatchObject(refusal('this site has no events yet; ask a manager to add one'));
-    const many = openOffice(...Array.from({ length: 30 }, (_, index): [string, number] => [`e${index}`, 1]));
-    expect(many.resolve([{ n: 1, event: 'x' }], 0)).toMatchObject({ refusal: { message: expect.stringMatching(/e10, e11 and 18 more$/) } });
+    const withManyEvents = openOffice(...Array.from({ length: 30 }, (_, index): [string, number] => [`e${index}`, 1]));
+    expect(withManyEvents.resolve([{ n: 1, event: 'x' }], 0)).toMatchObject({
+      refusal: { message: expect.stringMatching(/e10, e11 and 18 more$/) },
+    });
   });
 });
 
 describe('the hash chain', () => {
   it('does not depend on the order of keys, but on values, results and their order', () => {
-    const sell = (...commands: Command[]) => {
+    const hashAfter = (...commands: Command[]) => {
       const tickets = openOffice(['match', 9]);
       run(tickets, ...commands);
       return tickets.hash;
     };
     const command = buy('a', '1 match');
     const reversedKeys = Object.fromEntries(Object.entries(command).reverse()) as unknown as Command;
-    expect(sell(reversedKeys)).toBe(sell(command));
+    expect(hashAfter(reversedKeys)).toBe(hashAfter(command));
     const hashes = [
       openOffice(['match', 9]).hash,
       openOffice(['match', 8]).hash,
-      sell(command),
-      sell(buy('b', '1 match')),
-      sell(buy('a', '2 match')),
-      sell(command, buy('b', '1 match')),
-      sell(buy('b', '1 match'), command),
+      hashAfter(command),
+      hashAfter(buy('b', '1 match')),
+      hashAfter(buy('a', '2 match')),
+      hashAfter(command, buy('b', '1 match')),
+      hashAfter(buy('b', '1 match'), command),
     ];
     expect(new Set(hashes).size).toBe(hashes.length);
   });
@@ -355,15 +362,15 @@ describe('the hash chain', () => {
       run(lazy, buy(id, '1 match'));
       lazyHashes.push(lazy.lazyHash());
     }
-    for (const at of [1, 0, 3, 4, 2]) expect(lazyHashes[at]!()).toBe(hashes[at]);
+    for (const index of [1, 0, 3, 4, 2]) expect(lazyHashes[index]!()).toBe(hashes[index]);
     expect(lazy.hash).toBe(eager.hash);
   });
 
   it('is the same in every version, because kiosks are updated one after another', () => {
     const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
     const tickets = new Tickets();
-    const pool = { id: 'match', name: 'Match', capacity: 3, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
-    tickets.apply(1, bootstrap(pool));
+    const eventSpec = { id: 'match', name: 'Match', capacity: 3, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
+    tickets.apply(1, bootstrap(eventSpec));
     run(tickets, buy('a', '2 match'), buy('b', '2 match'));
     tickets.apply(3, NO_OP);
     // The expected hash input is written out by hand. It has sorted keys, and contains no ballots or message texts.

@@ -102,8 +102,8 @@ export class Tickets implements State {
 
   /** Starts empty or from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
-    const head: SnapshotHead = snapshot === null ? EMPTY : unpackHead(snapshot);
-    const rows = (kind: TableKind) =>
+    const head: SnapshotHead = snapshot === null ? EMPTY_HEAD : unpackHead(snapshot);
+    const restoreRows = (kind: TableKind) =>
       Rows.restore(
         (snapshot?.parts ?? []).filter((part) => part.kind === kind).map(({ bytes }) => bytes),
         head.firstRows[kind],
@@ -116,16 +116,16 @@ export class Tickets implements State {
     this.membership = [...head.membership];
     this.inventory = new Inventory(head.pools.map((state) => Pool.restore(state)));
     this.clerks = new Clerks(head.clerks);
-    this.shifts = new Shifts(head.openShifts, head.lastShift, rows('shifts'), new Map(head.reportedSince));
+    this.shifts = new Shifts(head.openShifts, head.lastShift, restoreRows('shifts'), new Map(head.reportedSince));
     this.reserves = new Reserves(this.inventory, head.reserves);
-    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, rows('sales'));
-    this.reversals = new Reversals(rows('undone'));
+    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'));
+    this.reversals = new Reversals(restoreRows('undone'));
     for (const row of this.reversals.afterClose()) removeFromShift(this, this.sales.at(row));
-    this.admissions = new Admissions(rows('admissions'));
+    this.admissions = new Admissions(restoreRows('admissions'));
     this.requests = new RequestTable(
       this.sales,
-      new ResultTable(Number.POSITIVE_INFINITY, rows('lasting')),
-      new ResultTable(RESULTS_KEPT_SLOTS, rows('refusals')),
+      new ResultTable(Number.POSITIVE_INFINITY, restoreRows('lasting')),
+      new ResultTable(RESULTS_KEPT_SLOTS, restoreRows('refusals')),
       commandFingerprint,
     );
   }
@@ -158,7 +158,7 @@ export class Tickets implements State {
       lastShift: this.shifts.newest,
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
-      firstRows: { ...EMPTY.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
+      firstRows: { ...EMPTY_HEAD.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
     };
     return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
   }
@@ -191,6 +191,7 @@ export class Tickets implements State {
     return this.siteLocality;
   }
 
+  /** The last applied slot. */
   get applied(): Slot {
     return this.slot;
   }
@@ -284,14 +285,18 @@ export class Tickets implements State {
    * Fills in the default event and category for items that name none. A retry resolves to the same items as the first attempt, whatever is
    * on sale now.
    * @param now the time in ms since 1970
-   * @param before the items of the first attempt, if this is a retry
+   * @param originalItems the items of the first attempt, if this is a retry
    */
-  resolve(items: readonly RequestedItem[], now: number, before: readonly BuyItem[] | null = null): Resolved {
+  resolve(items: readonly RequestedItem[], now: number, originalItems: readonly BuyItem[] | null = null): Resolved {
     const resolved: BuyItem[] = [];
     for (const [index, { n, event, category }] of items.entries()) {
-      const first = before?.length === items.length ? before[index] : undefined;
-      if (first?.n === n && (event ?? first.event) === first.event && (category ?? first.category) === first.category) {
-        resolved.push(first);
+      const originalItem = originalItems?.length === items.length ? originalItems[index] : undefined;
+      if (
+        originalItem?.n === n &&
+        (event ?? originalItem.event) === originalItem.event &&
+        (category ?? originalItem.category) === originalItem.category
+      ) {
+        resolved.push(originalItem);
         continue;
       }
       const pool = event === undefined ? this.inventory.defaultPool(now) : this.inventory.get(event);
@@ -310,8 +315,12 @@ export class Tickets implements State {
 
   private execute(slot: Slot, value: Value): readonly CommandResult[] {
     invariant((slot === 1) === (value.kind === 'founding'), `a ${value.kind} in slot ${slot}: slot 1, and no other, founds the site`);
-    const before = value.kind === 'batch' ? undefined : this.membership.at(-1);
-    const membership = toMembershipEntry(slot, value, before === undefined ? null : { ...before, from: governsFrom(before) });
+    const previousMembership = value.kind === 'batch' ? undefined : this.membership.at(-1);
+    const membership = toMembershipEntry(
+      slot,
+      value,
+      previousMembership === undefined ? null : { ...previousMembership, from: governsFrom(previousMembership) },
+    );
     if (membership !== null) this.membership.push(membership);
     switch (value.kind) {
       case 'founding':
@@ -322,7 +331,7 @@ export class Tickets implements State {
       case 'recovery':
         for (const pool of this.inventory.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
-          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(before!)));
+          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(previousMembership!)));
         }
         return [];
       case 'version':
@@ -400,7 +409,7 @@ export class Tickets implements State {
   }
 }
 
-const EMPTY: SnapshotHead = {
+const EMPTY_HEAD: SnapshotHead = {
   slot: 0,
   time: 0,
   hash: FIRST_HASH,

@@ -10,7 +10,7 @@ it('reports a viewer that fails, and does not wait for one that stays open', asy
   vi.useFakeTimers();
   shell.openPath.mockResolvedValueOnce('no viewer').mockReturnValueOnce(new Promise(() => undefined));
   expect(await openPath('a.pdf')).toBe('no viewer');
-  const opened = openPath('a.pdf');
+  const openResult = openPath('a.pdf');
   await vi.advanceTimersByTimeAsync(5_000);
-  expect(await opened).toBe('');
+  expect(await openResult).toBe('');
 });

@@ -30,9 +30,11 @@ function appArguments(): readonly string[] {
 /** Runs a kiosk with its window. A step that returns null has already begun to end the process. */
 async function runKiosk(argv: readonly string[]): Promise<void> {
   setupApp();
-  const flag = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
-  if (app.isPackaged && flag !== undefined)
-    return exitWithError(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${flag}`);
+  const unsafeSwitch = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
+  if (app.isPackaged && unsafeSwitch !== undefined)
+    return exitWithError(
+      `an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafeSwitch}`,
+    );
 
   // The threads share their environment, because `openWindow` may change TMPDIR.
   const worker = new Worker(buildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
@@ -60,12 +62,12 @@ function setupApp(): void {
   app.on('quit', (_event, status) => limitShutdown(status));
 }
 
-async function runProgram(argv: readonly string[]): Promise<void> {
+async function runCommandLineTool(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(homeFolder(), 'tools'));
   const { runTool } = await import('../cli/tool');
   app.exit(await runTool(argv));
 }
 
-const tool = toolArguments(appArguments());
-if (tool === null) void runKiosk(appArguments());
-else void runProgram(tool);
+const toolArgs = toolArguments(appArguments());
+if (toolArgs === null) void runKiosk(appArguments());
+else void runCommandLineTool(toolArgs);

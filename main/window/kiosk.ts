@@ -108,8 +108,8 @@ export async function startKioskInWorker(
     on: (listener) => worker.on('message', listener),
     timeout: -1,
   });
-  const picture = switchValue('picture');
-  const updatePicture = picture === '' ? null : setupPicture(window, kiosk.isSelling, picture, log);
+  const pictureFile = switchValue('picture');
+  const updatePicture = pictureFile === '' ? null : setupPicture(window, kiosk.isSelling, pictureFile, log);
 
   const systemLanguage = matchLanguage(app.getLocale());
   const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });

@@ -3,7 +3,7 @@ import { Menu, nativeTheme } from './electron';
 
 /** Sets the application menu. It is small, because clerks find everything on the screen. Call it again when the language changes. */
 export function setupMenu(texts: Catalogue['menu'], stop: () => void): void {
-  const theme = (label: string, source: 'system' | 'light' | 'dark') => ({
+  const themeItem = (label: string, source: 'system' | 'light' | 'dark') => ({
     label,
     type: 'radio' as const,
     checked: nativeTheme.themeSource === source,
@@ -26,9 +26,9 @@ export function setupMenu(texts: Catalogue['menu'], stop: () => void): void {
       {
         label: texts.view,
         submenu: [
-          theme(texts.system, 'system'),
-          theme(texts.light, 'light'),
-          theme(texts.dark, 'dark'),
+          themeItem(texts.system, 'system'),
+          themeItem(texts.light, 'light'),
+          themeItem(texts.dark, 'dark'),
           { type: 'separator' },
           { role: 'togglefullscreen', label: texts.fullScreen },
         ],

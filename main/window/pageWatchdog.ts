@@ -1,7 +1,7 @@
 import type { BrowserWindow, WebContents } from 'electron';
 import { app } from './electron';
 
-const PING_MS = 1_000;
+const PING_INTERVAL_MS = 1_000;
 /** A page counts as hung after this many pings without a response. One that is loading gets longer, because a cold disk is slow. */
 const MISSED_PINGS_MAX = 6;
 const MISSED_PINGS_MAX_LOADING = 20;
@@ -90,7 +90,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
       missedPings = 0;
       log('the page does not respond; killed its process');
     } else reload('has no process');
-  }, PING_MS);
+  }, PING_INTERVAL_MS);
   load();
 }
 

@@ -23,11 +23,11 @@ async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
   const store = await Store.open({ folder: path.join(root, 'data'), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
   return use(store).finally(() => store.close());
 }
-const records = () => new Records(root, expect.unreachable);
-const settings = () => SettingsFile.open(root, expect.unreachable);
+const openRecords = () => new Records(root, expect.unreachable);
+const openSettings = () => SettingsFile.open(root, expect.unreachable);
 
 /** How each kind of data saves the word "written", and how the next process reads it. */
-const KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }> = {
+const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }> = {
   journal: {
     write: () => withStore((store) => store.append([1, 2, 3].map((generation) => ({ t: 'follow', generation, recovery: 'written' })))),
     read: () => withStore(async (store) => store.takeState().records),
@@ -37,26 +37,26 @@ const KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }
     read: () => withStore(async (store) => store.takeState().ledger),
   },
   'print jobs': {
-    write: () => records().add([job(1), { ...job(2), clerk: 'written' }]),
-    read: async () => (await records().load()).jobs,
+    write: () => openRecords().add([job(1), { ...job(2), clerk: 'written' }]),
+    read: async () => (await openRecords().load()).jobs,
   },
   'choice of printer': {
-    write: () => records().saveChoice({ printer: 'written', paper: 'a4' }),
-    read: async () => (await records().load()).choice,
+    write: () => openRecords().saveChoice({ printer: 'written', paper: 'a4' }),
+    read: async () => (await openRecords().load()).choice,
   },
   settings: {
-    write: async () => (await settings()).set({ ...DEFAULT_SETTINGS, gate: 'written' }),
-    read: async () => (await settings()).get(),
+    write: async () => (await openSettings()).set({ ...DEFAULT_SETTINGS, gate: 'written' }),
+    read: async () => (await openSettings()).get(),
   },
 };
 
-describe.each(Object.entries(KINDS))('NeDB and the %s', (_, { write, read }) => {
+describe.each(Object.entries(DATA_KINDS))('NeDB and the %s', (_, { write, read }) => {
   it('one call writes the data, and one fsync follows', async () => {
     await read();
-    const writes = [vi.spyOn(Datastore.prototype, 'insert'), vi.spyOn(Datastore.prototype, 'update')];
+    const writeSpies = [vi.spyOn(Datastore.prototype, 'insert'), vi.spyOn(Datastore.prototype, 'update')];
     const sync = await spyOnSync();
     await write();
-    expect(writes.flatMap(({ mock }) => mock.calls.map((call) => JSON.stringify(call)))).toEqual([expect.stringContaining('written')]);
+    expect(writeSpies.flatMap(({ mock }) => mock.calls.map((call) => JSON.stringify(call)))).toEqual([expect.stringContaining('written')]);
     expect(sync).toHaveBeenCalledOnce();
   });
 
@@ -93,10 +93,10 @@ it('the JSON files of an older version are imported once', async () => {
     'window.json': { language: 'de' },
   };
   for (const [name, value] of Object.entries(files)) await writeFile(path.join(root, name), JSON.stringify(value));
-  expect(await records().load()).toMatchObject({ jobs: [job(1), job(2)], choice });
-  await records().remove(job(1).id);
-  await settings();
+  expect(await openRecords().load()).toMatchObject({ jobs: [job(1), job(2)], choice });
+  await openRecords().remove(job(1).id);
+  await openSettings();
   expect((await readdir(root)).sort()).toEqual(['choice.db', 'jobs.db', 'window.db']);
-  expect(await records().load()).toMatchObject({ jobs: [job(2)], choice });
-  expect((await settings()).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
+  expect(await openRecords().load()).toMatchObject({ jobs: [job(2)], choice });
+  expect((await openSettings()).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
 });

@@ -5,17 +5,17 @@ import { writeDurably } from '../storage/files';
 import { withTimeout } from '../timeout';
 
 /** The first screenshot is taken as soon as the kiosk is ready to sell, or after this time at the latest. */
-const FIRST_PICTURE_MS = 10_000;
+const FIRST_CAPTURE_DEADLINE_MS = 10_000;
 const INTERVAL_MS = 2_000;
 const DRAW_DELAY_MS = 400;
 const CAPTURE_TIMEOUT_MS = 10_000;
 
 /** Saves a PNG of the window to a file, for machines without a screen. Returns a function to call when the page has changed. */
 export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boolean>, file: string, log: (line: string) => void) {
-  let scheduled = false;
+  let isScheduled = false;
   let isFirst = true;
   const capture = async () => {
-    scheduled = false;
+    isScheduled = false;
     if (window.isDestroyed()) return;
     try {
       const image = await withTimeout(window.webContents.capturePage(), CAPTURE_TIMEOUT_MS, 'capturing the page');
@@ -26,11 +26,11 @@ export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boo
     }
   };
   const schedule = (delayMs: number) => {
-    if (scheduled) return;
-    scheduled = true;
+    if (isScheduled) return;
+    isScheduled = true;
     setTimeout(() => void capture(), delayMs);
   };
-  const fallbackTimer = setTimeout(() => schedule(0), FIRST_PICTURE_MS);
+  const fallbackTimer = setTimeout(() => schedule(0), FIRST_CAPTURE_DEADLINE_MS);
   const onChange = async () => {
     if (isFirst && !(await isSelling())) return;
     schedule(isFirst ? DRAW_DELAY_MS : INTERVAL_MS);

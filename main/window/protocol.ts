@@ -4,7 +4,7 @@ import { app, protocol, session } from './electron';
 import { CONTENT_SECURITY_POLICY, pageFile, SCHEME } from './pages';
 import { setupLockdown } from './security';
 
-const NOT_FOUND = -6;
+const ERR_FILE_NOT_FOUND = -6;
 
 /** Returns a path in the build output. It is resolved from the app's root, because this code may be bundled into any chunk. */
 export function buildPath(...names: readonly string[]): string {
@@ -38,7 +38,7 @@ export function setupSession(): void {
 function setupProtocol(session: Session, folder: string): void {
   session.protocol.registerFileProtocol(SCHEME, (request, callback) => {
     const page = request.method === 'GET' ? pageFile(request.url, folder) : null;
-    if (page === null) return callback({ error: NOT_FOUND });
+    if (page === null) return callback({ error: ERR_FILE_NOT_FOUND });
     callback({
       path: page.file,
       mimeType: page.type,

@@ -2,9 +2,9 @@ import type { Session } from 'electron';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { PAGE_PREFERENCES, setupLockdown } from './security';
 
-const { created } = vi.hoisted(() => ({ created: [] as ((event: unknown, contents: unknown) => void)[] }));
+const { created: creationListeners } = vi.hoisted(() => ({ created: [] as ((event: unknown, contents: unknown) => void)[] }));
 vi.mock('./electron', () => ({
-  app: { on: (_name: 'web-contents-created', listener: (event: unknown, contents: unknown) => void) => created.push(listener) },
+  app: { on: (_name: 'web-contents-created', listener: (event: unknown, contents: unknown) => void) => creationListeners.push(listener) },
 }));
 
 /** Locks down a fake session, and returns the handlers that were installed, keyed by the name of their setter method. */
@@ -19,7 +19,7 @@ function lockedSession() {
 }
 
 beforeEach(() => {
-  created.length = 0;
+  creationListeners.length = 0;
 });
 
 describe('the lockdown', () => {
@@ -33,19 +33,19 @@ describe('the lockdown', () => {
 
   it('stops all navigation, in every page', () => {
     lockedSession();
-    const prevented: string[] = [];
+    const preventedEvents: string[] = [];
     const openResults: unknown[] = [];
     const contents = {
       setWebRTCIPHandlingPolicy: () => undefined,
       setWindowOpenHandler: (handler: () => unknown) => openResults.push(handler()),
       on: (name: string, listener: (event: { preventDefault(): void }) => void) => {
-        listener({ preventDefault: () => prevented.push(name) });
+        listener({ preventDefault: () => preventedEvents.push(name) });
       },
     };
-    expect(created).toHaveLength(1);
-    created[0]!({}, contents);
+    expect(creationListeners).toHaveLength(1);
+    creationListeners[0]!({}, contents);
     expect(openResults).toEqual([{ action: 'deny' }]);
-    expect(prevented.sort()).toEqual(['will-attach-webview', 'will-navigate', 'will-redirect']);
+    expect(preventedEvents.sort()).toEqual(['will-attach-webview', 'will-navigate', 'will-redirect']);
   });
 
   it('has all web preferences in one place', () => {

@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 
-const PING_MS = 1_000;
+const PING_INTERVAL_MS = 1_000;
 /**
  * A thread counts as hung after this many missed pings. The limit is far higher than the page's, because killing a kiosk that is merely
  * busy could cost the site its majority.
@@ -23,7 +23,7 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
     missedPings += 1;
     if (missedPings > MISSED_PINGS_MAX) throw new Error("the kiosk's thread does not respond");
     void ping().then(onResponse);
-  }, PING_MS);
+  }, PING_INTERVAL_MS);
 }
 
 /**
@@ -37,7 +37,7 @@ export function watchMainThread(): () => void {
     if (missedPings === null) return;
     missedPings += 1;
     if (missedPings > MISSED_PINGS_MAX) process.kill(process.pid, 'SIGKILL');
-  }, PING_MS);
+  }, PING_INTERVAL_MS);
   return () => {
     missedPings = 0;
   };

@@ -88,15 +88,15 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
     backgroundColor: '#10231b',
     webPreferences: { ...PAGE_PREFERENCES, preload: buildPath('preload', 'index.cjs') },
   });
-  const zoom = () => {
+  const updateZoom = () => {
     // A minimised window has no size on Windows.
     if (!window.isMinimized()) window.webContents.setZoomFactor(zoomFor(window.getContentBounds()));
   };
   // Zoom only after the first paint, or `ready-to-show` may never fire (Electron issue 51972). The zoom factor survives a reload.
   window.once('ready-to-show', () => {
     window.show();
-    zoom();
-    window.on('resize', zoom);
+    updateZoom();
+    window.on('resize', updateZoom);
   });
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
@@ -115,7 +115,7 @@ function numberSwitch(name: string): number | undefined {
 
 /** Returns the bounds that a switch such as `--window-column=2/3` asks for, or none. */
 function requestedBounds() {
-  const [, column, columns] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
-  if (column === undefined || columns === undefined) return {};
-  return columnBounds(workArea(), Number(column), Number(columns));
+  const [, column, columnCount] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
+  if (column === undefined || columnCount === undefined) return {};
+  return columnBounds(workArea(), Number(column), Number(columnCount));
 }

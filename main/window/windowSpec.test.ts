@@ -7,13 +7,13 @@ import { fromCaller } from '../site/folders';
 import { peekWindowSpec } from './windowSpec';
 
 let home: string;
-let site: string;
+let sitePath: string;
 const SITE = { site: 'match', kiosks: [{ id: 1, name: 'North gate' }] };
 
 beforeEach(async () => {
   home = await mkdtemp(path.join(os.tmpdir(), 'qk-first-'));
-  site = path.join(home, 'match', 'site.json');
-  await mkdir(path.dirname(site));
+  sitePath = path.join(home, 'match', 'site.json');
+  await mkdir(path.dirname(sitePath));
   vi.stubEnv('QUORUM_HOME', home);
 });
 afterEach(async () => {
@@ -21,38 +21,38 @@ afterEach(async () => {
   await rm(home, { recursive: true, force: true });
 });
 
-const write = (file: string, value: unknown) => writeFile(file, `\uFEFF${JSON.stringify(value)}`);
+const writeJson = (file: string, value: unknown) => writeFile(file, `\uFEFF${JSON.stringify(value)}`);
 
 describe('the kiosk to open a window for', () => {
   it('is the one on the command line, with its default folder or the given one', async () => {
-    await write(site, SITE);
+    await writeJson(sitePath, SITE);
     const folder = path.join(home, 'match', 'kiosk-1');
-    expect(peekWindowSpec(['1', '--site', site], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
-    expect(peekWindowSpec(['1', '--site', site, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
+    expect(peekWindowSpec(['1', '--site', sitePath], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
+    expect(peekWindowSpec(['1', '--site', sitePath, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
   });
 
   it('has the data folder that the kiosk will use, among the switches of Chromium', async () => {
-    await write(site, SITE);
-    const argv = ['--lang=de', `--site=${site}`, '--metrics', '9100', '--demo', '1', '--data', 'a=b', '--rejoin'];
+    await writeJson(sitePath, SITE);
+    const argv = ['--lang=de', `--site=${sitePath}`, '--metrics', '9100', '--demo', '1', '--data', 'a=b', '--rejoin'];
     const dataPath = fromCaller('a=b');
     expect(peekWindowSpec(argv, false)?.folder).toBe(dataPath);
     const metrics = { host: '127.0.0.1', port: 9100 };
-    expect(readKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: site, dataPath, metrics, rejoin: true } });
+    expect(readKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: sitePath, dataPath, metrics, rejoin: true } });
   });
 
   it.each([[['1', '2']], [['one']], [['1', '--data']], [['1', '--data=']], [['1', '--data', '--rejoin']]])(
     'is none for %j, which the kiosk refuses',
-    async (invalid) => {
-      await write(site, SITE);
-      const argv = ['--site', site, ...invalid];
+    async (invalidArgs) => {
+      await writeJson(sitePath, SITE);
+      const argv = ['--site', sitePath, ...invalidArgs];
       expect(peekWindowSpec(argv, true)).toBeNull();
       expect(readKioskArguments(argv)).toMatchObject({ ok: false, unnamed: null, message: expect.stringContaining('; use: ') });
     },
   );
 
   it('is the installed one if the command line allows that', async () => {
-    await write(site, SITE);
-    await write(path.join(home, 'installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
+    await writeJson(sitePath, SITE);
+    await writeJson(path.join(home, 'installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
     expect(peekWindowSpec([], true)).toMatchObject({ folder: path.join(home, 'match', 'kiosk-1'), locked: true });
     expect(peekWindowSpec([], false)).toBeNull();
     // These options change the installation, so `peekWindowSpec` gives up and leaves them to the full startup code.
@@ -68,15 +68,15 @@ describe('the kiosk to open a window for', () => {
     ['a kiosk without a name', { ...SITE, kiosks: [{ id: 1 }] }],
     ['no object', 7],
   ])('is left to the full reading of the site file: %s', async (_what, value) => {
-    if (value !== undefined) await write(site, value);
-    expect(peekWindowSpec(['1', '--site', site], false)).toBeNull();
+    if (value !== undefined) await writeJson(sitePath, value);
+    expect(peekWindowSpec(['1', '--site', sitePath], false)).toBeNull();
   });
 
   it('is left to the full reading if the arguments or the installation are invalid', async () => {
-    await write(site, SITE);
-    expect(peekWindowSpec(['0', '--site', site], true)).toBeNull();
-    for (const invalid of [{ site: 'match', kiosk: 300 }, { site: '..', kiosk: 1 }, { kiosk: 1 }]) {
-      await write(path.join(home, 'installed.json'), invalid);
+    await writeJson(sitePath, SITE);
+    expect(peekWindowSpec(['0', '--site', sitePath], true)).toBeNull();
+    for (const installation of [{ site: 'match', kiosk: 300 }, { site: '..', kiosk: 1 }, { kiosk: 1 }]) {
+      await writeJson(path.join(home, 'installed.json'), installation);
       expect(peekWindowSpec([], true)).toBeNull();
     }
   });

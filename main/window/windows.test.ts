@@ -26,9 +26,9 @@ vi.mock('node:fs', async (original) => ({
   rmSync: vi.fn(),
 }));
 
-const KIOSK = { folder: '/data/kiosk-1', title: 'Kiosk 1', locked: false };
-const REFUSED = { ok: false, error: localized('foreign_page') };
-type AssistantRequest = keyof typeof ASSISTANT_CASES;
+const WINDOW_SPEC = { folder: '/data/kiosk-1', title: 'Kiosk 1', locked: false };
+const FOREIGN_PAGE_REPLY = { ok: false, error: localized('foreign_page') };
+type AssistantRouteName = keyof typeof ASSISTANT_CASES;
 
 beforeEach(() => {
   reset();
@@ -48,7 +48,7 @@ async function openAssistant(): Promise<FakeWindow> {
 
 // This test has to be the first: a process has one session and sets it up once.
 it('the session of all windows grants no permissions, and serves its files with the content security policy', async () => {
-  await openWindow(KIOSK);
+  await openWindow(WINDOW_SPEC);
   expect(Object.keys(sessionHandlers).sort()).toEqual([
     'app',
     'setDevicePermissionHandler',
@@ -76,7 +76,7 @@ it('the session of all windows grants no permissions, and serves its files with 
 });
 
 it('every window has the common web preferences and the preload script; a hidden page runs no scripts', async () => {
-  await openWindow(KIOSK);
+  await openWindow(WINDOW_SPEC);
   electronState.handlers.clear();
   await openAssistant();
   await new HiddenPage().use(async () => undefined, 1_000);
@@ -89,7 +89,7 @@ it('every window has the common web preferences and the preload script; a hidden
 
 describe("the kiosk's window", () => {
   it('is zoomed only once it is shown', async () => {
-    await openWindow(KIOSK);
+    await openWindow(WINDOW_SPEC);
     const window = Object.assign(electronState.windows[0]!, { getContentBounds: () => ({ width: 2880, height: 1620 }) });
     Object.assign(window.webContents, { setZoomFactor: (factor: number) => window.calls.push(`zoom ${factor}`) });
     window.webContents.emit('dom-ready');
@@ -98,7 +98,7 @@ describe("the kiosk's window", () => {
   });
 
   it('answers only its own page: no other window, no frame inside it, no other address', async () => {
-    const kioskWindow = await openWindow(KIOSK);
+    const kioskWindow = await openWindow(WINDOW_SPEC);
     const window = electronState.windows[0]!;
     const calledRoutes: string[] = [];
     kioskWindow!.ipc.serve((async (route: string) => {
@@ -108,27 +108,27 @@ describe("the kiosk's window", () => {
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(PAGE_URL);
     expect(await callRoute('view', mainFrame)).toEqual({ ok: true, value: null });
-    for (const frame of [null, { url: PAGE_URL }]) expect(await callRoute('view', frame)).toEqual(REFUSED);
+    for (const frame of [null, { url: PAGE_URL }]) expect(await callRoute('view', frame)).toEqual(FOREIGN_PAGE_REPLY);
     // Any page loaded in this window gets the preload script and can make calls, so the server must also check the page's URL.
     for (const url of ['about:blank', 'data:text/html,', 'https://kiosk/index.html', 'app://other/index.html']) {
       await window.loadURL(url);
-      expect(await callRoute('view', window.webContents.mainFrame), url).toEqual(REFUSED);
+      expect(await callRoute('view', window.webContents.mainFrame), url).toEqual(FOREIGN_PAGE_REPLY);
     }
     await window.loadURL(PAGE_URL);
     window.destroyed = true;
-    expect(await callRoute('view', window.webContents.mainFrame)).toEqual(REFUSED);
+    expect(await callRoute('view', window.webContents.mainFrame)).toEqual(FOREIGN_PAGE_REPLY);
     expect(calledRoutes).toEqual(['view']);
   });
 
   it('is opened once for each data folder, by a lock in its profile', async () => {
     electronState.lockAvailable = false;
-    expect(await openWindow(KIOSK)).toBeNull();
+    expect(await openWindow(WINDOW_SPEC)).toBeNull();
     expect(electronState.calls).toEqual([`userData ${path.normalize('/data/kiosk-1/window')}`, 'lock', 'exit 1']);
     expect(electronState.windows).toEqual([]);
   });
 
   it('is shown when the kiosk is started again, even if it was minimized', async () => {
-    await openWindow(KIOSK);
+    await openWindow(WINDOW_SPEC);
     // The kiosk sets its own menu later. Electron's default menu never appears.
     expect(electronState.menus).toEqual([null]);
     const window = electronState.windows[0]!;
@@ -143,7 +143,7 @@ describe("the kiosk's window", () => {
   });
 
   it('stays full screen without a menu if it is locked to the counter, and returns when it is minimized, until the kiosk stops', async () => {
-    const kioskWindow = await openWindow({ ...KIOSK, locked: true });
+    const kioskWindow = await openWindow({ ...WINDOW_SPEC, locked: true });
     const window = electronState.windows[0]!;
     expect([window.calls, electronState.menus]).toEqual([['kiosk true'], [null]]);
     window.emit('leave-full-screen');
@@ -189,8 +189,8 @@ describe('the assistant of the first start', () => {
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(ASSISTANT_URL);
     expect(await callRoute('state', mainFrame)).toMatchObject({ ok: true, value: { site: null } });
-    for (const route of Object.keys(ASSISTANT_CASES) as AssistantRequest[]) {
-      for (const frame of [null, { url: ASSISTANT_URL }]) expect(await callRoute(route, frame), route).toEqual(REFUSED);
+    for (const route of Object.keys(ASSISTANT_CASES) as AssistantRouteName[]) {
+      for (const frame of [null, { url: ASSISTANT_URL }]) expect(await callRoute(route, frame), route).toEqual(FOREIGN_PAGE_REPLY);
       for (const [name, argument] of hostileArguments(ASSISTANT_CASES[route]))
         expect(await callRoute(route, mainFrame, argument), `${route}: ${name}`).toMatchObject({
           ok: false,
@@ -199,7 +199,7 @@ describe('the assistant of the first start', () => {
     }
     window.close();
     window.destroyed = true;
-    expect(await callRoute('state', mainFrame)).toEqual(REFUSED);
+    expect(await callRoute('state', mainFrame)).toEqual(FOREIGN_PAGE_REPLY);
   });
 });
 
@@ -216,7 +216,7 @@ it('the kiosk is told when the machine goes to sleep and when it wakes up', () =
 
 it('the menu can edit text, but not reload the page or open developer tools', () => {
   setupMenu(CATALOGUES.en.menu, () => undefined);
-  const roles = (entries: readonly MenuEntry[]): readonly string[] =>
-    entries.flatMap(({ role, submenu = [] }) => [...(role === undefined ? [] : [role]), ...roles(submenu)]);
-  expect(roles(electronState.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);
+  const collectRoles = (entries: readonly MenuEntry[]): readonly string[] =>
+    entries.flatMap(({ role, submenu = [] }) => [...(role === undefined ? [] : [role]), ...collectRoles(submenu)]);
+  expect(collectRoles(electronState.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);
 });

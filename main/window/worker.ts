@@ -30,6 +30,7 @@ import { watchMainThread } from './threadWatchdog';
 
 interface StartOptions {
   readonly args: KioskArguments;
+  /** This machine's installation, or null if the command line names the kiosk. */
   readonly installed: Installation | null;
   readonly mode: WindowMode;
   readonly systemLanguage: Language;
@@ -43,6 +44,7 @@ export interface KioskThread {
   isSelling(): boolean;
   /** A heartbeat in both directions: the call proves that the main thread is alive, and the response that this one is. */
   ping(): void;
+  /** Tells the kiosk that the machine is going to sleep or has woken up. */
   slept(): void;
   stop(): void;
 }
@@ -67,7 +69,7 @@ process.on('unhandledRejection', (error) => {
 });
 
 /** The maximum delay before a job's intermediate states are published to the page. */
-const PRINT_STEP_MS = 500;
+const QUEUE_PUBLISH_DELAY_MS = 500;
 
 let runningKiosk: RunningKiosk | undefined;
 /** Routes the page's calls. The main thread holds back all calls until this is set. */
@@ -98,7 +100,7 @@ const publisher = new Publisher((...call) => router(...call), main.onUpdate.asEv
 const log = (line: string) => void main.log(line);
 
 async function start(options: StartOptions): ReturnType<KioskThread['start']> {
-  let saved!: SavedData;
+  let savedData!: SavedData;
   let routes!: StartRoutes;
   let unsubscribe = () => {};
   const startResult = await startKiosk({
@@ -106,11 +108,11 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
     log,
     async onFolder(folder) {
       void main.onFolder(folder);
-      saved = await loadSaved(folder, options.installed);
+      savedData = await loadSaved(folder, options.installed);
     },
     // Serve the first routes early, so that the window can show the kiosk while it is still connecting to the others.
     onMade(kiosk) {
-      routes = startRoutes(kiosk, saved.settings, options.mode);
+      routes = startRoutes(kiosk, savedData.settings, options.mode);
       router = createRouter(routes, () => kiosk.session.view(), log);
       unsubscribe = kiosk.service.subscribe(() => void publisher.publish('view'));
       void main.onStartRoutes(Object.keys(routes));
@@ -126,7 +128,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
     return startResult;
   }
   runningKiosk = startResult.kiosk;
-  serve(runningKiosk, options, saved, routes);
+  serve(runningKiosk, options, savedData, routes);
   return { ok: true, value: runningKiosk.ready };
 }
 
@@ -137,12 +139,12 @@ interface SavedData {
   readonly savedQueue: SavedQueue;
 }
 
-async function loadSaved(data: string, installed: Installation | null): Promise<SavedData> {
+async function loadSaved(folder: string, installed: Installation | null): Promise<SavedData> {
   // The choices made during setup are the defaults.
   const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
   const [settings, savedQueue] = await Promise.all([
-    SettingsFile.open(data, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
-    new Records(printFolder(data), log).load(),
+    SettingsFile.open(folder, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
+    new Records(printFolder(folder), log).load(),
   ]);
   return { settings, savedQueue };
 }
@@ -158,11 +160,11 @@ function serve(
   void main.onMenuTexts(CATALOGUES[language()].menu);
   settings.subscribe(() => void main.onMenuTexts(CATALOGUES[language()].menu));
 
-  const pdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
+  const printToPdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;
-  const system = systemPrinting(pdf, { tracksJobs: false, printers, submit, find, cancel });
-  const printing = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf, system, language, log };
-  const queue = setupPrinting(printing);
+  const system = systemPrinting(printToPdf, { tracksJobs: false, printers, submit, find, cancel });
+  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: printToPdf, system, language, log };
+  const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.finish(limitMs));
   kiosk.printWith((sale, tickets) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
@@ -181,7 +183,7 @@ function serve(
       warmPrintPage: main.warmPrintPage,
       printWindowToPdf: () => main.printWindowToPdf().catch(throwPdfFailed),
     },
-    pages: () => pageDeps(printing),
+    pages: () => pageDeps(printingDeps),
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
@@ -191,7 +193,7 @@ function serve(
 
 /** Publishes the print queue to the page: at once when a job starts or ends, and with a delay for the short-lived states in between. */
 function publishQueue(queue: PrintQueue): void {
-  let inFlight = 0;
+  let inProgressCount = 0;
   let timer: NodeJS.Timeout | undefined;
   const publish = () => {
     clearTimeout(timer);
@@ -199,10 +201,10 @@ function publishQueue(queue: PrintQueue): void {
     void publisher.publish('printQueue');
   };
   queue.subscribe((view) => {
-    const previousInFlight = inFlight;
-    inFlight = view.inProgress;
-    if (inFlight === 0 || inFlight !== previousInFlight) publish();
-    else timer ??= setTimeout(publish, PRINT_STEP_MS);
+    const previousCount = inProgressCount;
+    inProgressCount = view.inProgress;
+    if (inProgressCount === 0 || inProgressCount !== previousCount) publish();
+    else timer ??= setTimeout(publish, QUEUE_PUBLISH_DELAY_MS);
   });
 }
 

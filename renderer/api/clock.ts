@@ -7,12 +7,12 @@ export function siteTime(): number {
   return Date.now() - (cached('view')?.clockOffMs ?? 0);
 }
 
-/** Returns `siteTime()`, and re-renders the component with a new value every `everyMs` milliseconds. */
-export function useNow(everyMs: number): number {
+/** Returns `siteTime()`, and re-renders the component with a new value every `intervalMs` milliseconds. */
+export function useNow(intervalMs: number): number {
   const [now, setNow] = useState(siteTime);
   useEffect(() => {
-    const timer = setInterval(() => setNow(siteTime()), everyMs);
+    const timer = setInterval(() => setNow(siteTime()), intervalMs);
     return () => clearInterval(timer);
-  }, [everyMs]);
+  }, [intervalMs]);
   return now;
 }

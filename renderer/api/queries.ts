@@ -75,13 +75,13 @@ export function subscribeToKiosk(): void {
     // Ignore a patch that has no base result to apply to. This happens right after the page is reloaded.
     if (result === undefined) return;
     lastResults.set(route, result);
-    const before = cached('view');
+    const previousView = cached('view');
     queryClient.setQueryData([route], result);
-    const after = cached('view');
-    if (before && after && sessionKey(before) !== sessionKey(after))
+    const nextView = cached('view');
+    if (previousView && nextView && sessionKey(previousView) !== sessionKey(nextView))
       queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
     // Refetch when the log advances, and also when the print queue or the open sales change, which can happen without a log entry.
-    if (route === 'printQueue' || route === 'openSales' || logPosition(before) !== logPosition(after))
+    if (route === 'printQueue' || route === 'openSales' || logPosition(previousView) !== logPosition(nextView))
       for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
   });
 }

@@ -14,10 +14,10 @@ export function currentSettings(): Settings {
   return cached('settings') ?? DEFAULT_SETTINGS;
 }
 
-function updateSettings(setting: Partial<Settings>): void {
-  queryClient.setQueryData(['settings'], { ...currentSettings(), ...setting });
+function updateSettings(patch: Partial<Settings>): void {
+  queryClient.setQueryData(['settings'], { ...currentSettings(), ...patch });
   applySettings();
-  notify('setSetting', setting);
+  notify('setSetting', patch);
 }
 
 /** Applies the language and theme settings to the page. Until the settings are loaded, the system's language and theme are used. */

@@ -20,8 +20,8 @@ export function Assistant() {
   const language = useLanguage();
   const state = useQuery({ ...routeQuery('state'), refetchInterval: POLL_MS }).data ?? null;
   const [file, setFile] = useState<FoundFile | null>(null);
-  const [opened, setOpened] = useState<OpenedFile | null>(null);
-  const step = opened !== null ? 'options' : file !== null ? 'code' : 'file';
+  const [openedFile, setOpenedFile] = useState<OpenedFile | null>(null);
+  const step = openedFile !== null ? 'options' : file !== null ? 'code' : 'file';
   const stepNumber = STEPS.indexOf(step) + 1;
   return (
     <main className="assistant flex-column">
@@ -36,13 +36,13 @@ export function Assistant() {
       </header>
       <p className="assistant-step">{messages.assistant.stepOf(stepNumber, STEPS.length, messages.assistant.steps[step])}</p>
       {step === 'file' && <FileStep state={state} onFile={setFile} />}
-      {file !== null && opened === null && <CodeStep file={file} onOpened={setOpened} onBack={() => setFile(null)} />}
-      {opened !== null && (
+      {file !== null && openedFile === null && <CodeStep file={file} onOpened={setOpenedFile} onBack={() => setFile(null)} />}
+      {openedFile !== null && (
         <OptionsStep
-          opened={opened}
+          opened={openedFile}
           printers={state?.printers ?? []}
           onBack={() => {
-            setOpened(null);
+            setOpenedFile(null);
             setFile(null);
           }}
         />
@@ -115,7 +115,7 @@ function FileStep({ state, onFile }: FileStepProps) {
     mutationFn: (text: string | null) => (text === null ? call('choose') : call('read', text)),
     onSuccess: (file) => file !== null && onFile(file),
   });
-  const drop = async (event: DragEvent) => {
+  const onDrop = async (event: DragEvent) => {
     event.preventDefault();
     setDragOver(false);
     const [file] = event.dataTransfer.files;
@@ -153,7 +153,7 @@ function FileStep({ state, onFile }: FileStepProps) {
           setDragOver(true);
         }}
         onDragLeave={() => setDragOver(false)}
-        onDrop={drop}
+        onDrop={onDrop}
       >
         <p>{messages.assistant.drop}</p>
         <Button icon={FolderOpen} onClick={() => load(null)}>

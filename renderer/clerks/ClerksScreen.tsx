@@ -77,11 +77,11 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const [pin, setPin] = useState('');
   const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, error, dialog } = useAction(onClose);
-  const pinReady = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
-  const ready = name.trim() !== '' && pinReady && !busy;
+  const isPinValid = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
+  const canSubmit = name.trim() !== '' && isPinValid && !busy;
 
   const submit = async () => {
-    if (!ready) return;
+    if (!canSubmit) return;
     const trimmedName = name.trim();
     const takenIds = [...view.session.clerks.map(({ id }) => id), 'operator'];
     const action: ClerkRequest['action'] =
@@ -120,7 +120,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
         {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
       </DialogForm>
       <ErrorLine error={error} />
-      <DialogActions confirm={messages.common.save} disabled={!ready} />
+      <DialogActions confirm={messages.common.save} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

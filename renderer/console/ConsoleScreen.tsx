@@ -93,17 +93,17 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
 
 /** Returns the words that a line can be completed with, including this site's events, kiosks and clerks. */
 function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
-  const ids = events.map(({ id }) => id);
-  const tickets = events.flatMap(({ id, categories }) => [id, ...categories.map((category) => `${id}/${category.id}`)]);
-  const members = kiosks.map(({ id }) => String(id));
+  const eventIds = events.map(({ id }) => id);
+  const ticketTypes = events.flatMap(({ id, categories }) => [id, ...categories.map((category) => `${id}/${category.id}`)]);
+  const kioskIds = kiosks.map(({ id }) => String(id));
   return {
     commands: COMMAND_NAMES,
     after: {
-      buy: tickets,
-      show: ids,
-      change: ['add', 'remove', 'readmit', 'leader', 'address', ...members],
-      add_kiosk: members,
-      event: ['create', 'open', 'close', 'cancel', 'change', ...ids],
+      buy: ticketTypes,
+      show: eventIds,
+      change: ['add', 'remove', 'readmit', 'leader', 'address', ...kioskIds],
+      add_kiosk: kioskIds,
+      event: ['create', 'open', 'close', 'cancel', 'change', ...eventIds],
       clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
       shift: ['open', 'close', 'in', 'out'],
     },

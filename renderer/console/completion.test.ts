@@ -36,12 +36,12 @@ describe('completion in the console', () => {
   });
 
   it('offers categories only after the slash', () => {
-    const season: Vocabulary = { ...vocabulary, after: { buy: ['cup', 'cup/adult', 'cup/child', 'gala', 'gala/all', 'open'] } };
-    expect(complete('buy ', season)?.choices).toEqual(['cup', 'gala', 'open']);
-    expect(complete('buy c', season)).toEqual({ line: 'buy cup', choices: [] });
-    expect(complete('buy cup', season)).toEqual({ line: 'buy cup/', choices: ['cup/adult', 'cup/child'] });
-    expect(complete('buy cup/c', season)).toEqual({ line: 'buy cup/child ', choices: [] });
-    expect(complete('buy o', season)).toEqual({ line: 'buy open ', choices: [] });
+    const seasonVocabulary: Vocabulary = { ...vocabulary, after: { buy: ['cup', 'cup/adult', 'cup/child', 'gala', 'gala/all', 'open'] } };
+    expect(complete('buy ', seasonVocabulary)?.choices).toEqual(['cup', 'gala', 'open']);
+    expect(complete('buy c', seasonVocabulary)).toEqual({ line: 'buy cup', choices: [] });
+    expect(complete('buy cup', seasonVocabulary)).toEqual({ line: 'buy cup/', choices: ['cup/adult', 'cup/child'] });
+    expect(complete('buy cup/c', seasonVocabulary)).toEqual({ line: 'buy cup/child ', choices: [] });
+    expect(complete('buy o', seasonVocabulary)).toEqual({ line: 'buy open ', choices: [] });
   });
 
   it('does nothing if nothing matches', () => {

@@ -1,23 +1,23 @@
 export interface ConsoleLine {
   readonly text: string;
   /** The index of the recalled command in the history, or null while a new command is being typed. */
-  readonly past: number | null;
+  readonly historyIndex: number | null;
   /** The new command as typed so far. It is restored when the user moves past the end of the history. */
   readonly draft: string;
 }
 
-export const EMPTY_LINE: ConsoleLine = { text: '', past: null, draft: '' };
+export const EMPTY_LINE: ConsoleLine = { text: '', historyIndex: null, draft: '' };
 
 /** Returns the line with new text. Editing a recalled command changes neither the history nor the draft. */
 export function editLine(line: ConsoleLine, text: string): ConsoleLine {
-  return { ...line, text, draft: line.past === null ? text : line.draft };
+  return { ...line, text, draft: line.historyIndex === null ? text : line.draft };
 }
 
 /** Recalls the previous or next command in the history. Moving past the newest one restores the draft. */
 export function recallLine(line: ConsoleLine, history: readonly string[], direction: 'back' | 'on'): ConsoleLine {
-  const index = line.past ?? history.length;
+  const index = line.historyIndex ?? history.length;
   const next = direction === 'back' ? index - 1 : index + 1;
   if (next < 0 || next > history.length) return line;
-  if (next === history.length) return { text: line.draft, past: null, draft: line.draft };
-  return { ...line, text: history[next]!, past: next };
+  if (next === history.length) return { text: line.draft, historyIndex: null, draft: line.draft };
+  return { ...line, text: history[next]!, historyIndex: next };
 }

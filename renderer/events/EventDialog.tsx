@@ -33,19 +33,19 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   );
   const savedForm = toEventForm(event, view.site, usesDecimalComma());
   const form = { ...savedForm, ...edits };
-  const prices = JSON.stringify(savedForm.categories);
+  const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices as they were when the manager began editing them. Used to detect a concurrent change by another manager. */
-  const [basePrices, setBasePrices] = useState(prices);
+  const [basePrices, setBasePrices] = useState(savedPrices);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {
-    if (edits.categories === undefined) setBasePrices(prices);
+    if (edits.categories === undefined) setBasePrices(savedPrices);
     setEdits((old) => ({ ...old, ...patch }));
     setError(null);
   };
   const setCategory = (key: number, patch: Partial<CategoryForm>) =>
     update({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
 
-  const timeField = (time: (typeof TIMES)[number]) => (
+  const renderTimeField = (time: (typeof TIMES)[number]) => (
     <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => update({ [time]: value })} />
   );
 
@@ -57,12 +57,12 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
       view.site,
     );
     if (!result.ok) {
-      const { mistake } = result;
-      return setError(inputError(() => messages.events.inputErrors[mistake]));
+      const { error: formError } = result;
+      return setError(inputError(() => messages.events.inputErrors[formError]));
     }
     if (result.action === null) return onClose();
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
-    if ('categories' in result.action && prices !== basePrices) {
+    if ('categories' in result.action && savedPrices !== basePrices) {
       setEdits(({ categories: _, ...others }) => others);
       return setError(inputError(() => messages.events.pricesChanged));
     }
@@ -82,7 +82,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           onValue={(value) => update({ name: value })}
         />
         <div className="form-pair">
-          {timeField('starts')}
+          {renderTimeField('starts')}
           <TextField
             label={messages.events.capacity}
             inputMode="numeric"
@@ -102,7 +102,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 maxLength={80}
                 autoCapitalize="words"
                 value={category.name}
-                onChange={(change) => setCategory(category.key, { name: change.target.value })}
+                onChange={(changeEvent) => setCategory(category.key, { name: changeEvent.target.value })}
               />
               <input
                 aria-label={messages.events.categoryPrice(index + 1)}
@@ -111,7 +111,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 inputMode="decimal"
                 autoComplete="off"
                 value={category.price}
-                onChange={(change) => setCategory(category.key, { price: change.target.value })}
+                onChange={(changeEvent) => setCategory(category.key, { price: changeEvent.target.value })}
               />
               <input
                 aria-label={messages.events.categoryQuota(index + 1)}
@@ -120,7 +120,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 inputMode="numeric"
                 autoComplete="off"
                 value={category.quota}
-                onChange={(change) => setCategory(category.key, { quota: change.target.value })}
+                onChange={(changeEvent) => setCategory(category.key, { quota: changeEvent.target.value })}
               />
               <IconButton
                 icon={X}
@@ -148,8 +148,8 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           )}
         </fieldset>
         <div className="form-pair">
-          {timeField('ends')}
-          {timeField('salesEnd')}
+          {renderTimeField('ends')}
+          {renderTimeField('salesEnd')}
         </div>
         <p className="hint">{messages.events.timesHint(timeZone)}</p>
         <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(checked) => update({ reentry: checked })} />
@@ -160,7 +160,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             autoComplete="off"
             placeholder="0"
             value={form.keep}
-            onChange={(change) => update({ keep: change.target.value })}
+            onChange={(changeEvent) => update({ keep: changeEvent.target.value })}
           />
           <span>
             {messages.reserve.keep.after}

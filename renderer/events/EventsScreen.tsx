@@ -22,10 +22,10 @@ const MS_PER_MINUTE = 60_000;
 export function EventsScreen({ view }: { view: KioskView }) {
   const [editedEvent, setEditedEvent] = useState<EventState | 'new' | null>(null);
   const [prompt, setPrompt] = useState<Prompt | null>(null);
-  const change = useAction();
+  const eventAction = useAction();
   const now = useNow(MS_PER_MINUTE);
   const run = async (action: EventAction, successText: string) => {
-    const response = await change.run({ op: 'event', action });
+    const response = await eventAction.run({ op: 'event', action });
     if (response !== null) toast(response.ok ? successText : refusalError(response));
   };
   const events = sortByDate(view.events, now);
@@ -82,7 +82,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
           }}
         />
       )}
-      {change.dialog}
+      {eventAction.dialog}
     </div>
   );
 }

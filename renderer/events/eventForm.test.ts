@@ -22,8 +22,14 @@ const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...
 
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
-    const price = (currency: string, comma: boolean) => toEventForm(event, { ...SITE, currency }, comma).categories[0]!.price;
-    expect([price('USD', false), price('EUR', true), price('JPY', false), price('KWD', true)]).toEqual(['12.00', '12,00', '1200', '1,200']);
+    const priceText = (currency: string, decimalComma: boolean) =>
+      toEventForm(event, { ...SITE, currency }, decimalComma).categories[0]!.price;
+    expect([priceText('USD', false), priceText('EUR', true), priceText('JPY', false), priceText('KWD', true)]).toEqual([
+      '12.00',
+      '12,00',
+      '1200',
+      '1,200',
+    ]);
     const submitPrice = (text: string, currency: string) =>
       toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });
     expect(submitPrice('1500', 'JPY')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
@@ -33,7 +39,7 @@ describe('the form of an event', () => {
       ['1.234', 'USD'],
       ['999999', 'USD'],
     ] as const)
-      expect(submitPrice(text, currency)).toEqual({ ok: false, mistake: 'price' });
+      expect(submitPrice(text, currency)).toEqual({ ok: false, error: 'price' });
   });
 
   it('names the number to keep only if it changes, because older kiosks don’t know it', () => {
@@ -41,7 +47,7 @@ describe('the form of an event', () => {
     expect(submitChange({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
     expect(toEventAction(form, { ...event, keep: 10 }, [], SITE)).toMatchObject({ action: { keep: 0 } });
     expect(toEventAction({ ...form, keep: '0' }, null, [], SITE)).not.toHaveProperty('action.event.keep');
-    for (const keep of ['-1', '1.5', 'ten', '501']) expect(submitChange({ keep })).toEqual({ ok: false, mistake: 'keep' });
+    for (const keep of ['-1', '1.5', 'ten', '501']) expect(submitChange({ keep })).toEqual({ ok: false, error: 'keep' });
   });
 
   it('has a quota for each category, or none', () => {
@@ -49,7 +55,7 @@ describe('the form of an event', () => {
     expect(submitChange({ categories: [form.categories[0]!, child] })).toMatchObject({
       action: { categories: [{ id: 'adult' }, { quota: 20 }] },
     });
-    expect(submitChange({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, mistake: 'quota' });
+    expect(submitChange({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, error: 'quota' });
     const eventWithQuota = { ...event, categories: [{ ...event.categories[0]!, quota: 5, left: 1 }] };
     expect(toEventAction(toEventForm(eventWithQuota, SITE, false), eventWithQuota, [], SITE)).toEqual({ ok: true, action: null });
   });
@@ -102,7 +108,7 @@ describe('the form of an event', () => {
     [{ categories: [{ id: null, key: 0, name: '', price: '1', quota: '' }] }, 'category_name'],
     [{ categories: [{ id: null, key: 0, name: 'A', price: 'dear', quota: '' }] }, 'price'],
     [{ categories: [0, 1].map((key) => ({ id: null, key, name: 'A', price: '1', quota: '' })) }, 'category_twice'],
-  ] as const)('names what is wrong with %j', (patch, mistake) => {
-    expect(submitChange(patch)).toEqual({ ok: false, mistake });
+  ] as const)('names what is wrong with %j', (patch, error) => {
+    expect(submitChange(patch)).toEqual({ ok: false, error });
   });
 });

@@ -46,8 +46,8 @@ function priceText(cents: number, currency: string, decimalComma: boolean): stri
 }
 
 export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite, decimalComma: boolean): EventForm {
-  const time = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
-  const times = { starts: time(event?.starts), ends: time(event?.ends), salesEnd: time(event?.salesEnd) };
+  const toInputValue = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
+  const times = { starts: toInputValue(event?.starts), ends: toInputValue(event?.ends), salesEnd: toInputValue(event?.salesEnd) };
   if (event === null)
     return {
       name: '',
@@ -85,7 +85,7 @@ export function newFormLike(template: EventForm): EventForm {
   };
 }
 
-export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly mistake: FormError };
+export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };
 
 /** Validates the form and converts it to an action. The action is null if nothing was changed. */
 export function toEventAction(
@@ -95,24 +95,23 @@ export function toEventAction(
   { timeZone, currency }: FormSite,
 ): FormResult {
   const name = form.name.trim();
-  if (name === '') return { ok: false, mistake: 'name' };
+  if (name === '') return { ok: false, error: 'name' };
   const capacity = /^\d+$/.test(form.capacity.trim()) ? Number(form.capacity) : 0;
-  if (capacity < 1 || capacity > MAX_CAPACITY) return { ok: false, mistake: 'capacity' };
+  if (capacity < 1 || capacity > MAX_CAPACITY) return { ok: false, error: 'capacity' };
   const keep = Number(form.keep);
-  if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_KEEP) return { ok: false, mistake: 'keep' };
-  if (TIMES.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, mistake: 'time' };
-  if (form.ends !== '' && form.ends <= form.starts) return { ok: false, mistake: 'order' };
-  if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, mistake: 'categories' };
+  if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_KEEP) return { ok: false, error: 'keep' };
+  if (TIMES.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, error: 'time' };
+  if (form.ends !== '' && form.ends <= form.starts) return { ok: false, error: 'order' };
+  if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, error: 'categories' };
   const categories: CategorySpec[] = [];
   for (const category of form.categories) {
     const price = parseMoney(category.price, currency);
     const categoryName = category.name.trim();
-    if (categoryName === '') return { ok: false, mistake: 'category_name' };
-    if (categories.some((other) => other.name === categoryName)) return { ok: false, mistake: 'category_twice' };
-    if (price === null || price > MAX_PRICE_CENTS) return { ok: false, mistake: 'price' };
+    if (categoryName === '') return { ok: false, error: 'category_name' };
+    if (categories.some((other) => other.name === categoryName)) return { ok: false, error: 'category_twice' };
+    if (price === null || price > MAX_PRICE_CENTS) return { ok: false, error: 'price' };
     const quota = category.quota.trim();
-    if (quota !== '' && !(/^\d+$/.test(quota) && Number(quota) >= 1 && Number(quota) <= MAX_CAPACITY))
-      return { ok: false, mistake: 'quota' };
+    if (quota !== '' && !(/^\d+$/.test(quota) && Number(quota) >= 1 && Number(quota) <= MAX_CAPACITY)) return { ok: false, error: 'quota' };
     // A new category must not take the id of another category in the form.
     const ids = [...categories.map(({ id }) => id), ...form.categories.flatMap(({ id }) => id ?? [])];
     categories.push({
@@ -136,7 +135,7 @@ export function toEventAction(
     };
     return { ok: true, action: { kind: 'create', event: newEvent } };
   }
-  const sameCategories =
+  const hasSameCategories =
     JSON.stringify(categories) ===
     JSON.stringify(event.categories.map(({ id, name, price, quota }) => ({ id, name, price, ...(quota === undefined ? {} : { quota }) })));
   const changes = {
@@ -145,7 +144,7 @@ export function toEventAction(
     ...(capacity === event.capacity ? {} : { capacity }),
     ...(form.reentry === (event.reentry === true) ? {} : { reentry: form.reentry }),
     ...(keep === (event.keep ?? 0) ? {} : { keep }),
-    ...(sameCategories ? {} : { categories }),
+    ...(hasSameCategories ? {} : { categories }),
   };
   return { ok: true, action: Object.keys(changes).length === 0 ? null : { kind: 'change', event: event.id, ...changes } };
 }

@@ -11,6 +11,7 @@ import { isOffline } from './offline';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
+/** A cash drawer operation: opening the shift, paying in or paying out. */
 export type Step = 'open' | 'in' | 'out';
 
 interface DrawerDialogProps {
@@ -26,10 +27,10 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const [reason, setReason] = useState('');
   const { run, busy, error, dialog } = useAction(onClose);
   const isCashMovement = step !== 'open';
-  const ready = !busy && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
+  const canSubmit = !busy && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
   const texts = messages.shift.steps[step];
   const submit = async () => {
-    if (!ready) return;
+    if (!canSubmit) return;
     const action = step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() };
     if (!(await run({ op: 'shift', action }))?.ok) return;
     onDone();
@@ -44,7 +45,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         <AmountPad label={texts.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={texts.done} disabled={!ready} />
+      <DialogActions confirm={texts.done} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

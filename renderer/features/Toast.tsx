@@ -8,12 +8,12 @@ import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 
-interface Outcome {
+interface ToastMessage {
   readonly content: string | DisplayError;
   readonly file: string | undefined;
 }
 
-let showToast: ((outcome: Outcome) => void) | null = null;
+let showToast: ((outcome: ToastMessage) => void) | null = null;
 
 /** Shows the outcome of an action until the next tap. If the path of a saved `file` is given, the toast gets an Open button. */
 export function toast(content: string | DisplayError, file?: string): void {
@@ -22,7 +22,7 @@ export function toast(content: string | DisplayError, file?: string): void {
 
 /** Displays the message passed to `toast()`. It floats above the screen, so the layout does not shift, and taps pass through it. */
 export function Toast() {
-  const [outcome, setOutcome] = useState<Outcome | null>(null);
+  const [outcome, setOutcome] = useState<ToastMessage | null>(null);
   const popover = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     showToast = setOutcome;

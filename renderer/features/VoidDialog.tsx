@@ -52,14 +52,14 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event: init
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const selection = tickets.filter(({ key }) => !excludedKeys.has(key));
   const total = selection.reduce((sum, { price }) => sum + price, 0);
-  const refundable = tickets.reduce((sum, { price }) => sum + price, 0);
-  const { cash, card } = computeRefund(sale.payment, refundable, refundable - total, view.site.currency);
+  const refundableCents = tickets.reduce((sum, { price }) => sum + price, 0);
+  const { cash, card } = computeRefund(sale.payment, refundableCents, refundableCents - total, view.site.currency);
   const usedCount = selection.filter((ticket) => ticket.used).length;
-  const ready = reason.trim() !== '' && selection.length > 0;
-  const refundBasis = `${sale.payment.kind} ${refundable}`;
+  const isValid = reason.trim() !== '' && selection.length > 0;
+  const refundBasis = `${sale.payment.kind} ${refundableCents}`;
   const [confirmedBasis, setConfirmedBasis] = useState(refundBasis);
   const submit = async () => {
-    if (!ready || busy) return;
+    if (!isValid || busy) return;
     setConfirmedBasis(refundBasis);
     // If the sale changed while the dialog was open, warn once: the clerk may have counted out the old amount already.
     if (refundBasis !== confirmedBasis && error?.code !== 'refund_changed')
@@ -106,7 +106,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event: init
         close={messages.voiding.keep}
         confirm={selection.length === tickets.length ? messages.voiding.do : messages.voiding.some(selection.length)}
         danger
-        disabled={busy || !ready}
+        disabled={busy || !isValid}
       />
       {dialog}
     </Dialog>

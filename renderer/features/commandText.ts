@@ -13,6 +13,7 @@ import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { findName, orderText } from './orderText';
 
+/** The site's settings and names that are needed to describe a command. */
 export interface SiteTerms {
   readonly currency: string;
   readonly timeZone: string;
@@ -131,17 +132,17 @@ function reportText({ sales, notes, freed = [] }: Report & { readonly freed?: re
 }
 
 function copiesText({ copies }: ResultView<'print'>, _: SiteTerms, { receipt }: CommandView<'print'>): string {
-  const reprints = copies.filter((copy) => copy > 0).length;
-  const originals = copies.length - reprints;
-  if (receipt) return reprints === 0 ? messages.commands.original : messages.print.copy(copies[0] ?? 0);
-  if (reprints === 0) return messages.commands.originals;
-  return originals === 0 ? messages.commands.copies : messages.commands.originalsAndCopies(originals, reprints);
+  const reprintCount = copies.filter((copy) => copy > 0).length;
+  const originalCount = copies.length - reprintCount;
+  if (receipt) return reprintCount === 0 ? messages.commands.original : messages.print.copy(copies[0] ?? 0);
+  if (reprintCount === 0) return messages.commands.originals;
+  return originalCount === 0 ? messages.commands.copies : messages.commands.originalsAndCopies(originalCount, reprintCount);
 }
 
 function eventText(action: EventAction, terms: SiteTerms): string {
   const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
-  const date = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
+  const dateText = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
   const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories.map(({ name, price, quota }) => priceText(name, price) + (quota === undefined ? '' : ` (${texts.quota(quota)})`)).join(', ');
@@ -160,9 +161,9 @@ function eventText(action: EventAction, terms: SiteTerms): string {
       const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [] } = action;
       const details = joinParts(
         name !== undefined && texts.name(name),
-        starts !== undefined && texts.starts(date(starts)),
-        ends !== undefined && texts.ends(date(ends)),
-        salesEnd !== undefined && texts.salesEnd(date(salesEnd)),
+        starts !== undefined && texts.starts(dateText(starts)),
+        ends !== undefined && texts.ends(dateText(ends)),
+        salesEnd !== undefined && texts.salesEnd(dateText(salesEnd)),
         capacity !== undefined && texts.tickets(capacity),
         reentry !== undefined && texts.reentry(reentry),
         keep !== undefined && texts.keep(keep),

@@ -39,9 +39,9 @@ describe('a page that may have been printed', () => {
 });
 
 it('a sale is printed once each of its tickets has come out, and a copy does not count twice', () => {
-  const page = (number: number, state = 'done') => ({ state, tickets: [{ event: 'match', number }] }) as unknown as PrintJobView;
-  expect(printProgress([page(1), page(2)], 2, false)).toBe('printed');
-  expect(printProgress([page(1), page(1)], 2, false)).toBe('notPrinted');
-  expect(printProgress([page(1), page(2, 'printing')], 2, true)).toBe('printing');
-  expect(printProgress([page(1, 'failed'), page(2, 'printing')], 2, true)).toBe('notPrinted');
+  const ticketJob = (number: number, state = 'done') => ({ state, tickets: [{ event: 'match', number }] }) as unknown as PrintJobView;
+  expect(printProgress([ticketJob(1), ticketJob(2)], 2, false)).toBe('printed');
+  expect(printProgress([ticketJob(1), ticketJob(1)], 2, false)).toBe('notPrinted');
+  expect(printProgress([ticketJob(1), ticketJob(2, 'printing')], 2, true)).toBe('printing');
+  expect(printProgress([ticketJob(1, 'failed'), ticketJob(2, 'printing')], 2, true)).toBe('notPrinted');
 });

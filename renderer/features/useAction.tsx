@@ -22,8 +22,8 @@ interface Watch {
 let watches: readonly Watch[] = [];
 const listeners = new Set<() => void>();
 
-function updateWatches(shouldRemove: (watch: Watch) => boolean, ...added: Watch[]): void {
-  watches = [...watches.filter((watch) => !shouldRemove(watch)), ...added];
+function updateWatches(shouldRemove: (watch: Watch) => boolean, ...newWatches: Watch[]): void {
+  watches = [...watches.filter((watch) => !shouldRemove(watch)), ...newWatches];
   for (const listener of listeners) listener();
 }
 
@@ -56,8 +56,8 @@ export function useUnwatchedActions(): readonly ActionView[] {
 export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
   await whenSeen;
-  const remaining = await call('acknowledge', id).catch(() => null);
-  if (remaining !== null) queryClient.setQueryData(['actions'], remaining);
+  const remainingActions = await call('acknowledge', id).catch(() => null);
+  if (remainingActions !== null) queryClient.setQueryData(['actions'], remainingActions);
   updateWatches((watch) => watch.id === id);
 }
 
@@ -102,7 +102,7 @@ export function useAction(onDetach?: () => void): Action {
   const owner = useId();
   const latestRequestId = useRef('');
   /** The ids of this hook's requests in flight, including detached ones, by fingerprint. */
-  const inFlight = useRef(new Map<string, string>()).current;
+  const inFlightIds = useRef(new Map<string, string>()).current;
   const [error, setError] = useState<DisplayError | null>(null);
   const [approvalPrompt, setApprovalPrompt] = useState<{
     request: PageRequest & { id: string };
@@ -123,18 +123,20 @@ export function useAction(onDetach?: () => void): Action {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // A repeat of a detached request, such as a ticket scanned again, reuses the original id and so waits for the same outcome.
-    const request = { ...input, id: input.id ?? inFlight.get(fingerprint) ?? newRequestId() };
+    const request = { ...input, id: input.id ?? inFlightIds.get(fingerprint) ?? newRequestId() };
     const watch = { id: request.id, owner, fingerprint };
     latestRequestId.current = watch.id;
     updateWatches(({ id }) => id === watch.id, watch);
     setError(null);
     const startedAt = performance.now();
-    inFlight.set(fingerprint, request.id);
+    inFlightIds.set(fingerprint, request.id);
     const firstResponse = await send(request);
-    inFlight.delete(fingerprint);
-    const needs = firstResponse.ok ? undefined : firstResponse.needs;
+    inFlightIds.delete(fingerprint);
+    const requiredPermission = firstResponse.ok ? undefined : firstResponse.needs;
     const response =
-      needs === undefined ? firstResponse : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, needs, onEnd }));
+      requiredPermission === undefined
+        ? firstResponse
+        : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, needs: requiredPermission, onEnd }));
     setApprovalPrompt((old) => (old?.request === request ? null : old));
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;

@@ -69,10 +69,10 @@ export function App() {
 /** The whole window. Its state outlives a session, whereas the state of `Counter` is dropped when the screen locks or the clerk changes. */
 function Kiosk({ view }: { view: KioskView }) {
   const [screen, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
-  const [settingUp, setSettingUp] = useState(false);
+  const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const news = useNews(view);
-  const reports = useReportNotices(view.reserve?.reported ?? null);
+  const reportNotices = useReportNotices(view.reserve?.reported ?? null);
   const till = useQuery({ ...routeQuery('till'), enabled: allows(view.session, ['sell']) });
   // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
@@ -86,15 +86,15 @@ function Kiosk({ view }: { view: KioskView }) {
             view={view}
             requestedScreen={screen}
             news={news}
-            reports={reports}
+            reports={reportNotices}
             setScreen={setScreen}
-            onSetUp={() => setSettingUp(true)}
+            onSetUp={() => setSetUpOpen(true)}
           />
         )
       ) : (
         <SignedOut key={sessionKey(view)} view={view} />
       )}
-      {settingUp && <SetUpDialog onClose={() => setSettingUp(false)} />}
+      {setUpOpen && <SetUpDialog onClose={() => setSetUpOpen(false)} />}
     </div>
   );
 }
@@ -159,7 +159,7 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
     openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );
-  const change = useChange(screen === 'kiosks');
+  const membershipChange = useChange(screen === 'kiosks');
   const consoleLog = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
@@ -194,10 +194,10 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
   const freshness = useFreshness(screen === 'log' || isDisconnected(view));
   const readmit = (kiosk: number) => {
     setScreen('kiosks');
-    change.run({ op: 'change', change: 'readmit', kiosk });
+    membershipChange.run({ op: 'change', change: 'readmit', kiosk });
   };
   const notices: readonly NoticeItem[] = [
-    ...stateNotices(view, freshness, screens.includes('kiosks') && findBlockedReason(view, change) === null ? readmit : null),
+    ...stateNotices(view, freshness, screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null),
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openNotices(openSales),
@@ -236,7 +236,7 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
                   queue={queue}
                   open={openSales}
                   onPrint={onPrint}
-                  change={change}
+                  change={membershipChange}
                   news={news}
                   consoleLog={consoleLog}
                   onSell={(event, hold) => {

@@ -14,7 +14,7 @@ interface ClerkMenuProps {
 
 /** The menu of the signed-in clerk: shift, lock, sign out, and settings. */
 export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
-  const item = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
+  const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
       type="button"
       className="menu-item flex-row"
@@ -31,16 +31,16 @@ export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: C
     </button>
   );
   const texts = messages.clerkMenu;
-  const signedIn = session.state === 'signed_in';
-  const shift =
+  const isSignedIn = session.state === 'signed_in';
+  const shiftHint =
     session.shift === null ? texts.noShift : session.shift.shift === 0 ? messages.reserve.shift : texts.shift(session.shift.shift);
   return (
-    <Dialog title={signedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
+    <Dialog title={isSignedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
       <div className="menu flex-column">
-        {screensFor(session).includes('shift') && item(Banknote, messages.shift.title, shift, onShift)}
-        {signedIn && item(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
-        {signedIn && item(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
-        {item(Settings2, messages.settings.title, null, onSettings)}
+        {screensFor(session).includes('shift') && renderItem(Banknote, messages.shift.title, shiftHint, onShift)}
+        {isSignedIn && renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
+        {isSignedIn && renderItem(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
+        {renderItem(Settings2, messages.settings.title, null, onSettings)}
       </div>
       <DialogActions close={messages.common.close} />
     </Dialog>

@@ -135,18 +135,18 @@ function detailText(view: KioskView): string {
   if (view.role === 'removed') return messages.majority.notMember;
   if (view.role === 'faulty') return messages.majority.startAgain;
   if (view.connection === 'starting') return messages.majority.connecting;
-  const unreported = view.reserve?.unreported.length ?? 0;
-  if (isOffline(view) && unreported > 0) return messages.reserve.toReport(unreported);
-  const leader = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
-  return `${messages.majority.reached(view.reached, view.memberCount)} · ${leader}`;
+  const unreportedCount = view.reserve?.unreported.length ?? 0;
+  if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);
+  const leaderText = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
+  return `${messages.majority.reached(view.reached, view.memberCount)} · ${leaderText}`;
 }
 
-const LOCK_MINUTES = [1, 5, 15, 0] as const;
+const LOCK_MINUTE_OPTIONS = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
 /** The settings dialog. Anyone may change the language and theme, a signed-in clerk the sounds, and only a manager the automatic lock. */
 function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
-  const [{ theme, lockMinutes, sound }, change] = useSettings();
+  const [{ theme, lockMinutes, sound }, updateSettings] = useSettings();
   const language = useLanguage();
   return (
     <Dialog title={messages.settings.title} onClose={onClose}>
@@ -154,20 +154,20 @@ function SettingsDialog({ session, onClose }: { session: SessionView; onClose: (
         label={messages.language.label}
         value={language}
         options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
-        onChange={(next) => change({ language: next })}
+        onChange={(next) => updateSettings({ language: next })}
       />
       <Segmented
         label={messages.theme.label}
         value={theme}
         options={toOptions(THEMES, messages.theme)}
-        onChange={(next) => change({ theme: next })}
+        onChange={(next) => updateSettings({ theme: next })}
       />
       {allows(session, ['clerks']) && (
         <Segmented
           label={messages.settings.lock}
           value={String(lockMinutes)}
-          options={LOCK_MINUTES.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
-          onChange={(next) => change({ lockMinutes: Number(next) })}
+          options={LOCK_MINUTE_OPTIONS.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
+          onChange={(next) => updateSettings({ lockMinutes: Number(next) })}
         />
       )}
       {allows(session, 'clerk') && (
@@ -175,7 +175,7 @@ function SettingsDialog({ session, onClose }: { session: SessionView; onClose: (
           label={messages.settings.sound}
           value={sound ? 'on' : 'off'}
           options={toOptions(['on', 'off'] as const, messages.settings.sounds)}
-          onChange={(next) => change({ sound: next === 'on' })}
+          onChange={(next) => updateSettings({ sound: next === 'on' })}
         />
       )}
       <div className="dialog-actions">

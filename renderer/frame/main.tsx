@@ -34,19 +34,19 @@ import '../console/console.css';
 import './print.css';
 
 /** If the kiosk has not responded after this time, for example because it is reading a long log, the page shows a notice. */
-const LOADING_AFTER_MS = 400;
+const LOADING_NOTICE_DELAY_MS = 400;
 
 async function start(): Promise<void> {
   applySettings();
   const root = createRoot(document.getElementById('root')!);
   if (!('kiosk' in window)) return root.render(<Notice kind="problem" title={messages.state.noBridge} />);
-  const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
+  const loadingTimer = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_NOTICE_DELAY_MS);
   // Load the font before the first render, so that the layout does not shift.
-  const font = document.fonts.load('1em "Inter Variable"').catch(() => null);
+  const fontLoaded = document.fonts.load('1em "Inter Variable"').catch(() => null);
   subscribeToKiosk();
-  await Promise.all([...PRELOADED.map((route) => queryClient.prefetchQuery(routeQuery(route))), font]);
+  await Promise.all([...PRELOADED.map((route) => queryClient.prefetchQuery(routeQuery(route))), fontLoaded]);
   applySettings();
-  clearTimeout(loading);
+  clearTimeout(loadingTimer);
   interceptScans();
   root.render(
     <StrictMode>

@@ -12,10 +12,10 @@ it('groups the notes of a report by their cause, and names each sale that somebo
 });
 
 it('puts the most important note first, and tells of a replaced sale only if there is nothing else', () => {
-  const replaced = { kind: 'replaced', sale: '4.1001', other: '5.1' } as const;
-  const text = notesText([replaced, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
+  const replacedNote = { kind: 'replaced', sale: '4.1001', other: '5.1' } as const;
+  const text = notesText([replacedNote, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
   expect([...new Set(text.match(/4\.100\d/g))]).toEqual(['4.1003', '4.1002']);
-  expect(notesText([replaced])).toContain('4.1001');
+  expect(notesText([replacedNote])).toContain('4.1001');
 });
 
 it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {
@@ -26,6 +26,6 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {
-  const title = (length: number) => openNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
-  expect([title(99), title(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
+  const titleFor = (length: number) => openNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
+  expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });

@@ -34,23 +34,23 @@ export function stateNotices(
   onReadmit: ((kiosk: number) => void) | null,
 ): readonly NoticeItem[] {
   const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
-  const starting = view.connection === 'starting';
+  const isStarting = view.connection === 'starting';
   if (view.problem !== null) {
-    const code = view.why?.kind === 'problem' ? { code: view.why.said.code } : {};
-    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...code }];
+    const codeField = view.why?.kind === 'problem' ? { code: view.why.said.code } : {};
+    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField }];
   }
-  if (view.role === 'founding' && !starting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason }];
+  if (view.role === 'founding' && !isStarting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason }];
   if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason }];
   const notices: NoticeItem[] = [];
   if (isOffline(view)) notices.push(offlineNotice(view));
-  else if (reason !== null && !starting)
+  else if (reason !== null && !isStarting)
     notices.push({
       id: 'why',
       kind: 'waiting',
       title: view.role === 'learner' && !view.lostData ? messages.state.learner : messages.majority[view.connection],
       text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
     });
-  else if (view.role === 'learner' && !view.lostData && !starting)
+  else if (view.role === 'learner' && !view.lostData && !isStarting)
     notices.push({ id: 'learner', kind: 'note', title: messages.state.learner });
   for (const { id, self, standing } of view.kiosks)
     if (standing === 'lost')
@@ -90,9 +90,9 @@ function offlineNotice(view: KioskView): NoticeItem {
 }
 
 /** Returns a notice about sales that can't be printed now: an offline kiosk keeps printing, but skips sales from before the outage. */
-export function unprintableNotices(view: KioskView, sales: number): readonly NoticeItem[] {
-  if (sales === 0 || !isOffline(view)) return [];
-  return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(sales), text: messages.reserve.unprintableText }];
+export function unprintableNotices(view: KioskView, saleCount: number): readonly NoticeItem[] {
+  if (saleCount === 0 || !isOffline(view)) return [];
+  return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
 }
 
 /** Formats a report's notes as sentences. Notes with the same cause, such as a price change, are merged into one. */
@@ -135,19 +135,19 @@ type Report = NonNullable<OwnReserve['reported']>;
 const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
 
 /** Returns notices for offline sales that have reached the log. A notice with notes stays until a clerk dismisses it. */
-export function useReportNotices(latest: Report | null): readonly NoticeItem[] {
+export function useReportNotices(latestReport: Report | null): readonly NoticeItem[] {
   const [reports, setReports] = useState<readonly Report[]>([]);
   const dismiss = (report: Report) => {
     sessionStorage.setItem(dismissalKey(report), 'seen');
     setReports((old) => old.filter((other) => other !== report));
   };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `latest` is a new object in every view, so only its fields count
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `latestReport` is a new object in every view, so only its fields count
   useEffect(() => {
-    if (latest === null || sessionStorage.getItem(dismissalKey(latest)) !== null) return undefined;
-    setReports((old) => [latest, ...old.filter(({ reserve, notes }) => reserve !== latest.reserve && notes.length > 0)]);
-    const timer = latest.notes.length === 0 ? setTimeout(() => dismiss(latest), REPORT_NOTICE_MS) : undefined;
+    if (latestReport === null || sessionStorage.getItem(dismissalKey(latestReport)) !== null) return undefined;
+    setReports((old) => [latestReport, ...old.filter(({ reserve, notes }) => reserve !== latestReport.reserve && notes.length > 0)]);
+    const timer = latestReport.notes.length === 0 ? setTimeout(() => dismiss(latestReport), REPORT_NOTICE_MS) : undefined;
     return () => clearTimeout(timer);
-  }, [latest?.reserve, latest?.sales, latest?.notes.length]);
+  }, [latestReport?.reserve, latestReport?.sales, latestReport?.notes.length]);
   return reports.map((report) => ({
     id: 'reported',
     key: report.reserve,

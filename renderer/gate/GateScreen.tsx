@@ -39,12 +39,12 @@ export function GateScreen({ view }: { view: KioskView }) {
   const events = useGateEvents(view, settings.gate);
   const action = useAction();
   const field = useRef<HTMLInputElement>(null);
-  const scanSequence = useRef({ begun: 0, shown: 0 });
+  const scanSequence = useRef({ started: 0, shown: 0 });
   useScannerField(field);
 
   const allowsReentry = events.some(({ reentry }) => reentry);
   if (mode === 'out' && !allowsReentry) setMode('in');
-  const gate = settings.gate === null ? {} : { gate: settings.gate };
+  const gateField = settings.gate === null ? {} : { gate: settings.gate };
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -55,8 +55,8 @@ export function GateScreen({ view }: { view: KioskView }) {
   /** Shows a scan's outcome. Outcomes are kept in scan order, so that a slow "Checked in" can't hide the next guest's refusal. */
   const showOutcome = async (ticketCode: string, outcome: Promise<Response | null>) => {
     const sequence = scanSequence.current;
-    sequence.begun += 1;
-    const key = sequence.begun;
+    sequence.started += 1;
+    const key = sequence.started;
     const response = await outcome;
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
@@ -68,15 +68,15 @@ export function GateScreen({ view }: { view: KioskView }) {
   };
   const scan = async (ticketCode: string) => {
     if (mode === 'verify') action.detach();
-    const ticket = { code: ticketCode, ...gate };
+    const ticket = { code: ticketCode, ...gateField };
     await showOutcome(ticketCode, mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
   };
   useScan((ticketCode) => void scan(ticketCode));
-  const [last, ...earlierScans] = scans;
+  const [lastScan, ...earlierScans] = scans;
   /** Undoes a scan. A check-out is undone by checking in again. */
   const undo = async ({ code: ticketCode, response }: Scan) => {
     const wasCheckOut = response.ok && response.op === 'admit' && response.action === 'out';
-    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', code: ticketCode, ...gate };
+    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', code: ticketCode, ...gateField };
     const runAsClerkOrManager = async () => {
       const firstResponse = await action.run(request);
       return firstResponse?.ok === false && firstResponse.reason === 'too_late' ? action.run({ ...request, manager: true }) : firstResponse;
@@ -120,17 +120,17 @@ export function GateScreen({ view }: { view: KioskView }) {
         <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
           {action.busy ? (
             <Verdict tone="wait" title={messages.actions.checking} text={messages.result.sellingHint} />
-          ) : last === undefined ? (
+          ) : lastScan === undefined ? (
             <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
           ) : (
-            <ResponseVerdict response={last.response} view={view} />
+            <ResponseVerdict response={lastScan.response} view={view} />
           )}
         </section>
         <section className="gate-earlier" aria-label={messages.gate.earlier}>
           <Button
             icon={Undo2}
-            disabled={action.busy || last === undefined || !isUndoable(last.response)}
-            onClick={() => last && void undo(last)}
+            disabled={action.busy || lastScan === undefined || !isUndoable(lastScan.response)}
+            onClick={() => lastScan && void undo(lastScan)}
           >
             {messages.gate.undo}
           </Button>
@@ -158,11 +158,11 @@ export function GateScreen({ view }: { view: KioskView }) {
 
 /** Shows the number of unreported scans, and the tickets that an offline gate admitted in error. */
 function OfflineScans({ view }: { view: KioskView }) {
-  const scans = view.reserve?.scans ?? 0;
+  const unreportedCount = view.reserve?.scans ?? 0;
   const conflicts = view.warnings.filter(({ code }) => code.startsWith('note_admitted_')).map((warning) => messages.formatMessage(warning));
   return (
     <>
-      {scans > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(scans)}</p>}
+      {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(unreportedCount)}</p>}
       {conflicts.length > 0 && <h3>{messages.reserve.conflicts}</h3>}
       {conflicts.map((text) => (
         <p key={text} className="gate-row gate-row-warn" data-testid="gate-conflict">

@@ -79,12 +79,14 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
   const title = verdictTitle(response);
   if (response.ok) {
     if (response.op !== 'admit' && response.op !== 'verify') return null;
-    const event = findName(view.events, response.event);
+    const eventName = findName(view.events, response.event);
     const signatureDetail = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
     const offlineDetail = response.op === 'admit' && response.offline ? { detail: messages.reserve.gateOffline } : signatureDetail;
     const detail = response.unreported ? { detail: messages.reserve.atGate } : offlineDetail;
     const check = response.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(response.check) };
-    return <Verdict tone={tone} title={title} text={messages.gate.ticket(response.number, event, response.sale)} {...check} {...detail} />;
+    return (
+      <Verdict tone={tone} title={title} text={messages.gate.ticket(response.number, eventName, response.sale)} {...check} {...detail} />
+    );
   }
   const ticketEvent = view.events.find(({ id }) => id === response.event);
   if (ticketEvent !== undefined)
@@ -97,11 +99,11 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
       />
     );
   const error = refusalError(response);
-  const stamp = response.first ?? response.undone;
-  if (stamp === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
-  const { at, kiosk, clerk } = stamp;
-  const name = findName(view.session.clerks, clerk);
+  const earlierScan = response.first ?? response.undone;
+  if (earlierScan === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
+  const { at, kiosk, clerk } = earlierScan;
+  const clerkName = findName(view.session.clerks, clerk);
   const describe = response.first === undefined ? messages.gate.undone : messages.gate.first;
-  const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, name);
+  const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, clerkName);
   return <Verdict tone={tone} title={title} text={<ErrorText error={{ ...error, format }} />} />;
 }

@@ -80,19 +80,19 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const { timeZone } = view.site;
   const [name, setName] = useState('');
   const [quantity, setQuantity] = useState('2');
-  const [event, setEvent] = useState('');
+  const [eventId, setEventId] = useState('');
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
-  const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
-  if (event === '' && events[0] !== undefined) setEvent(events[0].id);
+  const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === eventId);
+  if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
   // The end of the hold follows the event's times until the clerk edits it.
-  const defaultUntil = toDateTimeInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
+  const defaultUntil = toDateTimeInput(defaultHoldEnd(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
   const [until = defaultUntil, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
-  const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
+  const canSubmit = !busy && eventId !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
   const submit = async () => {
-    if (!ready) return;
-    const action = { kind: 'make', event, n: count, for: name.trim(), until: fromDateTimeInput(until, timeZone) } as const;
+    if (!canSubmit) return;
+    const action = { kind: 'make', event: eventId, n: count, for: name.trim(), until: fromDateTimeInput(until, timeZone) } as const;
     if ((await run({ op: 'hold', action }))?.ok) onClose();
   };
   return (
@@ -104,10 +104,10 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
           <TextField label={messages.sell.quantity} inputMode="numeric" value={quantity} onValue={setQuantity} />
           <SelectField
             label={messages.sales.event}
-            value={event}
+            value={eventId}
             options={events.map((other) => ({ value: other.id, label: other.name }))}
             onChange={(id) => {
-              setEvent(id);
+              setEventId(id);
               setUntil(undefined);
             }}
           />
@@ -115,7 +115,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
         </div>
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={messages.holds.do} disabled={!ready} />
+      <DialogActions confirm={messages.holds.do} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

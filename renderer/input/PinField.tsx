@@ -13,6 +13,7 @@ interface PinFieldProps {
   /** Whether to show a keypad. In a form with several PIN fields, only the active field shows one. */
   readonly keypad?: boolean;
   readonly onFocus?: () => void;
+  /** Whether the field takes the focus automatically. */
   readonly focused?: boolean;
 }
 

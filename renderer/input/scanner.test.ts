@@ -2,34 +2,34 @@ import { describe, expect, it } from 'vitest';
 import { isTicket, NO_SCAN, NO_TYPING, type Scan, type Typing, trackScan, trackTyping } from './scanner';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
-const US = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
+const US_LAYOUT = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
 const LAYOUTS = {
-  US,
+  US: US_LAYOUT,
   German: 'QWERTZUIOPASDFGHJKLYXCVBNM1234567890',
   French: 'AZERTYUIOPQSDFGHJKLWXCVBN?&é"\'(-è_çà',
   'Turkish Q': 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890',
   'Turkish F': 'FGĞIODRNHPUİEAÜTKMLJÖVCÇZS1234567890',
 } as const;
 
-function press(character: string, timeStamp: number, layout: string = US) {
+function keyPress(character: string, timeStamp: number, layout: string = US_LAYOUT) {
   const kind = /\d/.test(character) ? 'Digit' : 'Key';
   return character.length > 1
     ? { key: character, code: character, timeStamp }
-    : { key: layout[US.indexOf(character)]!, code: kind + character, timeStamp };
+    : { key: layout[US_LAYOUT.indexOf(character)]!, code: kind + character, timeStamp };
 }
 
 /** Types the keys at a fixed interval, and returns for each whether it is attributed to a scanner. */
 function classifyKeys(keys: readonly string[], intervalMs: number, layout?: string): boolean[] {
   let typing: Typing = NO_TYPING;
   return keys.map((key, index) => {
-    typing = trackTyping(typing, press(key, index * intervalMs, layout));
+    typing = trackTyping(typing, keyPress(key, index * intervalMs, layout));
     return typing.scanner;
   });
 }
 
 function scan(text: string, intervalMs: number, layout?: string): Scan {
   return [...text].reduce(
-    (state, key, index) => trackScan(trackScan(state, press('Shift', index * intervalMs)), press(key, index * intervalMs, layout)),
+    (state, key, index) => trackScan(trackScan(state, keyPress('Shift', index * intervalMs)), keyPress(key, index * intervalMs, layout)),
     NO_SCAN,
   );
 }
@@ -46,8 +46,8 @@ describe('a scanner', () => {
   });
 
   it('also typed the digits before a letter, which are then removed', () => {
-    expect(trackTyping(trackTyping(NO_TYPING, press('4', 0)), press('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
-    expect(trackTyping(trackTyping(NO_TYPING, press('4', 0)), press('A', 300))).toEqual({ at: 300, digits: 0, scanner: true });
+    expect(trackTyping(trackTyping(NO_TYPING, keyPress('4', 0)), keyPress('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
+    expect(trackTyping(trackTyping(NO_TYPING, keyPress('4', 0)), keyPress('A', 300))).toEqual({ at: 300, digits: 0, scanner: true });
   });
 
   it('is not confused with a person who types an order', () => {
@@ -67,17 +67,20 @@ describe('a barcode', () => {
   ])('is told from what a person types by its speed: %s, every %i ms', (text, intervalMs, fast) => {
     const result = scan(text, intervalMs);
     expect(result.fast).toBe(fast);
-    expect(trackScan(result, press('Enter', result.at + 90)).fast).toBe(fast);
-    expect(trackScan(result, press('1', result.at + 1_000)).fast).toBe(false);
+    expect(trackScan(result, keyPress('Enter', result.at + 90)).fast).toBe(fast);
+    expect(trackScan(result, keyPress('1', result.at + 1_000)).fast).toBe(false);
   });
 
   it('is also recognised right after a person has typed', () => {
-    const result = [...'40063813'].reduce((state, digit, index) => trackScan(state, press(digit, 500 + index * 15)), scan('500', 150));
+    const result = [...'40063813'].reduce((state, digit, index) => trackScan(state, keyPress(digit, 500 + index * 15)), scan('500', 150));
     expect(result.fast).toBe(true);
   });
 
   it('is recognised from its first digit if a busy machine held it up', () => {
-    const delayedScan = [...'6381333931'].reduce((state, digit, index) => trackScan(state, press(digit, 250 + index * 5)), scan('400', 5));
+    const delayedScan = [...'6381333931'].reduce(
+      (state, digit, index) => trackScan(state, keyPress(digit, 250 + index * 5)),
+      scan('400', 5),
+    );
     expect(delayedScan).toMatchObject({ fast: true, text: '4006381333931' });
   });
 });
@@ -92,14 +95,14 @@ describe('the code of a ticket', () => {
 
   it('is also recognised if the scanner is set to the layout', () => {
     // A French keyboard has Q where a US keyboard has A.
-    const typedFrench = trackScan(scan('A', 5, LAYOUTS.French), press('K', 5));
-    const shifted = trackScan(typedFrench, { key: '2', code: 'Digit2', timeStamp: 10 });
-    expect(shifted).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });
-    expect(isTicket([...'BCD'].reduce((state, key, index) => trackScan(state, press(key, 15 + index * 5)), shifted))).toBe(true);
+    const frenchScan = trackScan(scan('A', 5, LAYOUTS.French), keyPress('K', 5));
+    const scanWithDigit = trackScan(frenchScan, { key: '2', code: 'Digit2', timeStamp: 10 });
+    expect(scanWithDigit).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });
+    expect(isTicket([...'BCD'].reduce((state, key, index) => trackScan(state, keyPress(key, 15 + index * 5)), scanWithDigit))).toBe(true);
   });
 
   it('is not taken from a person who types it, although the first letters are typed fast', () => {
     expect(isTicket(scan(code, 150))).toBe(false);
-    expect([...'0123'].reduce((state, key, index) => trackScan(state, press(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
+    expect([...'0123'].reduce((state, key, index) => trackScan(state, keyPress(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
   });
 });

@@ -25,6 +25,7 @@ export interface Typing {
   readonly at: number;
   /** The number of digits typed so far without a pause. */
   readonly digits: number;
+  /** True if the current burst of keys comes from a scanner. */
   readonly scanner: boolean;
 }
 

@@ -4,14 +4,14 @@ import { useEffect, useLayoutEffect } from '../ui/effects';
 import { isTicket, NO_SCAN, NO_TYPING, type Scan, trackScan, trackTyping } from './scanner';
 import { writeField } from './writeField';
 
-let handler: ((code: string) => void) | null = null;
+let scanHandler: ((code: string) => void) | null = null;
 
 /** Calls `onCode` with the code of each scanned ticket, wherever the focus is. Scans are ignored while a dialog is open. */
 export function useScan(onCode: (code: string) => void): void {
   useEffect(() => {
-    handler = onCode;
+    scanHandler = onCode;
     return () => {
-      handler = null;
+      scanHandler = null;
     };
   });
 }
@@ -24,7 +24,7 @@ export function interceptScans(): void {
   let scan = NO_SCAN;
   let typing = NO_TYPING;
   /** The field with the focus, and its text before the scan. */
-  let field: { readonly element: Element; readonly value: string | null } | null = null;
+  let fieldSnapshot: { readonly element: Element; readonly value: string | null } | null = null;
   document.addEventListener(
     'keydown',
     (event) => {
@@ -35,7 +35,8 @@ export function interceptScans(): void {
       scan = trackScan(scan, event);
       // Track typing only while a button has the focus. Otherwise, typing in a field and then pressing a button would look like a scan.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
-      if (scan.text.length === 1 && event.key.length === 1) field = element === null ? null : { element, value: readField(element) };
+      if (scan.text.length === 1 && event.key.length === 1)
+        fieldSnapshot = element === null ? null : { element, value: readField(element) };
       if (!isScan()) {
         if (typing.scanner && (event.key === 'Enter' || event.key === ' ')) event.preventDefault();
         return;
@@ -43,7 +44,7 @@ export function interceptScans(): void {
       event.preventDefault();
       event.stopPropagation();
       // The first characters have already reached the field, so restore its value.
-      if (!wasScan && field !== null && field.value !== null) writeField(field.element, field.value);
+      if (!wasScan && fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
       if (event.key !== 'Enter') return;
       if (isTicket(scan)) void deliver(scan);
       scan = NO_SCAN;
@@ -53,10 +54,10 @@ export function interceptScans(): void {
 }
 
 async function deliver({ keys, text }: Scan): Promise<void> {
-  if (handler === null || document.querySelector('dialog[open]') !== null) return;
+  if (scanHandler === null || document.querySelector('dialog[open]') !== null) return;
   // The scanner's keyboard layout is unknown, so if the two readings differ, check the code's signature to find the right one.
   const verification = keys === text ? null : await send({ op: 'verify', code: text });
-  handler?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? keys : text);
+  scanHandler?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? keys : text);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */

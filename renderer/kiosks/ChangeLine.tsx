@@ -11,7 +11,7 @@ import type { ChangeController } from './useChange';
 import { type ChangeRequest, changeKind, listSteps } from './useChange';
 
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
-const SHOW_AFTER_MS = 2_000;
+const OTHER_CHANGE_DELAY_MS = 2_000;
 
 export function ChangeLine({ change }: { change: ChangeController }) {
   const { state } = change;
@@ -56,10 +56,10 @@ export function ChangeLine({ change }: { change: ChangeController }) {
 export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeController }) {
   const { state } = change;
   const ownRequestId = state.kind === 'working' ? state.id : undefined;
-  const now = useNow(SHOW_AFTER_MS);
+  const now = useNow(OTHER_CHANGE_DELAY_MS);
   const withdrawnIds = new Set(pending.flatMap(({ target }) => target ?? []));
   return pending
-    .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= SHOW_AFTER_MS))
+    .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= OTHER_CHANGE_DELAY_MS))
     .map(({ requestId }) => (
       <StatusLine key={requestId} icon={Hourglass} data-testid="other-change">
         <span>{messages.kiosks.underWay}</span>

@@ -11,6 +11,7 @@ const MS_PER_SECOND = 1_000;
 
 interface KioskCardProps {
   readonly kiosk: KioskSummary;
+  /** True while the membership can't be changed. */
   readonly blocked: boolean;
   readonly onAdd: () => void;
   readonly onReadmit: () => void;
@@ -44,7 +45,7 @@ export function KioskCard(props: KioskCardProps) {
           <span className={`chip chip-${kiosk.standing}`}>{messages.kiosks.standing[kiosk.standing]}</span>
         )}
       </div>
-      <Facts kiosk={kiosk} />
+      <KioskDetails kiosk={kiosk} />
       <Actions {...props} />
     </li>
   );
@@ -57,7 +58,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
     'aria-describedby': blocked ? 'kiosks-blocked' : undefined,
     onClick,
   });
-  const remove = <Button {...changeProps(messages.kiosks.removeThis(id), onRemove)}>{messages.kiosks.remove}</Button>;
+  const removeButton = <Button {...changeProps(messages.kiosks.removeThis(id), onRemove)}>{messages.kiosks.remove}</Button>;
   const canStart = windowMode() === 'demo' && !linked;
   const start = () => notify('startKiosk', id);
   switch (standing) {
@@ -71,7 +72,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
             </Button>
           )}
           {!canStart && !leader && <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>}
-          {remove}
+          {removeButton}
         </div>
       );
     case 'lost':
@@ -80,7 +81,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
           <Button kind="primary" {...changeProps(messages.kiosks.readmitThis(id), onReadmit)}>
             {messages.kiosks.readmit}
           </Button>
-          {remove}
+          {removeButton}
         </div>
       );
     case 'learner':
@@ -96,9 +97,9 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
   }
 }
 
-function Facts({ kiosk }: { kiosk: KioskSummary }) {
+function KioskDetails({ kiosk }: { kiosk: KioskSummary }) {
   const online = isOnline(kiosk);
-  const Link = online ? Link2 : Link2Off;
+  const LinkIcon = online ? Link2 : Link2Off;
   const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
   return (
     <ul className="kiosk-card-facts note">
@@ -106,7 +107,7 @@ function Facts({ kiosk }: { kiosk: KioskSummary }) {
         <li>{messages.kiosks.self}</li>
       ) : (
         <li className={online || kiosk.standing === 'none' ? '' : 'kiosk-card-away'}>
-          <Link aria-hidden="true" />
+          <LinkIcon aria-hidden="true" />
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
       )}
@@ -116,13 +117,13 @@ function Facts({ kiosk }: { kiosk: KioskSummary }) {
           {messages.kiosks.lag(kiosk.lag)}
         </li>
       )}
-      <PrinterFact kiosk={kiosk} />
+      <PrinterStatus kiosk={kiosk} />
       <li className="kiosk-card-address">{kiosk.address}</li>
     </ul>
   );
 }
 
-function PrinterFact({ kiosk: { printer, linked } }: { kiosk: KioskSummary }) {
+function PrinterStatus({ kiosk: { printer, linked } }: { kiosk: KioskSummary }) {
   if (!linked) return null;
   const isHealthy = printer === null || printer.state === 'ready' || printer.state === 'untold';
   return (

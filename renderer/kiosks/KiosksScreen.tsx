@@ -201,8 +201,8 @@ function ReserveList({ view }: { view: KioskView }) {
 function withoutUnreportedSales(reserve: ReserveView, { kiosk, reserve: ownReserve }: KioskView): ReserveView {
   if (reserve.kiosk !== kiosk.id || reserve.state !== 'open' || !ownReserve?.unreported.length) return reserve;
   const items = reserve.items.flatMap(({ event, tickets }) => {
-    const n = ownReserve.left.find((stock) => stock.event === event)?.n ?? 0;
-    return n === 0 ? [] : [{ event, tickets: tickets.slice(-n) }];
+    const unsoldCount = ownReserve.left.find((stock) => stock.event === event)?.n ?? 0;
+    return unsoldCount === 0 ? [] : [{ event, tickets: tickets.slice(-unsoldCount) }];
   });
   return { ...reserve, items };
 }

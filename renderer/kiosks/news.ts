@@ -18,8 +18,10 @@ export interface News {
 
 /** Lists the changes between two views. Connections come first, because they cause the other changes. */
 export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly News[] {
-  const transitions = (kind: News['kind'], test: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
-    to.filter((kiosk) => test(kiosk) && !from.some((old) => old.id === kiosk.id && test(old))).map(({ id }) => ({ kind, kiosk: id, at }));
+  const transitions = (kind: News['kind'], predicate: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
+    to
+      .filter((kiosk) => predicate(kiosk) && !from.some((old) => old.id === kiosk.id && predicate(old)))
+      .map(({ id }) => ({ kind, kiosk: id, at }));
   return [
     ...transitions('offline', isOnline, after, before),
     ...transitions('online', isOnline, before, after),

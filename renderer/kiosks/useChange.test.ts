@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ProgressResponse, Reason, Response } from '../../shared/api/responses';
 import { afterResponse, type ChangeRequest, changeKind, listSteps } from './useChange';
 
-const ADD: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
-const REMOVE: ChangeRequest = { op: 'change', change: 'remove', kiosk: 2, id: 'w1-b' };
+const ADD_REQUEST: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
+const REMOVE_REQUEST: ChangeRequest = { op: 'change', change: 'remove', kiosk: 2, id: 'w1-b' };
 
 function progress(step: ProgressResponse['progress'], percent = 0, requestId = 'w1-a'): ProgressResponse {
   return { ok: true, op: 'add_kiosk', kiosk: 4, requestId, progress: step, percent };
@@ -13,13 +13,13 @@ function refusal(reason: Reason): Response {
   return { ok: false, op: 'add_kiosk', requestId: 'w1-a', reason, message: reason };
 }
 
-const DONE = { ok: true, op: 'add_kiosk', requestId: 'w1-a', members: [1, 2, 3, 4] } as unknown as Response;
+const DONE_RESPONSE = { ok: true, op: 'add_kiosk', requestId: 'w1-a', members: [1, 2, 3, 4] } as unknown as Response;
 
 describe('a membership change', () => {
   it('is the same as add_kiosk or change add', () => {
-    expect(changeKind(ADD)).toBe('add');
+    expect(changeKind(ADD_REQUEST)).toBe('add');
     expect(changeKind({ op: 'change', change: 'add', kiosk: 4 })).toBe('add');
-    expect(changeKind(REMOVE)).toBe('remove');
+    expect(changeKind(REMOVE_REQUEST)).toBe('remove');
   });
 
   it('shows contacting, catching up with a percentage, voting, then member', () => {
@@ -31,9 +31,9 @@ describe('a membership change', () => {
   });
 
   it('ends as done, withdrawn or refused', () => {
-    expect(afterResponse(ADD, DONE)).toEqual({ kind: 'done', request: ADD, members: [1, 2, 3, 4] });
+    expect(afterResponse(ADD_REQUEST, DONE_RESPONSE)).toEqual({ kind: 'done', request: ADD_REQUEST, members: [1, 2, 3, 4] });
     for (const reason of ['withdrawn', 'cancelled'] as const)
-      expect(afterResponse(ADD, refusal(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
-    expect(afterResponse(ADD, refusal('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
+      expect(afterResponse(ADD_REQUEST, refusal(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
+    expect(afterResponse(ADD_REQUEST, refusal('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
   });
 });

@@ -25,8 +25,8 @@ import { useLogFilter } from './useLogFilter';
 
 /** The height of a row. It must match `.log-row` in log.css. */
 const ROW_PX = 64;
-const OVERSCAN = 4;
-const PREFETCH_MATCHES = 100;
+const OVERSCAN_ROWS = 4;
+const PREFETCH_MATCH_COUNT = 100;
 const COLUMNS = ['slot', 'ballot', 'kiosk', 'what'] as const;
 
 interface LogScreenProps {
@@ -40,15 +40,15 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
   const [event, setEvent] = useState<string | null>(null);
   const [anchor, setAnchor] = useState<Slot | null>(null);
-  const [target, setTarget] = useState<Slot | null>(null);
+  const [targetSlot, setTargetSlot] = useState<Slot | null>(null);
   const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
-  const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCHES);
-  const [details, setDetails] = useState<LogEntryView | null>(null);
-  const [log, setLog] = useState<LogShape>({ firstSlot: 1, folds: [] });
-  const section = logWindow(log.firstSlot, view.applied, anchor);
-  const filter = useLogFilter(event, view.applied, log.firstSlot, matchLimit, target ?? view.applied);
+  const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCH_COUNT);
+  const [detailsEntry, setDetailsEntry] = useState<LogEntryView | null>(null);
+  const [logShape, setLogShape] = useState<LogShape>({ firstSlot: 1, folds: [] });
+  const section = logWindow(logShape.firstSlot, view.applied, anchor);
+  const filter = useLogFilter(event, view.applied, logShape.firstSlot, matchLimit, targetSlot ?? view.applied);
   const matches = event === null ? null : (filter.scan?.matches ?? []);
-  const layout = matches === null ? foldedRows(section, log.folds) : listedRows(matches);
+  const layout = matches === null ? foldedRows(section, logShape.folds) : listedRows(matches);
   const { count } = layout;
   const terms = { ...view.site, events: view.events, clerks: view.session.clerks };
 
@@ -56,54 +56,56 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     count,
     getScrollElement: () => list.current,
     estimateSize: () => ROW_PX,
-    overscan: OVERSCAN,
+    overscan: OVERSCAN_ROWS,
     useFlushSync: false,
   });
   const items = virtualizer.getVirtualItems();
   // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
-  const top = virtualizer.scrollOffset ?? 0;
+  const scrollTop = virtualizer.scrollOffset ?? 0;
   const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
-  if (top !== lastScroll.to) setLastScroll({ to: top, by: Math.abs(top - lastScroll.to) });
+  if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * ROW_PX;
   const pages = useLog(
     (isScrollingFast ? [] : items).map(({ index }) => layout.slotsAt(index).to),
-    log,
-    setLog,
+    logShape,
+    setLogShape,
   );
   const lastRow = items.at(-1)?.index ?? 0;
-  const isNewest = missingSlot === null && anchor === null && top === 0;
-  const isOldest =
-    missingSlot === null && section.oldest === log.firstSlot && top + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
+  const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
+  const isAtOldest =
+    missingSlot === null &&
+    section.oldest === logShape.firstSlot &&
+    scrollTop + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
 
   useEffect(() => {
-    if (matches !== null && lastRow + PREFETCH_MATCHES > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCHES);
+    if (matches !== null && lastRow + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCH_COUNT);
   }, [matches, lastRow, matchLimit]);
 
   // Keep the rows that the clerk is reading in place when entries are added or no-ops are collapsed. The scroll offset is read during
   // rendering, before the browser can clamp it to a shorter list.
   const offset = list.current?.scrollTop ?? 0;
-  const lastRender = useRef({ event, listed: layout });
+  const lastRender = useRef({ event, layout });
   useLayoutEffect(() => {
     const previous = lastRender.current;
-    lastRender.current = { event, listed: layout };
+    lastRender.current = { event, layout };
     if (list.current === null || previous.event !== event || offset < ROW_PX / 2) return;
     const row = Math.floor(offset / ROW_PX);
-    const rowShift = layout.rowAt(previous.listed.slotsAt(row).to) - row;
+    const rowShift = layout.rowAt(previous.layout.slotsAt(row).to) - row;
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * ROW_PX;
   });
 
   // Scroll to the target slot once its row exists. The list may first have to switch sections, or the filter may have to load more.
   useEffect(() => {
-    if (target === null || filter.searching) return;
-    virtualizer.scrollToIndex(layout.rowAt(target), { align: 'start' });
-    setTarget(null);
-  }, [target, filter.searching, layout, virtualizer]);
+    if (targetSlot === null || filter.searching) return;
+    virtualizer.scrollToIndex(layout.rowAt(targetSlot), { align: 'start' });
+    setTargetSlot(null);
+  }, [targetSlot, filter.searching, layout, virtualizer]);
 
   const jump = (slot: Slot) => {
-    const nearestSlot = Math.max(log.firstSlot, Math.min(slot, view.applied));
+    const nearestSlot = Math.max(logShape.firstSlot, Math.min(slot, view.applied));
     setMissingSlot(nearestSlot === slot ? null : slot);
-    setAnchor(anchorFor(nearestSlot, log.firstSlot, view.applied, anchor));
-    setTarget(nearestSlot);
+    setAnchor(anchorFor(nearestSlot, logShape.firstSlot, view.applied, anchor));
+    setTargetSlot(nearestSlot);
   };
   const jumpToNewest = () => {
     setAnchor(null);
@@ -121,16 +123,16 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
         event={event}
         onEvent={(next) => {
           setEvent(next);
-          setMatchLimit(PREFETCH_MATCHES);
+          setMatchLimit(PREFETCH_MATCH_COUNT);
           jumpToNewest();
         }}
-        onNewest={isNewest ? null : jumpToNewest}
-        onOldest={isOldest ? null : () => jump(log.firstSlot)}
+        onNewest={isAtNewest ? null : jumpToNewest}
+        onOldest={isAtOldest ? null : () => jump(logShape.firstSlot)}
         onJump={jump}
       />
       {missingSlot !== null && (
         <StatusLine data-testid="slot-missed">
-          <span>{messages.log.noSlot(missingSlot, log.firstSlot, view.applied)}</span>
+          <span>{messages.log.noSlot(missingSlot, logShape.firstSlot, view.applied)}</span>
         </StatusLine>
       )}
       {error !== null && (
@@ -161,7 +163,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
                   {from < slot ? (
                     <FoldRow from={from} to={slot} />
                   ) : (
-                    <LogRow slot={slot} entry={pages.entryAt(slot)} terms={terms} onPrint={onPrint} onDetails={setDetails} />
+                    <LogRow slot={slot} entry={pages.entryAt(slot)} terms={terms} onPrint={onPrint} onDetails={setDetailsEntry} />
                   )}
                 </li>
               );
@@ -175,7 +177,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
         )}
         {count === 0 && !filter.searching && <p className="log-foot">{event === null ? messages.log.empty : messages.log.emptyFilter}</p>}
       </div>
-      {details !== null && <LogDetails entry={details} terms={terms} onPrint={onPrint} onClose={() => setDetails(null)} />}
+      {detailsEntry !== null && <LogDetails entry={detailsEntry} terms={terms} onPrint={onPrint} onClose={() => setDetailsEntry(null)} />}
     </div>
   );
 }
@@ -183,7 +185,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
 /** Shows the current members, the leader, the last applied slot and the remaining tickets. */
 function LogState({ view, freshness }: { view: KioskView; freshness: Freshness | null }) {
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
-  const onSale = eventsOnSale(view.events, siteTime());
+  const onSaleEvents = eventsOnSale(view.events, siteTime());
   return (
     <section className="log-state" aria-label={messages.log.state}>
       <span className="chip">{messages.log.members(members.join(' '))}</span>
@@ -196,7 +198,7 @@ function LogState({ view, freshness }: { view: KioskView; freshness: Freshness |
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <ul className="log-stock" aria-label={messages.events.title} tabIndex={0}>
-        {[...onSale, ...view.events.filter((event) => !onSale.includes(event))].map(({ id, name, remaining, capacity }) => (
+        {[...onSaleEvents, ...view.events.filter((event) => !onSaleEvents.includes(event))].map(({ id, name, remaining, capacity }) => (
           <li key={id}>
             <span>{name}</span> <strong>{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>
           </li>
@@ -217,12 +219,12 @@ interface LogToolsProps {
 }
 
 function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToolsProps) {
-  const [target, setTarget] = useState('');
-  const slot = Number(target);
-  const valid = target !== '' && Number.isSafeInteger(slot) && slot >= 1;
+  const [slotText, setSlotText] = useState('');
+  const slot = Number(slotText);
+  const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
   const jump = (formEvent: FormEvent) => {
     formEvent.preventDefault();
-    if (valid) onJump(slot);
+    if (isValid) onJump(slot);
   };
   return (
     <form className="log-tools" onSubmit={jump}>
@@ -243,11 +245,11 @@ function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToo
         label={messages.log.jump}
         className="log-jump"
         inputMode="numeric"
-        value={target}
-        aria-invalid={target !== '' && !valid}
-        onValue={(value) => setTarget(value.trim())}
+        value={slotText}
+        aria-invalid={slotText !== '' && !isValid}
+        onValue={(value) => setSlotText(value.trim())}
       />
-      <Button type="submit" disabled={!valid}>
+      <Button type="submit" disabled={!isValid}>
         {messages.log.go}
       </Button>
     </form>

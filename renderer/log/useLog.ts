@@ -39,9 +39,9 @@ export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape
   useEffect(() => {
     setShape(nextShape);
   }, [nextShape, setShape]);
-  const bySlot = new Map(pages.flatMap(({ entries }) => entries.map((entry) => [entry.slot, entry])));
+  const entriesBySlot = new Map(pages.flatMap(({ entries }) => entries.map((entry) => [entry.slot, entry])));
   return {
-    entryAt: (slot: Slot) => bySlot.get(slot) ?? null,
+    entryAt: (slot: Slot) => entriesBySlot.get(slot) ?? null,
     error,
     retry: () => void queryClient.invalidateQueries({ queryKey: ['log'] }),
   };

@@ -30,20 +30,20 @@ function entries({ from, to }: Range): LogEntryView[] {
 }
 
 /** Reads until there are enough matches. Returns the scan and the number of pages. */
-function readAll(scan: Scan, applied: number, firstSlot: number, pageSize: number, minMatches: number, until: number): [Scan, number] {
-  let pages = 0;
-  for (let range = nextRange(scan, applied, firstSlot, pageSize, minMatches, until); range !== null; pages += 1) {
+function readAll(scan: Scan, applied: number, firstSlot: number, pageSize: number, minMatches: number, untilSlot: number): [Scan, number] {
+  let pageCount = 0;
+  for (let range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot); range !== null; pageCount += 1) {
     expect(range.to - range.from + 1).toBeLessThanOrEqual(pageSize);
     scan = afterRange(scan, range, entries(range));
-    range = nextRange(scan, applied, firstSlot, pageSize, minMatches, until);
+    range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot);
   }
-  return [scan, pages];
+  return [scan, pageCount];
 }
 
 describe('the log filtered by event', () => {
   it('stops reading when there are enough matches, newest first', () => {
-    const [scan, pages] = readAll(startScan('match', 100), 100, 1, 10, 7, 100);
-    expect(pages).toBe(2);
+    const [scan, pageCount] = readAll(startScan('match', 100), 100, 1, 10, 7, 100);
+    expect(pageCount).toBe(2);
     expect(scan.matches).toEqual([99, 97, 95, 93, 91, 89, 87, 85, 83, 81]);
   });
 
@@ -68,8 +68,8 @@ describe('the log filtered by event', () => {
   it('ignores a repeated page', () => {
     const scan = startScan('match', 20);
     const range = nextRange(scan, 20, 1, 10, 3, 20)!;
-    const once = afterRange(scan, range, entries(range));
-    expect(afterRange(once, range, entries(range))).toEqual(once);
+    const updatedScan = afterRange(scan, range, entries(range));
+    expect(afterRange(updatedScan, range, entries(range))).toEqual(updatedScan);
   });
 
   it('reads nothing in an empty log', () => {
@@ -79,8 +79,8 @@ describe('the log filtered by event', () => {
   });
 
   it('finds an event in any line of a buy', () => {
-    const cart: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
-    expect(mentionsEvent(cart, 'final')).toBe(true);
+    const multiEventEntry: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
+    expect(mentionsEvent(multiEventEntry, 'final')).toBe(true);
     expect(mentionsEvent(entry(3), 'final')).toBe(false);
   });
 

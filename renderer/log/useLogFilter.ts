@@ -26,11 +26,11 @@ export function startScan(event: string, applied: Slot): Scan {
 
 /**
  * Returns the next range to read, or null if the search is complete. New entries come first, then older ones until there are `minMatches`
- * matches and slot `until` is reached.
+ * matches and slot `untilSlot` is reached.
  */
-export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, pageSize: number, minMatches: number, until: Slot): Range | null {
+export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, pageSize: number, minMatches: number, untilSlot: Slot): Range | null {
   if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + pageSize) };
-  const isComplete = scan.matches.length >= minMatches && scan.low <= until;
+  const isComplete = scan.matches.length >= minMatches && scan.low <= untilSlot;
   if (isComplete || scan.low <= firstSlot) return null;
   return { from: Math.max(firstSlot, scan.low - pageSize), to: scan.low - 1 };
 }
@@ -66,20 +66,20 @@ function eventReferences(command: LoggedCommand): readonly { readonly event: str
 
 const PAGE_SIZE = 500;
 
-/** Finds an event's log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `until`. */
-export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, minMatches: number, until: Slot) {
+/** Finds an event's log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `untilSlot`. */
+export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, minMatches: number, untilSlot: Slot) {
   const [scan, setScan] = useState<Scan | null>(null);
-  const current = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
-  const next = current && nextRange(current, applied, firstSlot, PAGE_SIZE, minMatches, until);
+  const currentScan = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
+  const range = currentScan && nextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
   // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
   const { data, error, refetch } = useQuery({
-    queryKey: ['log', event, current?.low, current?.high],
+    queryKey: ['log', event, currentScan?.low, currentScan?.high],
     queryFn:
-      current && next
-        ? async () => afterRange(current, next, (await call('log', { from: next.from, limit: next.to - next.from + 1 })).entries)
+      currentScan && range
+        ? async () => afterRange(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries)
         : skipToken,
     staleTime: 'static',
   });
-  if ((data ?? current) !== scan) setScan(data ?? current);
-  return { scan: current, error, searching: next !== null && error === null, retry: () => void refetch() };
+  if ((data ?? currentScan) !== scan) setScan(data ?? currentScan);
+  return { scan: currentScan, error, searching: range !== null && error === null, retry: () => void refetch() };
 }

@@ -80,7 +80,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
 
 function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
   const { command, response } = action;
-  const cancel = useAction();
+  const cancelAction = useAction();
   const sale = useSaleView(response?.ok && response.op === 'buy' ? response.sale : null);
   const state = actionState(action);
   const { clerks } = view.session;
@@ -93,14 +93,16 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : outcomeText(action, view.site.currency)}
         </span>
-        <ErrorLine error={cancel.error} className="open-warning" />
+        <ErrorLine error={cancelAction.error} className="open-warning" />
         <span className="quiet">
           {formatTimestamp(command.at, view.site.timeZone)} · {findName(clerks, command.clerk)}
         </span>
       </div>
       <div className="open-actions">
         {state === 'checking' && command.op === 'buy' && (
-          <Button onClick={() => void cancel.run({ op: 'cancel', target: command.requestId })}>{messages.openSales.cancelSale}</Button>
+          <Button onClick={() => void cancelAction.run({ op: 'cancel', target: command.requestId })}>
+            {messages.openSales.cancelSale}
+          </Button>
         )}
         {sale?.status === 'live' && (
           <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
@@ -109,7 +111,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         )}
         {response !== null && <Button onClick={singleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
       </div>
-      {cancel.approval}
+      {cancelAction.approval}
     </li>
   );
 }
@@ -132,8 +134,8 @@ function outcomeText({ response, cancelling }: ActionView, currency: string): Re
   switch (response.op) {
     case 'buy': {
       const { sale, items, tickets, total, payment } = response;
-      const change = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
-      return `${saleText(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${change}`;
+      const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
+      return `${saleText(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
     }
     case 'void':
       return <strong>{refundedText(response.refund.cash, response.refund.card, currency)}</strong>;

@@ -9,6 +9,7 @@ import { useUnwatchedActions } from '../features/useAction';
 export interface OpenSales {
   readonly actions: readonly ActionView[];
   readonly unprinted: readonly SaleRef[];
+  /** Unprinted sales that other kiosks made. */
   readonly elsewhere: readonly RemoteSale[];
 }
 

@@ -51,14 +51,14 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const mainButton = useRef<HTMLButtonElement>(null);
   /** Guards against a double tap while a print request is in flight. */
   const isSubmitting = useRef(false);
-  const fail = (cause: unknown) => setPrintError(toDisplayError(cause));
+  const showError = (cause: unknown) => setPrintError(toDisplayError(cause));
 
   const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
   const stage = printStage(jobs, jobIds.length);
-  const { data: view, isPending } = useRoute('sale', sale);
+  const { data: saleView, isPending } = useRoute('sale', sale);
   // Previews are slow to render, so they are refetched only when this sale changes, not on every log entry.
   const previews = useQuery({
-    queryKey: ['tickets', view],
+    queryKey: ['tickets', saleView],
     queryFn: () => call('tickets', sale),
     enabled: !isPending && stage !== 'under_way',
     staleTime: 'static',
@@ -83,7 +83,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       setJobIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...newJobIds]);
       setOverrides(new Map());
     } catch (failure) {
-      fail(failure);
+      showError(failure);
     } finally {
       isSubmitting.current = false;
     }
@@ -92,16 +92,16 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     setFrozenSvgs(new Map([...frozenSvgs, ...selection.map((ticket) => [ticketKey(ticket), ticket.svg] as const)]));
     void submitJobs({ tickets: selection.map(({ event, number }) => ({ event, number })) });
   };
-  const receipts = view?.receipts ?? 0;
-  const refundedCount = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
+  const receiptCount = saleView?.receipts ?? 0;
+  const refundedCount = saleView?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
   const isPrintingReceipt = jobs.some((job) => job.kind === 'receipt' && isInProgress(job));
-  const unconfirmed = jobs.filter(mayHavePrinted);
-  const needsConfirmation = stage === 'trouble' && unconfirmed.length > 0;
+  const unconfirmedJobs = jobs.filter(mayHavePrinted);
+  const needsConfirmation = stage === 'trouble' && unconfirmedJobs.length > 0;
   const isFinished = stage === 'printed' || stage === 'under_way';
   const confirmAllPrinted = () => {
     setPrintError(null);
-    const responses = unconfirmed.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
-    Promise.all(responses).catch(fail);
+    const responses = unconfirmedJobs.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
+    Promise.all(responses).catch(showError);
   };
 
   return (
@@ -117,7 +117,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         failed={error !== null}
         onToggle={(ticket, selected) => setOverrides(new Map([...overrides, [ticketKey(ticket), selected]]))}
       />
-      <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={fail} />
+      <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={showError} />
       <div className="print-actions">
         <SelectField
           label={messages.print.printer}
@@ -133,7 +133,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         />
         {!needsConfirmation && (
           <Button icon={Receipt} disabled={tickets === null || isPrintingReceipt} onClick={() => void submitJobs({ receipt: true })}>
-            {receipts === 0 ? messages.print.receipt : messages.print.receiptCopy(receipts)}
+            {receiptCount === 0 ? messages.print.receipt : messages.print.receiptCopy(receiptCount)}
           </Button>
         )}
         {isFinished ? (
@@ -188,8 +188,8 @@ function CopyWarning({ tickets, quiet }: { tickets: readonly TicketDocument[]; q
   const copies = tickets.filter(({ copy }) => copy > 0);
   if (quiet || copies.length === 0) return null;
   const copyNumber = copies[0]!.copy;
-  const sameCopyNumber = copies.length === tickets.length && copies.every(({ copy }) => copy === copyNumber);
-  return <p className="dialog-warning">{sameCopyNumber ? messages.print.copies(copyNumber) : messages.print.someCopies}</p>;
+  const hasSameCopyNumber = copies.length === tickets.length && copies.every(({ copy }) => copy === copyNumber);
+  return <p className="dialog-warning">{hasSameCopyNumber ? messages.print.copies(copyNumber) : messages.print.someCopies}</p>;
 }
 
 interface PreviewsProps {

@@ -53,24 +53,24 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [error, setError] = useState<DisplayError | null>(null);
   const [refundOpen, setRefundOpen] = useState(false);
   const sale = useSaleView(refundOpen ? job.sale : null);
-  const fail = (error: unknown) => setError(toDisplayError(error));
+  const showError = (error: unknown) => setError(toDisplayError(error));
   const respond = async (answer: PrintDecision) => {
     try {
       await call('printAnswer', { id: job.id, answer });
       setError(null);
     } catch (failure) {
-      fail(failure);
+      showError(failure);
     }
   };
   const problem = findJobError(job, printers);
-  const copy = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
+  const copyNumber = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
   return (
     <li className={`open-row print-row print-row-${job.state}`} data-testid="print-row" data-state={job.state}>
       <div className="open-text">
         <strong>
           {messages.print.states[job.state]} · {job.kind === 'receipt' ? messages.print.receipt : ticketsText(job)}
-          {copy > 0 && ` · ${messages.print.copy(copy)}`}
+          {copyNumber > 0 && ` · ${messages.print.copy(copyNumber)}`}
         </strong>
         <span>
           {messages.print.of(job.sale, findPrinterName(job.printer, printers))} · {formatTimestamp(job.at, view.site.timeZone)}
@@ -88,7 +88,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
         )}
       </div>
       <div className="open-actions">
-        {job.file !== null && <OpenButton file={job.file} onError={fail} />}
+        {job.file !== null && <OpenButton file={job.file} onError={showError} />}
         <JobActions job={job} claimed={claimed} onResponse={(answer) => void respond(answer)} onVoid={() => setRefundOpen(true)} />
       </div>
       {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />}
@@ -98,6 +98,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
 
 interface JobActionsProps {
   readonly job: PrintJobView;
+  /** True if the log has already assigned a copy number to one of the job's tickets. */
   readonly claimed: boolean;
   readonly onResponse: (answer: PrintDecision) => void;
   readonly onVoid: () => void;

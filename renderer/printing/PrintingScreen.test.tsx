@@ -17,5 +17,5 @@ it('draws 50 rows of each list, and counts the other jobs of the whole queue', (
     </QueryClientProvider>,
   );
   expect(html.match(/data-job/g)).toHaveLength(100);
-  for (const hidden of [650, 10]) expect(html).toContain(`>${messages.log.more(hidden)}<`);
+  for (const hiddenCount of [650, 10]) expect(html).toContain(`>${messages.log.more(hiddenCount)}<`);
 });

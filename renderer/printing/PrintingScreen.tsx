@@ -23,7 +23,7 @@ interface PrintingScreenProps {
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(needsClerk);
   /** The unprinted sales, except those that are already listed with a print job that needs attention. */
-  const otherUnprinted = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
+  const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
   const activeJobs = queue.jobs.filter(isInProgress);
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();
   const renderRows = (jobs: typeof queue.jobs, total: number) => (
@@ -39,13 +39,13 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
       <h2>{messages.nav.printing}</h2>
       {blockedJobs.length > 0 && <Section title={messages.print.asks}>{renderRows(blockedJobs, queue.needClerk)}</Section>}
       <Printers queue={queue} />
-      {blockedJobs.length + activeJobs.length + otherUnprinted.length + elsewhere.length === 0 && (
+      {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + elsewhere.length === 0 && (
         <p className="open-none">{messages.print.none}</p>
       )}
       {activeJobs.length > 0 && <Section title={messages.print.underWay}>{renderRows(activeJobs, queue.inProgress)}</Section>}
-      {otherUnprinted.length > 0 && (
+      {otherUnprintedSales.length > 0 && (
         <Section title={messages.openSales.unprintedTitle}>
-          {otherUnprinted.map(({ sale }) => (
+          {otherUnprintedSales.map(({ sale }) => (
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </Section>

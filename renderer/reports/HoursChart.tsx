@@ -17,9 +17,9 @@ const HOURS_PER_DAY = 24;
 /** The allowed distances between axis labels, so that they fall on whole hours or days. */
 const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 720] } as const;
 /** The height of the time axis, with room for two lines: the hour and the date. */
-const AXIS_PX = 42;
+const AXIS_HEIGHT_PX = 42;
 /** Space before the first bar and after the last one, as a fraction of the hour or day that one bar covers. */
-const MARGIN = 0.67;
+const MARGIN_RATIO = 0.67;
 
 interface HoursChartProps {
   readonly hours: SalesReport['hours'];
@@ -87,11 +87,16 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
 
 /** Returns the chart's options. The colours are read on each redraw, because the theme can change. */
 function chartOptions(unit: Bars['unit'], width: number, timeZone: string, currency: string, style: CSSStyleDeclaration): uPlot.Options {
-  const colour = (name: string) => () => resolveColor(style.getPropertyValue(name));
+  const colorGetter = (name: string) => () => resolveColor(style.getPropertyValue(name));
   const font = `14px ${style.getPropertyValue('--font')}`;
-  const axis = { stroke: colour('--ink-quiet'), font, grid: { stroke: colour('--line'), width: 1, dash: [3, 5] }, ticks: { show: false } };
-  const bars = uPlot.paths.bars!({ size: [0.7, 56], radius: 0.15 });
-  const paddingSeconds = MARGIN * SECONDS_PER_HOUR * (unit === 'hour' ? 1 : HOURS_PER_DAY);
+  const axis = {
+    stroke: colorGetter('--ink-quiet'),
+    font,
+    grid: { stroke: colorGetter('--line'), width: 1, dash: [3, 5] },
+    ticks: { show: false },
+  };
+  const barPaths = uPlot.paths.bars!({ size: [0.7, 56], radius: 0.15 });
+  const paddingSeconds = MARGIN_RATIO * SECONDS_PER_HOUR * (unit === 'hour' ? 1 : HOURS_PER_DAY);
   return {
     width,
     height: HEIGHT_PX,
@@ -104,24 +109,24 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
       {
         label: messages.reports.tickets,
         scale: 'tickets',
-        fill: colour('--accent'),
+        fill: colorGetter('--accent'),
         // Draw no outline, because it would show up as a line for bars of zero height.
         width: 0,
-        paths: bars,
+        paths: barPaths,
         points: { show: false },
       },
       {
         label: messages.reports.revenue,
         scale: 'money',
-        stroke: colour('--chart-money'),
+        stroke: colorGetter('--chart-money'),
         width: 3,
-        points: { show: true, size: 9, fill: colour('--chart-money') },
+        points: { show: true, size: 9, fill: colorGetter('--chart-money') },
       },
     ],
     axes: [
       {
         ...axis,
-        size: AXIS_PX,
+        size: AXIS_HEIGHT_PX,
         incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
         values: (_chart, ticks) => tickTexts(ticks, unit, timeZone, messages.locale),
       },

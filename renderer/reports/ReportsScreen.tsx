@@ -134,6 +134,7 @@ function buildQuery(period: Period, event: string, timeZone: string): ReportQuer
 interface Row extends Figures {
   readonly key: string;
   readonly name: string;
+  /** The number of tickets remaining. Set only in an event's row. */
   readonly left?: number;
 }
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { tickTexts, toBars } from './hours';
 
-const HOUR = 3_600_000;
+const MS_PER_HOUR = 3_600_000;
 const ZONE = 'America/Los_Angeles';
-const hour = (n: number, tickets: number, backTickets = 0) => ({
-  from: n * HOUR,
+const hourFigures = (n: number, tickets: number, backTickets = 0) => ({
+  from: n * MS_PER_HOUR,
   sales: 1,
   tickets,
   cents: tickets * 100,
@@ -12,12 +12,12 @@ const hour = (n: number, tickets: number, backTickets = 0) => ({
   backTickets,
   backCents: backTickets * 100,
 });
-const salesAt = (iso: string, tickets: number) => hour(Date.parse(iso) / HOUR, tickets);
-const seconds = (iso: string) => Date.parse(iso) / 1_000;
+const salesAt = (iso: string, tickets: number) => hourFigures(Date.parse(iso) / MS_PER_HOUR, tickets);
+const toSeconds = (iso: string) => Date.parse(iso) / 1_000;
 
 describe('bars by the hour', () => {
   it('subtract refunds, and fill gaps with 0', () => {
-    const bars = toBars([hour(10, 3), hour(12, 5, 2), hour(15, 1)], 'UTC');
+    const bars = toBars([hourFigures(10, 3), hourFigures(12, 5, 2), hourFigures(15, 1)], 'UTC');
     expect(bars.unit).toBe('hour');
     expect(bars.from).toEqual([10, 11, 12, 13, 14, 15].map((n) => n * 3_600));
     expect(bars.tickets).toEqual([3, 0, 3, 0, 0, 1]);
@@ -25,7 +25,7 @@ describe('bars by the hour', () => {
   });
 
   it('have empty ones around them if there are few', () => {
-    const bars = toBars([hour(10, 3)], 'UTC');
+    const bars = toBars([hourFigures(10, 3)], 'UTC');
     expect(bars.from).toEqual([7, 8, 9, 10, 11, 12].map((n) => n * 3_600));
     expect(bars.tickets).toEqual([0, 0, 0, 3, 0, 0]);
     expect(toBars([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });
@@ -48,14 +48,14 @@ describe('bars of a season', () => {
     expect(bars.unit).toBe('day');
     expect(bars.from).toEqual(
       ['10-30T00:00:00-07', '10-31T00:00:00-07', '11-01T00:00:00-07', '11-02T00:00:00-08', '11-03T00:00:00-08', '11-04T00:00:00-08'].map(
-        (at) => seconds(`2026-${at}:00`),
+        (at) => toSeconds(`2026-${at}:00`),
       ),
     );
     expect(bars.tickets).toEqual([1, 2, 7, 0, 0, 5]);
   });
 
   it('are not too many, and include all sales', () => {
-    const hours = Array.from({ length: 900 }, (_, index) => hour(5 * index, 1));
+    const hours = Array.from({ length: 900 }, (_, index) => hourFigures(5 * index, 1));
     const bars = toBars(hours, ZONE);
     expect(bars.from.length).toBeLessThan(200);
     expect(bars.tickets.reduce((sum, n) => sum + n, 0)).toBe(900);
@@ -64,12 +64,12 @@ describe('bars of a season', () => {
 });
 
 describe('the labels below the bars', () => {
-  const texts = (unit: 'hour' | 'day', ...ticks: string[]) =>
-    tickTexts(ticks.map(seconds), unit, ZONE, 'en-US').map((text) => text.replace(/\s/g, ' '));
+  const labelsFor = (unit: 'hour' | 'day', ...ticks: string[]) =>
+    tickTexts(ticks.map(toSeconds), unit, ZONE, 'en-US').map((text) => text.replace(/\s/g, ' '));
 
   it('are hours, with the date at the first hour of a day', () => {
-    expect(texts('hour', '2026-11-28T18:00:00-08:00', '2026-11-28T20:00:00-08:00')).toEqual(['6 PM', '8 PM']);
-    expect(texts('hour', '2026-11-28T18:00:00-08:00', '2026-11-29T00:00:00-08:00', '2026-11-29T06:00:00-08:00')).toEqual([
+    expect(labelsFor('hour', '2026-11-28T18:00:00-08:00', '2026-11-28T20:00:00-08:00')).toEqual(['6 PM', '8 PM']);
+    expect(labelsFor('hour', '2026-11-28T18:00:00-08:00', '2026-11-29T00:00:00-08:00', '2026-11-29T06:00:00-08:00')).toEqual([
       '6 PM Nov 28',
       '12 AM Nov 29',
       '6 AM',
@@ -77,7 +77,7 @@ describe('the labels below the bars', () => {
   });
 
   it('are dates if each bar is a day', () => {
-    expect(texts('day', '2026-10-31T00:00:00-07:00', '2026-11-01T00:00:00-07:00', '2026-11-01T23:00:00-08:00')).toEqual([
+    expect(labelsFor('day', '2026-10-31T00:00:00-07:00', '2026-11-01T00:00:00-07:00', '2026-11-01T23:00:00-08:00')).toEqual([
       'Oct 31',
       'Nov 1',
       '',

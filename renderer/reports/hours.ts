@@ -21,12 +21,12 @@ interface Bar {
   cents: number;
 }
 
-type Hour = Figures & { readonly from: number };
+type HourFigures = Figures & { readonly from: number };
 
 /** Prepares hours for the chart: subtracts refunds, and adds a 0 for each hour or day without sales in between. */
-export function toBars(hours: readonly Hour[], timeZone: string): Bars {
-  const span = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
-  const unit = span > HOURLY_BARS_MAX ? 'day' : 'hour';
+export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
+  const spanHours = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
+  const unit = spanHours > HOURLY_BARS_MAX ? 'day' : 'hour';
   // Use `dayRange` for days, because a day has 23 or 25 hours when the clocks change.
   const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
   const previousStart = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayRange(at, timeZone, 1).from);
@@ -59,14 +59,14 @@ function emptyBar(at: number): Bar {
 
 /** Returns the axis labels for `ticks`, in seconds since 1970. If they span several days, the first hour of each day also gets the date. */
 export function tickTexts(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
-  const day = new Intl.DateTimeFormat(locale, { timeZone, day: 'numeric', month: 'short' });
-  const hour = new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric' });
-  const dates = ticks.map((tick) => day.format(tick * MS_PER_SECOND));
-  const severalDays = new Set(dates).size > 1;
+  const dayFormat = new Intl.DateTimeFormat(locale, { timeZone, day: 'numeric', month: 'short' });
+  const hourFormat = new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric' });
+  const dates = ticks.map((tick) => dayFormat.format(tick * MS_PER_SECOND));
+  const spansSeveralDays = new Set(dates).size > 1;
   return ticks.map((tick, index) => {
     const date = dates[index]!;
     if (unit === 'day') return date === dates[index - 1] ? '' : date;
-    const text = hour.format(tick * MS_PER_SECOND);
-    return severalDays && date !== dates[index - 1] ? `${text}\n${date}` : text;
+    const text = hourFormat.format(tick * MS_PER_SECOND);
+    return spansSeveralDays && date !== dates[index - 1] ? `${text}\n${date}` : text;
   });
 }

@@ -35,12 +35,12 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
       </header>
       <ul className="details-items flex-column">
         {sale.items.map((item) => {
-          const copies = Math.max(...item.printed);
+          const printCount = Math.max(...item.printed);
           return (
             <li key={`${item.event}/${item.category}`}>
               <strong>{lineText(item.tickets.length, item.eventName, item.categoryName)}</strong>
               <span>
-                {messages.sales.tickets(ticketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(copies)}
+                {messages.sales.tickets(ticketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(printCount)}
                 {(['used', 'void'] as const).map((state) => {
                   const numbers = item.tickets.filter((_, index) => item.states[index] === state);
                   return numbers.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(numbers))} ${messages.sales.states[state]}`;
@@ -117,7 +117,7 @@ interface CorrectPaymentDialogProps {
 
 function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDialogProps) {
   const { run, busy, error, dialog } = useAction(onClose);
-  const correct = async (kind: 'cash' | 'card') => {
+  const correctPayment = async (kind: 'cash' | 'card') => {
     if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();
   };
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.correct} onClose={onClose} />;
@@ -129,7 +129,7 @@ function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDialogProps
         {(['cash', 'card'] as const)
           .filter((kind) => kind !== sale.payment.kind)
           .map((kind) => (
-            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correct(kind)}>
+            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correctPayment(kind)}>
               {messages.payment.kinds[kind]}
             </Button>
           ))}

@@ -65,7 +65,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   // The selected sale has its own query, so that it stays up to date after it has left the list.
   const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
   const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
-  const picker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
+  const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
     <Picker
       label={messages.sales[name]}
       all={messages.sales.all}
@@ -96,10 +96,10 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
                 autoComplete="off"
                 spellCheck={false}
                 value={filters.text}
-                onFocus={(focus) => focus.target.select()}
+                onFocus={(focusEvent) => focusEvent.target.select()}
                 onChange={(change) => update({ text: change.target.value })}
                 // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
-                onKeyDown={(key) => key.key === 'Enter' && key.currentTarget.select()}
+                onKeyDown={(keyEvent) => keyEvent.key === 'Enter' && keyEvent.currentTarget.select()}
               />
             </span>
           </label>
@@ -114,22 +114,22 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         {filters.time.span === 'day' && (
           <DayField timeZone={view.site.timeZone} period={filters.time} onPeriod={(time) => update({ time })} />
         )}
-        {picker('event', eventOptions(view.events))}
+        {renderPicker('event', eventOptions(view.events))}
         <Button icon={SlidersHorizontal} aria-expanded={isExpanded || hasExtraFilters} onClick={() => setExpanded(!isExpanded)}>
           {messages.sales.filters}
         </Button>
         {(isExpanded || hasExtraFilters) && (
           <>
-            {picker(
+            {renderPicker(
               'clerk',
               view.session.clerks.map(({ id, name }) => ({ value: id, label: name })),
             )}
-            {picker(
+            {renderPicker(
               'kiosk',
               view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` })),
             )}
-            {picker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
-            {picker('status', toOptions(STATUSES, messages.sales.statuses))}
+            {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
+            {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}
           </>
         )}
       </div>

@@ -17,8 +17,8 @@ describe('the selected sale', () => {
 
   it('stays selected and up to date, also when it no longer matches after a void', () => {
     const selection = { sale: A, text: '' };
-    const voided = { ...A, status: 'void' } as SaleView;
-    expect(shownSale(selection, [B, voided], '7')).toBe(voided);
+    const voidedSale = { ...A, status: 'void' } as SaleView;
+    expect(shownSale(selection, [B, voidedSale], '7')).toBe(voidedSale);
     expect(shownSale(selection, [B], '')).toBe(A);
     expect(shownSale(null, [A], '')).toBeNull();
   });

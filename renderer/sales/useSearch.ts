@@ -14,13 +14,13 @@ const EXTRA_ROWS_MAX = 300;
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
 /**
- * Pins the oldest end of a result list, so that new sales don't push rows out. `until` is the page cursor at which the list ends, `rows` is
- * its expected length when it was pinned, and `of` is the key of its query.
+ * Pins the oldest end of a result list, so that new sales don't push rows out. `until` is the page cursor at which the list ends,
+ * `rowCount` is its expected length when it was pinned, and `queryKey` is the key of its query.
  */
 interface ListEnd {
-  readonly of: string;
+  readonly queryKey: string;
   readonly until: number;
-  readonly rows: number;
+  readonly rowCount: number;
 }
 
 /** Searches for sales, newest first. After `loadMore` or `keepRows`, new sales are added at the top without pushing older rows out. */
@@ -33,25 +33,27 @@ export function useSearch(filter: SearchFilter) {
   const query = { ...filter, text };
   const key = hashKey([query]);
   const [savedEnd, setSavedEnd] = useState<ListEnd | null>(null);
-  const end = savedEnd?.of === key ? savedEnd : null;
+  const end = savedEnd?.queryKey === key ? savedEnd : null;
   const { data, error } = useQuery({
     queryKey: ['search', key, end],
-    queryFn: async () => ({ ...(await fetchSales(query, end)), of: key }),
+    queryFn: async () => ({ ...(await fetchSales(query, end)), queryKey: key }),
     placeholderData: keepPreviousData,
   });
   const olderPage = useCall('search');
-  const current = data?.of === key && text === filter.text ? data : null;
-  const pinEnd = (next: number | null) => setSavedEnd({ of: key, until: next ?? 0, rows: (current?.sales.length ?? 0) + PAGE_SIZE });
+  const currentResult = data?.queryKey === key && text === filter.text ? data : null;
+  const pinEnd = (next: number | null) =>
+    setSavedEnd({ queryKey: key, until: next ?? 0, rowCount: (currentResult?.sales.length ?? 0) + PAGE_SIZE });
   return {
     /** The matching sales, or null before the first response. While a new search is loading, these are the previous results. */
     sales: data?.sales ?? null,
-    settled: current !== null,
+    /** True once the results are those of the current filter. */
+    settled: currentResult !== null,
     more: data?.next != null,
     error: error ?? olderPage.error,
     loadMore: () =>
-      current?.next != null &&
-      olderPage.mutate({ ...query, before: current.next, limit: PAGE_SIZE }, { onSuccess: ({ next }) => pinEnd(next) }),
-    keepRows: () => end === null && current !== null && pinEnd(current.next),
+      currentResult?.next != null &&
+      olderPage.mutate({ ...query, before: currentResult.next, limit: PAGE_SIZE }, { onSuccess: ({ next }) => pinEnd(next) }),
+    keepRows: () => end === null && currentResult !== null && pinEnd(currentResult.next),
   };
 }
 
@@ -59,7 +61,7 @@ export function useSearch(filter: SearchFilter) {
 async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<Pick<SearchPage, 'sales' | 'next'>> {
   const query = { ...filter, until: end?.until, limit: PAGE_SIZE };
   let { sales, next } = await call('search', query);
-  while (end !== null && next !== null && next > end.until && sales.length < end.rows + EXTRA_ROWS_MAX) {
+  while (end !== null && next !== null && next > end.until && sales.length < end.rowCount + EXTRA_ROWS_MAX) {
     const page = await call('search', { ...query, before: next });
     sales = [...sales, ...page.sales];
     next = page.next;
@@ -83,7 +85,7 @@ export function singleMatch(results: readonly SaleView[] | null, text: string): 
  */
 export function shownSale(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.
-  const latest = results?.find(({ sale }) => sale === selection?.sale.sale);
-  if (latest !== undefined) return latest;
+  const latestSale = results?.find(({ sale }) => sale === selection?.sale.sale);
+  if (latestSale !== undefined) return latestSale;
   return selection !== null && selection.text === text ? selection.sale : null;
 }

@@ -32,16 +32,16 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
         {cart.map((line) => {
           const { event: eventId, category: categoryId, n, price: quotedPrice } = line;
           const event = events.find(({ id }) => id === eventId);
-          const category = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
-          const name = event?.name ?? eventId;
+          const categoryName = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
+          const eventName = event?.name ?? eventId;
           const price = findPrice(line, events);
           const isSelected = selection.event === eventId && selection.category === categoryId;
           return (
             <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isSelected}>
               <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => onChoose(eventId, categoryId)}>
                 <span className="cart-what flex-column">
-                  <strong>{messages.sell.order(n, category)}</strong>
-                  <span className="truncate note">{name}</span>
+                  <strong>{messages.sell.order(n, categoryName)}</strong>
+                  <span className="truncate note">{eventName}</span>
                 </span>
                 <span className="cart-price numeric">
                   {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
@@ -51,7 +51,7 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
               <IconButton
                 icon={X}
                 kind="quiet"
-                label={messages.cart.remove(lineText(n, name, category))}
+                label={messages.cart.remove(lineText(n, eventName, categoryName))}
                 onClick={singleTap(() => onCart(withLine(cart, line, 0)))}
               />
             </li>

@@ -10,8 +10,8 @@ import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
 /** How many banknote buttons fit between "exact" and "other", depending on the length of the longest label. */
 const BANKNOTE_LAYOUTS = [
-  { letters: 6, notes: 3 },
-  { letters: 8, notes: 2 },
+  { maxLabelLength: 6, buttonCount: 3 },
+  { maxLabelLength: 8, buttonCount: 2 },
 ] as const;
 
 interface PaymentPanelProps {
@@ -27,13 +27,13 @@ interface PaymentPanelProps {
 export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
   const [keypadOpen, setKeypadOpen] = useState(false);
   // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
-  const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].notes);
+  const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].buttonCount);
   const labelLength = Math.max(...suggestions.map((note) => formatMoney(note, currency, true).length));
-  const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.letters)?.notes ?? 1;
-  const notes = suggestions.slice(0, buttonCount);
-  const given = tender.kind === 'cash' ? tender.given : null;
+  const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.maxLabelLength)?.buttonCount ?? 1;
+  const cashAmounts = suggestions.slice(0, buttonCount);
+  const givenCents = tender.kind === 'cash' ? tender.given : null;
   const cashCents = cashPart(tender, total);
-  const isCustomAmount = given !== null && !notes.includes(given);
+  const isCustomAmount = givenCents !== null && !cashAmounts.includes(givenCents);
   return (
     <div className="payment flex-column">
       <fieldset className="payment-kinds" disabled={total === 0}>
@@ -50,14 +50,14 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
       {tender.kind === 'cash' && (
         <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.given}</legend>
-          <Choice on={given === null} onClick={() => onTender({ kind: 'cash', given: null })}>
+          <Choice on={givenCents === null} onClick={() => onTender({ kind: 'cash', given: null })}>
             {messages.payment.exact}
           </Choice>
-          {notes.map((note, index) => (
+          {cashAmounts.map((note, index) => (
             <Choice
               key={note}
               className={`payment-note-${index + 1}`}
-              on={given === note}
+              on={givenCents === note}
               aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
@@ -65,7 +65,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
             </Choice>
           ))}
           <Choice className="payment-other" on={isCustomAmount} aria-label={messages.payment.other} onClick={() => setKeypadOpen(true)}>
-            {isCustomAmount ? formatNarrowMoney(given, currency, true) : <Keyboard aria-hidden="true" />}
+            {isCustomAmount ? formatNarrowMoney(givenCents, currency, true) : <Keyboard aria-hidden="true" />}
           </Choice>
         </fieldset>
       )}
@@ -109,19 +109,19 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
   const [cents, setCents] = useState(0);
   const { given, partInCash, missing, change, charge } = messages.payment;
   const title = kind === 'cash' ? given : partInCash;
-  const valid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
+  const isValid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
   const remainder = formatMoney(Math.max(0, total - cents), currency);
-  const cashOutcome = valid ? change(formatMoney(cents - total, currency)) : missing(remainder);
+  const changeText = isValid ? change(formatMoney(cents - total, currency)) : missing(remainder);
   return (
     <Dialog title={title} onClose={onClose}>
       <p className="given-total">
         {messages.sell.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
-      <DialogForm className="form-beside" onSubmit={() => valid && onCents(cents)}>
+      <DialogForm className="form-beside" onSubmit={() => isValid && onCents(cents)}>
         <AmountPad label={title} cents={cents} currency={currency} onCents={setCents} />
-        <p className="given-change">{kind === 'cash' ? cashOutcome : charge(remainder)}</p>
+        <p className="given-change">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
-      <DialogActions confirm={messages.payment.take} disabled={!valid} />
+      <DialogActions confirm={messages.payment.take} disabled={!isValid} />
     </Dialog>
   );
 }

@@ -22,6 +22,7 @@ const LONG_AMOUNT_LENGTH = 7;
 
 interface ResultPanelProps {
   readonly state: SaleState;
+  /** The ids of the kiosks that are known to have the sale in their log. */
   readonly agreed: readonly number[];
   readonly view: KioskView;
   readonly printing: PrintProgress;
@@ -56,7 +57,7 @@ export function ResultPanel(props: ResultPanelProps) {
 function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProps) {
   const { currency } = view.site;
   const offline = isOffline(view);
-  const orderLine = ({ order }: PendingSale) => (
+  const renderOrder = ({ order }: PendingSale) => (
     <p className="result-quiet">
       {orderText(order.items, view.events)} · {formatMoney(order.expects, currency)}
     </p>
@@ -80,34 +81,34 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
     case 'selling':
       return (
         <>
-          <Head icon={Hourglass} title={messages.result.selling} />
+          <ResultHeading icon={Hourglass} title={messages.result.selling} />
           <p>{offline ? messages.reserve.saving : messages.result.sellingHint}</p>
-          {orderLine(state.pending)}
+          {renderOrder(state.pending)}
         </>
       );
     case 'checking':
       return (
         <>
-          <Head icon={Hourglass} title={messages.result.checking} />
+          <ResultHeading icon={Hourglass} title={messages.result.checking} />
           <p>{offline ? messages.reserve.checking : messages.result.checkingText}</p>
           <Button onClick={props.onCancel}>{messages.result.cancelSale}</Button>
-          {orderLine(state.pending)}
+          {renderOrder(state.pending)}
         </>
       );
     case 'cancelling':
       return (
         <>
-          <Head icon={Hourglass} title={messages.result.cancelling} />
+          <ResultHeading icon={Hourglass} title={messages.result.cancelling} />
           <p>{messages.result.cancellingText}</p>
-          {orderLine(state.pending)}
+          {renderOrder(state.pending)}
         </>
       );
     case 'cancelled':
       return (
         <>
-          <Head icon={Undo2} title={messages.result.refused} />
+          <ResultHeading icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
-          {orderLine(state.pending)}
+          {renderOrder(state.pending)}
           <Button onClick={onDismiss}>{messages.common.ok}</Button>
         </>
       );
@@ -118,8 +119,8 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
       return (
         <>
-          <Head icon={CircleCheckBig} title={messages.result.sold} />
-          {change > 0 && <Cash label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
+          <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
+          {change > 0 && <CashAmount label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
           <ScrollRegion className="result-details flex-column">
             <p className="result-total numeric">
               {formatMoney(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
@@ -161,8 +162,8 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       const { cash, card } = computeRefund(payment, total, 0, currency);
       return (
         <>
-          <Head icon={Undo2} title={messages.result.undone} />
-          {props.undoneHere && cash > 0 && <Cash label={messages.result.giveBack} amount={formatMoney(cash, currency)} />}
+          <ResultHeading icon={Undo2} title={messages.result.undone} />
+          {props.undoneHere && cash > 0 && <CashAmount label={messages.result.giveBack} amount={formatMoney(cash, currency)} />}
           {props.undoneHere && card > 0 && <p>{messages.result.backByCard(formatMoney(card, currency))}</p>}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(sale)}</p>
@@ -173,7 +174,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       const offer = reducedOffer(state, includeHeld(view.events, state.pending.order.hold));
       return (
         <>
-          <Head icon={CircleX} title={messages.result.refused} />
+          <ResultHeading icon={CircleX} title={messages.result.refused} />
           <p>
             <ErrorText error={refusalError(state.refusal)} />
           </p>
@@ -202,7 +203,7 @@ function formatTickets(tickets: readonly number[]): string {
   return tickets.length === 1 ? messages.result.ticket(numbers) : messages.result.tickets(numbers);
 }
 
-function Head({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) {
+function ResultHeading({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) {
   return (
     <h2 className="result-head flex-row">
       <Icon aria-hidden="true" className="result-icon" />
@@ -211,7 +212,7 @@ function Head({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) 
   );
 }
 
-function Cash({ label, amount }: { label: string; amount: string }) {
+function CashAmount({ label, amount }: { label: string; amount: string }) {
   return (
     <p className="result-change flex-column" data-testid="change-due" data-long={amount.length > LONG_AMOUNT_LENGTH}>
       <span>{label}</span>

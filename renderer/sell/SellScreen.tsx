@@ -59,19 +59,24 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const saleToRefund = useSaleView(refundSaleId);
   const [cardOrder, setCardOrder] = useState<OrderDraft | null>(null);
   const [openingShift, setOpeningShift] = useState(false);
-  const begin = (draft: OrderDraft) => {
+  const beginSale = (draft: OrderDraft) => {
     if (draft.tender.kind === 'card' && totalPrice(draft.cart) > 0) setCardOrder(draft);
     else sellNow(draft);
   };
   const sellNow = ({ cart: lines, tender, hold: holdId }: OrderDraft) => {
-    const expects = totalPrice(lines);
+    const expectedTotal = totalPrice(lines);
     setCardOrder(null);
-    sale.begin({ items: [...lines], payment: toPayment(tender, expects), expects, ...(holdId === undefined ? {} : { hold: holdId }) });
+    sale.begin({
+      items: [...lines],
+      payment: toPayment(tender, expectedTotal),
+      expects: expectedTotal,
+      ...(holdId === undefined ? {} : { hold: holdId }),
+    });
     // Empty the cart, so that a second Enter does not sell again.
     order.setCart([]);
   };
   const sell = () => {
-    if (disabledReason === null) begin({ cart, tender: order.tender, hold: hold?.id });
+    if (disabledReason === null) beginSale({ cart, tender: order.tender, hold: hold?.id });
   };
   const undo = async (id: string) => {
     const needsDialog = await sale.undo(id);
@@ -100,11 +105,11 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
       // While a dialog is open, leave key presses to it.
       if (document.querySelector('dialog[open]') !== null) return;
       if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isTyping(keyEvent.target)) return;
-      const before = typing.current;
-      typing.current = trackTyping(before, keyEvent);
+      const previousTyping = typing.current;
+      typing.current = trackTyping(previousTyping, keyEvent);
       // Ignore a scanner's input, because its digits would set a quantity and its final Enter would make a sale.
       if (typing.current.scanner) {
-        if (!before.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
+        if (!previousTyping.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
         keyEvent.preventDefault();
         return;
       }
@@ -113,11 +118,11 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
       else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
       else if (keyEvent.key === 'Escape') order.setCart([]);
       else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
-        const next = neighbour(order.events, event?.id, keyEvent.key === 'ArrowDown' ? 1 : -1);
+        const next = adjacentId(order.events, event?.id, keyEvent.key === 'ArrowDown' ? 1 : -1);
         if (next !== null) order.chooseEvent(next);
         keyEvent.preventDefault();
       } else if (keyEvent.key === 'ArrowRight' || keyEvent.key === 'ArrowLeft') {
-        const next = neighbour(event?.categories ?? [], category?.id, keyEvent.key === 'ArrowRight' ? 1 : -1);
+        const next = adjacentId(event?.categories ?? [], category?.id, keyEvent.key === 'ArrowRight' ? 1 : -1);
         if (next !== null) order.chooseCategory(next);
         keyEvent.preventDefault();
       } else if (keyEvent.key === 'Enter' && !(keyEvent.target instanceof HTMLButtonElement)) sell();
@@ -192,7 +197,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             ordering={sale.unseen}
             onPrint={onPrint}
             onUndo={(id) => void undo(id)}
-            onBegin={(offer) => begin({ cart: offer, tender: retryTender, hold: refusedOrder?.hold })}
+            onBegin={(offer) => beginSale({ cart: offer, tender: retryTender, hold: refusedOrder?.hold })}
             onChange={(nextCart) => {
               sale.dismiss();
               order.setCart(nextCart, refusedOrder?.hold);
@@ -245,6 +250,6 @@ function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement || target instanceof HTMLSelectElement || target instanceof HTMLTextAreaElement;
 }
 
-function neighbour(list: readonly { readonly id: string }[], currentId: string | undefined, step: 1 | -1): string | null {
+function adjacentId(list: readonly { readonly id: string }[], currentId: string | undefined, step: 1 | -1): string | null {
   return list[list.findIndex(({ id }) => id === currentId) + step]?.id ?? null;
 }

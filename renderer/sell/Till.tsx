@@ -36,19 +36,20 @@ export function Till({
   onSell,
   onShift,
 }: TillProps) {
-  const n = countTickets(cart);
-  const amount = formatMoney(total, currency);
+  const ticketCount = countTickets(cart);
+  const totalText = formatMoney(total, currency);
   const cashDue = roundToCoins(total, currency);
   const change = changeDue(tender, cashDue);
   const isRounded = tender.kind === 'cash' && cashDue !== total;
   const repricedCart = withCurrentPrices(cart, events);
-  const shortage = findShortage(cart, events);
-  const warning = disabledReason === null ? (reserveWarning ?? (shortage && messages.sell.onlyLeft(shortage.remaining))) : null;
+  const understockedEvent = findShortage(cart, events);
+  const warning =
+    disabledReason === null ? (reserveWarning ?? (understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining))) : null;
   return (
     <section className="till flex-column" aria-label={messages.sell.title}>
-      <p className="till-total flex-row" data-long={amount.length > LONG_AMOUNT_LENGTH}>
+      <p className="till-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
         <span className="till-order flex-column">
-          {n === 0 ? (
+          {ticketCount === 0 ? (
             <>
               <strong>{event?.name}</strong>
               <span>{category?.name}</span>
@@ -56,11 +57,11 @@ export function Till({
           ) : (
             <>
               <span className="label">{messages.sell.total}</span>
-              <span>{messages.common.tickets(n)}</span>
+              <span>{messages.common.tickets(ticketCount)}</span>
             </>
           )}
         </span>
-        <output className="till-amount numeric">{amount}</output>
+        <output className="till-amount numeric">{totalText}</output>
       </p>
       {disabledReason === 'new_price' ? (
         <Button className="payment flex-column" onClick={() => setCart(repricedCart)}>

@@ -10,8 +10,8 @@ import { EXACT_CASH } from './tender';
 import type { SaleState } from './useSale';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
-const SET_UP: SellSituation['session'] = { state: 'set_up', clerk: null, shift: null };
-const SELLING: SellSituation['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
+const SET_UP_SESSION: SellSituation['session'] = { state: 'set_up', clerk: null, shift: null };
+const SELLING_VIEW: SellSituation['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
 const idle: SaleState = { kind: 'idle' };
 const pending = {
   id: 'w1-x',
@@ -44,88 +44,88 @@ describe('Sell', () => {
   const demo: EventState = { ...event, categories: [category, { ...category, id: 'child' }] };
   const cup: EventState = { ...demo, id: 'cup' };
   const line = (n: number, eventId = 'demo', category = 'adult') => ({ event: eventId, category, n, price: 100 });
-  const check = (overrides: Partial<SellSituation>) =>
+  const reasonFor = (overrides: Partial<SellSituation>) =>
     findDisabledReason({
-      view: SELLING,
+      view: SELLING_VIEW,
       events: [demo, cup],
       event: demo,
       hold: null,
       cart: [line(1)],
       sale: idle,
-      session: SET_UP,
+      session: SET_UP_SESSION,
       tender: EXACT_CASH,
       currency: 'USD',
       ...overrides,
     });
 
   it('accepts from 1 ticket to the maximum, and explains other numbers', () => {
-    expect(check({ cart: [] })).toBe('no_quantity');
-    expect(check({})).toBeNull();
-    expect(check({ cart: [line(60), line(MAX_TICKETS_PER_BUY - 60, 'demo', 'child')] })).toBeNull();
-    expect(check({ cart: [line(60), line(MAX_TICKETS_PER_BUY - 59, 'cup')] })).toBe('too_many');
+    expect(reasonFor({ cart: [] })).toBe('no_quantity');
+    expect(reasonFor({})).toBeNull();
+    expect(reasonFor({ cart: [line(60), line(MAX_TICKETS_PER_BUY - 60, 'demo', 'child')] })).toBeNull();
+    expect(reasonFor({ cart: [line(60), line(MAX_TICKETS_PER_BUY - 59, 'cup')] })).toBe('too_many');
   });
 
   it('accepts more tickets than seem to be left: the log decides', () => {
-    const lowStock = { ...demo, remaining: 2 };
-    expect(check({ events: [lowStock], event: lowStock, cart: [line(5)] })).toBeNull();
+    const lowStockEvent = { ...demo, remaining: 2 };
+    expect(reasonFor({ events: [lowStockEvent], event: lowStockEvent, cart: [line(5)] })).toBeNull();
   });
 
   it('limits the number of lines, and refuses retired categories', () => {
     const largeEvent = { ...demo, categories: Array.from({ length: MAX_ITEMS_PER_BUY + 1 }, (_, n) => ({ ...category, id: `c${n}` })) };
     const cart = largeEvent.categories.map(({ id }) => line(1, 'demo', id));
-    expect(check({ events: [largeEvent], event: largeEvent, cart })).toBe('too_many_lines');
-    expect(check({ events: [largeEvent], event: largeEvent, cart: cart.slice(1) })).toBeNull();
-    expect(check({ cart: [line(1, 'demo', 'senior')] })).toBe('not_for_sale');
+    expect(reasonFor({ events: [largeEvent], event: largeEvent, cart })).toBe('too_many_lines');
+    expect(reasonFor({ events: [largeEvent], event: largeEvent, cart: cart.slice(1) })).toBeNull();
+    expect(reasonFor({ cart: [line(1, 'demo', 'senior')] })).toBe('not_for_sale');
   });
 
   it('waits until the clerk has confirmed a new price', () => {
-    expect(check({ cart: [{ ...line(2), price: 90 }] })).toBe('new_price');
+    expect(reasonFor({ cart: [{ ...line(2), price: 90 }] })).toBe('new_price');
   });
 
   it('needs a majority, an open event, and an answer to the last sale', () => {
     for (const connection of ['starting', 'waiting', 'cut_off'] as const)
-      expect(check({ view: { ...SELLING, connection } })).toBe(connection);
-    expect(check({ view: { ...SELLING, role: 'removed', connection: 'waiting' } })).toBe('removed');
-    expect(check({ view: { ...SELLING, role: 'faulty', connection: 'cut_off' } })).toBe('faulty');
-    expect(check({ view: { ...SELLING, role: 'learner' } })).toBeNull();
+      expect(reasonFor({ view: { ...SELLING_VIEW, connection } })).toBe(connection);
+    expect(reasonFor({ view: { ...SELLING_VIEW, role: 'removed', connection: 'waiting' } })).toBe('removed');
+    expect(reasonFor({ view: { ...SELLING_VIEW, role: 'faulty', connection: 'cut_off' } })).toBe('faulty');
+    expect(reasonFor({ view: { ...SELLING_VIEW, role: 'learner' } })).toBeNull();
     // Selling stays enabled during a leader election, because the sale just waits for the new leader.
-    expect(check({ view: { ...SELLING, connection: 'waiting', why: { kind: 'electing', reached: 2, members: 3 } } })).toBeNull();
-    const soldOut = { ...cup, remaining: 0 };
-    expect(check({ event: soldOut, cart: [] })).toBe('sold_out');
+    expect(reasonFor({ view: { ...SELLING_VIEW, connection: 'waiting', why: { kind: 'electing', reached: 2, members: 3 } } })).toBeNull();
+    const soldOutEvent = { ...cup, remaining: 0 };
+    expect(reasonFor({ event: soldOutEvent, cart: [] })).toBe('sold_out');
     // The selected event is available, but the cart also contains an event that is sold out.
-    expect(check({ events: [demo, soldOut], cart: [line(1), line(1, 'cup')] })).toBe('sold_out');
-    expect(check({ events: [{ ...demo, open: false }] })).toBe('closed');
-    expect(check({ sale: { kind: 'selling', pending } })).toBe('selling');
-    expect(check({ event: null, cart: [] })).toBe('no_event');
-    expect(check({ view: { ...SELLING, connection: 'cut_off' }, sale: { kind: 'checking', pending } })).toBe('checking');
+    expect(reasonFor({ events: [demo, soldOutEvent], cart: [line(1), line(1, 'cup')] })).toBe('sold_out');
+    expect(reasonFor({ events: [{ ...demo, open: false }] })).toBe('closed');
+    expect(reasonFor({ sale: { kind: 'selling', pending } })).toBe('selling');
+    expect(reasonFor({ event: null, cart: [] })).toBe('no_event');
+    expect(reasonFor({ view: { ...SELLING_VIEW, connection: 'cut_off' }, sale: { kind: 'checking', pending } })).toBe('checking');
   });
 
   it('needs a clerk with permission and an open shift', () => {
     const clerk: ClerkView = { id: 'ann', name: 'Ann', permissions: ['sell'], active: true };
-    const signedIn = { state: 'signed_in', clerk, shift: null } as const;
-    expect(check({ session: signedIn })).toBe('no_shift');
-    expect(check({ session: { ...signedIn, shift: {} as ShiftView } })).toBeNull();
-    expect(check({ session: { ...signedIn, clerk: { ...clerk, permissions: ['admit'] } } })).toBe('not_permitted');
-    expect(check({ session: { state: 'signed_out', clerk: null, shift: null } })).toBe('not_permitted');
+    const signedInSession = { state: 'signed_in', clerk, shift: null } as const;
+    expect(reasonFor({ session: signedInSession })).toBe('no_shift');
+    expect(reasonFor({ session: { ...signedInSession, shift: {} as ShiftView } })).toBeNull();
+    expect(reasonFor({ session: { ...signedInSession, clerk: { ...clerk, permissions: ['admit'] } } })).toBe('not_permitted');
+    expect(reasonFor({ session: { state: 'signed_out', clerk: null, shift: null } })).toBe('not_permitted');
   });
 
   it('needs enough cash', () => {
-    expect(check({ cart: [line(3)], tender: { kind: 'cash', given: 299 } })).toBe('short_cash');
-    expect(check({ cart: [line(3)], tender: { kind: 'cash', given: 300 } })).toBeNull();
-    expect(check({ cart: [line(3)], tender: { kind: 'card', cash: 0 } })).toBeNull();
+    expect(reasonFor({ cart: [line(3)], tender: { kind: 'cash', given: 299 } })).toBe('short_cash');
+    expect(reasonFor({ cart: [line(3)], tender: { kind: 'cash', given: 300 } })).toBeNull();
+    expect(reasonFor({ cart: [line(3)], tender: { kind: 'card', cash: 0 } })).toBeNull();
   });
 
   it('is blocked at a kiosk that sells alone only for what its reserve can’t sell', () => {
     const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], scans: 0, reported: null };
-    const view = { ...SELLING, connection: 'cut_off', reserve } as const;
-    const offline = (overrides: Partial<SellSituation>, change: Partial<EventState> = {}) =>
-      check({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });
-    expect(offline({})).toBeNull();
-    expect(offline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
-    expect(offline({ cart: [line(1, 'cup')] })).toBe('none_here');
-    expect(offline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_offline');
-    expect(offline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
-    expect(offline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
-    expect(offline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
+    const view = { ...SELLING_VIEW, connection: 'cut_off', reserve } as const;
+    const checkOffline = (overrides: Partial<SellSituation>, change: Partial<EventState> = {}) =>
+      reasonFor({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });
+    expect(checkOffline({})).toBeNull();
+    expect(checkOffline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
+    expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('none_here');
+    expect(checkOffline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_offline');
+    expect(checkOffline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
+    expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
+    expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
   });
 });

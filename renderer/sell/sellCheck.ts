@@ -49,6 +49,7 @@ export interface SellSituation {
   readonly event: EventState | null;
   readonly cart: Cart;
   readonly hold: Hold | null;
+  /** True if the cart was filled from a hold that no longer exists. */
   readonly holdEnded?: boolean;
   readonly sale: SaleState;
   readonly session: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
@@ -87,8 +88,8 @@ export function findDisabledReason({
   const offline = status === 'offline';
   if (offline && hold !== null) return 'hold_offline';
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
-  for (const other of cartEvents) {
-    const stock = stockLevel(other);
+  for (const cartEvent of cartEvents) {
+    const stock = stockLevel(cartEvent);
     if (offline && stock === 'sold_out') return 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
   }
@@ -113,10 +114,10 @@ export function tileWarning(view: KioskView, event: EventState): string | null {
 
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
 export function cartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
-  const reachable = events.map((event) => withoutUnreachable(view, event));
-  const shortage = findShortage(cart, reachable);
-  const warning = shortage && unreachableText(view, shortage);
-  return shortage && warning && `${messages.reserve.available(shortage.remaining)}: ${warning}`;
+  const reachableStock = events.map((event) => withoutUnreachable(view, event));
+  const understockedEvent = findShortage(cart, reachableStock);
+  const warning = understockedEvent && unreachableText(view, understockedEvent);
+  return understockedEvent && warning && `${messages.reserve.available(understockedEvent.remaining)}: ${warning}`;
 }
 
 function withoutUnreachable(view: KioskView, event: EventState): EventState {

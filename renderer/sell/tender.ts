@@ -7,15 +7,15 @@ export type Tender = Till['tender'];
 
 export const EXACT_CASH: Tender = { kind: 'cash', given: null };
 
-/** Returns the change in cents, or null if none is owed. `due` is the total after cash rounding. */
-export function changeDue(tender: Tender, due: number): number | null {
-  if (tender.kind !== 'cash' || tender.given === null || tender.given <= due) return null;
-  return tender.given - due;
+/** Returns the change in cents, or null if none is owed. `dueCents` is the total after cash rounding. */
+export function changeDue(tender: Tender, dueCents: number): number | null {
+  if (tender.kind !== 'cash' || tender.given === null || tender.given <= dueCents) return null;
+  return tender.given - dueCents;
 }
 
 /** Whether the cash given is less than the amount due, which can happen if tickets were added after the cash was entered. */
-export function isShort(tender: Tender, due: number): boolean {
-  return tender.kind === 'cash' && tender.given !== null && tender.given < due;
+export function isShort(tender: Tender, dueCents: number): boolean {
+  return tender.kind === 'cash' && tender.given !== null && tender.given < dueCents;
 }
 
 /** Returns the cash part of a split payment in cents. It is 0 if there is none, or if the total no longer exceeds it. */

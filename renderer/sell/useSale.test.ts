@@ -7,9 +7,9 @@ import { afterChange, afterResponse, canBegin, reducedOffer, type SaleState, toP
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];
 const pending: PendingSale = { id: 'w1-x', order: { items, payment: { kind: 'cash' }, expects: 6000 } };
-const selling: SaleState = { kind: 'selling', pending };
-const checking: SaleState = { kind: 'checking', pending };
-const sold: Response = {
+const sellingState: SaleState = { kind: 'selling', pending };
+const checkingState: SaleState = { kind: 'checking', pending };
+const soldResponse: Response = {
   ok: true,
   op: 'buy',
   requestId: 'w1-x',
@@ -30,14 +30,14 @@ function refusal(reason: Reason, remaining?: number): Response {
 
 describe('a sale', () => {
   it('ends as sold, refused or cancelled', () => {
-    expect(afterResponse(pending, sold)).toEqual({ kind: 'sold', sold, fresh: true, printed: false });
+    expect(afterResponse(pending, soldResponse)).toEqual({ kind: 'sold', sold: soldResponse, fresh: true, printed: false });
     expect(afterResponse(pending, refusal('sold_out')).kind).toBe('refused');
     expect(afterResponse(pending, refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
   });
 
   it('only blocks the next one while its outcome is unknown', () => {
-    expect([selling, checking].map(canBegin)).toEqual([false, false]);
-    const finalStates: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, sold), afterResponse(pending, refusal('sold_out'))];
+    expect([sellingState, checkingState].map(canBegin)).toEqual([false, false]);
+    const finalStates: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, soldResponse), afterResponse(pending, refusal('sold_out'))];
     expect(finalStates.map(canBegin)).toEqual([true, true, true]);
   });
 
@@ -46,7 +46,7 @@ describe('a sale', () => {
     expect(offerFor('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
     expect(offerFor('not_enough', 0)).toBeNull();
     expect(offerFor('no_majority', 3)).toBeNull();
-    expect(reducedOffer(selling, [])).toBeNull();
+    expect(reducedOffer(sellingState, [])).toBeNull();
   });
 
   it('offers an order of several events, reduced where too few are left', () => {
@@ -54,14 +54,14 @@ describe('a sale', () => {
       ...pending.order,
       items: [...items, { event: 'demo', category: 'child', n: 2, price: 0 }, { event: 'final', category: 'adult', n: 1, price: 0 }],
     };
-    const refused: SaleState = { kind: 'refused', refusal: refusal('not_enough', 6) as never, pending: { id: 'w1-x', order } };
+    const refusedState: SaleState = { kind: 'refused', refusal: refusal('not_enough', 6) as never, pending: { id: 'w1-x', order } };
     const stock = (demo: number) => [
       { id: 'demo', remaining: demo },
       { id: 'final', remaining: 9 },
     ];
-    expect(reducedOffer(refused, stock(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
+    expect(reducedOffer(refusedState, stock(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
     // Another kiosk has refunded tickets meanwhile, so the original order fits again and there is no smaller one to offer.
-    expect(reducedOffer(refused, stock(7))).toBeNull();
+    expect(reducedOffer(refusedState, stock(7))).toBeNull();
   });
 });
 
@@ -70,11 +70,11 @@ describe('after a reload', () => {
     tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: toPendingSale(state) }))).pending;
 
   it('a sale in progress continues with the same request id', () => {
-    expect(roundTrip(selling)).toEqual(pending);
+    expect(roundTrip(sellingState)).toEqual(pending);
   });
 
   it('a finished sale is not continued', () => {
-    expect(roundTrip(afterResponse(pending, sold))).toBeNull();
+    expect(roundTrip(afterResponse(pending, soldResponse))).toBeNull();
   });
 
   it('the last sale is loaded from the log', () => {
@@ -92,16 +92,21 @@ describe('after a reload', () => {
 });
 
 describe('the last sale', () => {
-  const twoTickets = { ...sold, tickets: [1, 2] };
-  const state: SaleState = { kind: 'sold', sold: twoTickets, fresh: true, printed: false };
+  const twoTicketSale = { ...soldResponse, tickets: [1, 2] };
+  const state: SaleState = { kind: 'sold', sold: twoTicketSale, fresh: true, printed: false };
   const view = (status: string, confirmed: boolean[], states = ['good', 'good']) =>
-    ({ sale: '2.1', status, payment: sold.payment, items: [{ states, confirmed, tickets: [1, 2], price: 500 }] }) as unknown as SaleView;
+    ({
+      sale: '2.1',
+      status,
+      payment: soldResponse.payment,
+      items: [{ states, confirmed, tickets: [1, 2], price: 500 }],
+    }) as unknown as SaleView;
 
   it('is printed once each ticket that counts is confirmed, and undone once the log says so', () => {
     expect(afterChange(state, view('live', [true, false]))).toBe(state);
     expect(afterChange(state, view('live', [true, true]))).toEqual({ ...state, printed: true });
     expect(afterChange(state, view('live', [true, false], ['good', 'void']))).toMatchObject({ printed: true });
-    expect(afterChange(state, view('void', [true, true]))).toEqual({ kind: 'undone', sold: twoTickets });
+    expect(afterChange(state, view('void', [true, true]))).toEqual({ kind: 'undone', sold: twoTicketSale });
   });
 
   it('is shown without the tickets that were refunded', () => {
@@ -109,7 +114,7 @@ describe('the last sale', () => {
   });
 
   it('does not change a newer one', () => {
-    for (const newer of [selling, { ...state, sold: { ...sold, sale: '3.1' } }] as const)
-      expect(afterChange(newer, view('void', [true, true]))).toBe(newer);
+    for (const newerState of [sellingState, { ...state, sold: { ...soldResponse, sale: '3.1' } }] as const)
+      expect(afterChange(newerState, view('void', [true, true]))).toBe(newerState);
   });
 });

@@ -20,7 +20,7 @@ import { type Cart, countsByEvent, limitCart } from './cart';
 import { keepTill, savedTill } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
-type Sold = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
+type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
 
 export type SaleState =
   | { readonly kind: 'idle' }
@@ -32,9 +32,9 @@ export type SaleState =
   /** The log confirms that the sale did not go through and never will. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
   /** `fresh` means that the sale has just been made, so its tickets should be printed. It is false after a reload. */
-  | { readonly kind: 'sold'; readonly sold: Sold; readonly fresh: boolean; readonly printed: boolean }
+  | { readonly kind: 'sold'; readonly sold: CompletedSale; readonly fresh: boolean; readonly printed: boolean }
   /** The last sale, after it was refunded. */
-  | { readonly kind: 'undone'; readonly sold: Sold }
+  | { readonly kind: 'undone'; readonly sold: CompletedSale }
   | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale };
 
 /** Returns the sale that is still waiting for its response, or null. It is saved, so that it can be resumed after a reload. */
@@ -66,7 +66,7 @@ export function reducedOffer(state: SaleState, events: readonly Pick<EventState,
 }
 
 /** Converts a sale for the result panel, omitting its refunded tickets. */
-export function toSold({ sale, slot, items, payment, unreported }: SaleView): Sold {
+export function toSold({ sale, slot, items, payment, unreported }: SaleView): CompletedSale {
   const validItems = items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
     .filter(({ tickets }) => tickets.length > 0);
@@ -110,15 +110,17 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
   /** The sale's state. It starts as null unless a sale is resumed. While it is null, the last sale before the reload or lock is loaded. */
-  const [stored, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
+  const [storedState, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 
-  const loggedSale = useSaleView(stored === null ? lastSaleId : stored.kind === 'sold' ? stored.sold.sale : null);
-  if (stored === null && loggedSale?.status === 'live') setState({ kind: 'sold', sold: toSold(loggedSale), fresh: false, printed: false });
-  if (stored !== null && loggedSale !== null && afterChange(stored, loggedSale) !== stored) setState(afterChange(stored, loggedSale));
+  const loggedSale = useSaleView(storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null);
+  if (storedState === null && loggedSale?.status === 'live')
+    setState({ kind: 'sold', sold: toSold(loggedSale), fresh: false, printed: false });
+  if (storedState !== null && loggedSale !== null && afterChange(storedState, loggedSale) !== storedState)
+    setState(afterChange(storedState, loggedSale));
   const state: SaleState =
-    stored?.kind === 'selling' && buy.delayed !== null
-      ? { ...stored, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
-      : (stored ?? { kind: 'idle' });
+    storedState?.kind === 'selling' && buy.delayed !== null
+      ? { ...storedState, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
+      : (storedState ?? { kind: 'idle' });
 
   const transition = (next: SaleState) => {
     keepTill({ pending: toPendingSale(next), last: next.kind === 'sold' ? next.sold.sale : null });
@@ -154,8 +156,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   const [unseenRefusal, setUnseenRefusal] = useState<SaleState | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the cart at the time of the response counts
   useEffect(() => {
-    if (stored?.kind === 'refused' && isOrdering) setUnseenRefusal(stored);
-  }, [stored]);
+    if (storedState?.kind === 'refused' && isOrdering) setUnseenRefusal(storedState);
+  }, [storedState]);
 
   const [undoneSaleId, setUndoneSaleId] = useState<string | null>(null);
   const visibleSaleId = useRef<string>(undefined);
@@ -198,7 +200,7 @@ function useAgreedKiosks(kiosks: readonly KioskSummary[], slot: Slot | null): re
   const [agreement, setAgreement] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
   if (slot === null) return [];
   const ids = agreement?.slot === slot ? agreement.ids : [];
-  const newlyAgreed = kiosks.filter((kiosk) => replicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
-  if (newlyAgreed.length > 0) setAgreement({ slot, ids: [...ids, ...newlyAgreed.map(({ id }) => id)] });
+  const newlyAgreedKiosks = kiosks.filter((kiosk) => replicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
+  if (newlyAgreedKiosks.length > 0) setAgreement({ slot, ids: [...ids, ...newlyAgreedKiosks.map(({ id }) => id)] });
   return ids;
 }

@@ -33,19 +33,19 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
   const faceValues = denominations(currency);
   const [counts, setCounts] = useState<readonly number[] | null>(null);
   const [hasMismatch, setMismatch] = useState(false);
-  const counted = countedCents(faceValues, counts ?? []);
+  const totalCents = countedCents(faceValues, counts ?? []);
   const { run, busy, error, dialog } = useAction(onClose);
   const alreadyClosed = shift.closed !== null && !busy;
-  const blocked = busy || alreadyClosed || counts === null;
-  const close = async () => {
-    const response = await run({ op: 'shift', action: { kind: 'close', counted, shift: shift.shift } });
+  const isDisabled = busy || alreadyClosed || counts === null;
+  const closeShift = async () => {
+    const response = await run({ op: 'shift', action: { kind: 'close', counted: totalCents, shift: shift.shift } });
     if (response?.ok) onDone();
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (blocked) return;
+    if (isDisabled) return;
     if (hasMismatch) setMismatch(false);
-    else if (counted === shift.expected) void close();
+    else if (totalCents === shift.expected) void closeShift();
     else setMismatch(true);
   };
   const texts = messages.shift.count;
@@ -76,11 +76,11 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
       </form>
       <div className="dialog-actions">
         <p className="count-total numeric">
-          {messages.shift.counted} <strong>{formatMoney(counted, currency)}</strong>
+          {messages.shift.counted} <strong>{formatMoney(totalCents, currency)}</strong>
         </p>
         {hasMismatch && (
-          <Button kind="danger" disabled={blocked} onClick={() => void close()}>
-            {texts.closeWith(formatMoney(counted, currency))}
+          <Button kind="danger" disabled={isDisabled} onClick={() => void closeShift()}>
+            {texts.closeWith(formatMoney(totalCents, currency))}
           </Button>
         )}
         <Button onClick={onClose}>{messages.common.cancel}</Button>
@@ -89,7 +89,7 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
           form="count"
           kind="primary"
           onClick={(click) => hasMismatch && isRepeatedTap(click) && click.preventDefault()}
-          disabled={blocked}
+          disabled={isDisabled}
         >
           {hasMismatch ? texts.again : texts.done}
         </Button>

@@ -17,7 +17,7 @@ interface ShiftReportProps {
 /** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. */
 export function ShiftReport({ shift, view }: ShiftReportProps) {
   const { currency, timeZone } = view.site;
-  const cash = (cents: number) => formatMoney(cents, currency);
+  const formatCash = (cents: number) => formatMoney(cents, currency);
   const { sold, back, cashIn, cashOut, rounding } = shift.totals;
   return (
     <section className="shift-report" aria-label={reportTitle(shift)} data-testid="shift-report">
@@ -32,17 +32,17 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
       <dl className="sums flex-column">
         <Sum label={messages.shift.expected} strong>
-          {cash(shift.expected)}
+          {formatCash(shift.expected)}
         </Sum>
         {shift.closed !== null && (
           <>
             <Sum label={messages.shift.counted} strong>
-              {cash(shift.closed.counted)}
+              {formatCash(shift.closed.counted)}
             </Sum>
             <Sum label={messages.shift.difference} strong tone={shift.closed.difference === 0 ? 'good' : 'bad'}>
-              {cash(shift.closed.difference)}
+              {formatCash(shift.closed.difference)}
             </Sum>
-            <ChangesSince shift={shift} cash={cash} />
+            <ChangesSinceClosing shift={shift} cash={formatCash} />
           </>
         )}
       </dl>
@@ -60,19 +60,19 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
             <tr key={kind}>
               <th scope="row">{messages.payment.kinds[kind]}</th>
               <td>{sold[kind].tickets - back[kind].tickets}</td>
-              <td>{cash(sold[kind].cents)}</td>
-              <td>{cash(back[kind].cents)}</td>
+              <td>{formatCash(sold[kind].cents)}</td>
+              <td>{formatCash(back[kind].cents)}</td>
             </tr>
           ))}
         </tbody>
       </table>
       <dl className="sums flex-column">
-        <Sum label={messages.shift.float}>{cash(shift.float)}</Sum>
-        <Sum label={messages.shift.cashSold}>{cash(sold.cash.cents)}</Sum>
-        <Sum label={messages.shift.cashBack}>{cash(0 - back.cash.cents)}</Sum>
-        {rounding !== 0 && <Sum label={messages.shift.rounding}>{cash(rounding)}</Sum>}
-        <Sum label={messages.shift.cashIn}>{cash(cashIn)}</Sum>
-        <Sum label={messages.shift.cashOut}>{cash(0 - cashOut)}</Sum>
+        <Sum label={messages.shift.float}>{formatCash(shift.float)}</Sum>
+        <Sum label={messages.shift.cashSold}>{formatCash(sold.cash.cents)}</Sum>
+        <Sum label={messages.shift.cashBack}>{formatCash(0 - back.cash.cents)}</Sum>
+        {rounding !== 0 && <Sum label={messages.shift.rounding}>{formatCash(rounding)}</Sum>}
+        <Sum label={messages.shift.cashIn}>{formatCash(cashIn)}</Sum>
+        <Sum label={messages.shift.cashOut}>{formatCash(0 - cashOut)}</Sum>
       </dl>
     </section>
   );
@@ -80,24 +80,30 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
 
 /** Warns that an open shift's report may be incomplete: it is built from the log, which lacks unreported offline sales. */
 function UnreportedWarning({ shift: { kiosk, shift }, view }: ShiftReportProps) {
-  const cash = useUnreportedCash(view, shift);
+  const unreportedCents = useUnreportedCash(view, shift);
   if (kiosk !== view.kiosk.id) return mightBeOffline(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
-  const sales = view.reserve?.unreported.length ?? 0;
-  const cashText = cash ? messages.reserve.cashNotInReport(formatMoney(cash, view.site.currency)) : '';
+  const unreportedCount = view.reserve?.unreported.length ?? 0;
+  const cashText = unreportedCents ? messages.reserve.cashNotInReport(formatMoney(unreportedCents, view.site.currency)) : '';
   return (
-    sales > 0 && (
+    unreportedCount > 0 && (
       <p className="dialog-warning">
-        {messages.reserve.notInReport(sales)} {cashText}
+        {messages.reserve.notInReport(unreportedCount)} {cashText}
       </p>
     )
   );
 }
 
 /** Sales that were cancelled or reported after the shift was closed. A closed report never changes, so they are listed separately. */
-function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: ShiftView; readonly cash: (cents: number) => string }) {
+function ChangesSinceClosing({
+  shift: { expected, closed },
+  cash,
+}: {
+  readonly shift: ShiftView;
+  readonly cash: (cents: number) => string;
+}) {
   if (closed === null) return null;
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
-  const rows = (sums: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
+  const renderRows = (sums: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
     SHIFT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => (
       <Sum key={kind} label={label(sums[kind].sales, messages.payment.kinds[kind])}>
         {cash(sign * sums[kind].cents || 0)}
@@ -106,8 +112,8 @@ function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: S
   const adjustment = cashSince(closed);
   return (
     <>
-      {cancelled && rows(cancelled, messages.shift.cancelledSince, -1)}
-      {reported && rows(reported, messages.reserve.reportedSince, 1)}
+      {cancelled && renderRows(cancelled, messages.shift.cancelledSince, -1)}
+      {reported && renderRows(reported, messages.reserve.reportedSince, 1)}
       {adjustment !== 0 && (
         <>
           <Sum label={reported ? messages.reserve.expectedWith : messages.shift.expectedWithout}>{cash(expected + adjustment)}</Sum>
@@ -156,9 +162,9 @@ function Sum({ label, strong = false, tone, children }: SumProps) {
 
 /** Returns the cash, in cents, that this kiosk's unreported sales added to a shift's drawer, or null while loading. */
 function useUnreportedCash({ reserve, site }: KioskView, shift: number): number | null {
-  const sales = useQueries({ queries: (reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
-  if (sales.some(({ isSuccess }) => !isSuccess)) return null;
-  return sales.reduce(
+  const saleQueries = useQueries({ queries: (reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
+  if (saleQueries.some(({ isSuccess }) => !isSuccess)) return null;
+  return saleQueries.reduce(
     (sum, { data }) => sum + (data && (data.shift ?? 0) === shift ? computeTakings(data.payment, data.total, site.currency).cash : 0),
     0,
   );

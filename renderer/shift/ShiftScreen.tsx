@@ -19,42 +19,42 @@ const SHIFTS_MAX = 50;
 
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session, site } = view;
-  const [step, setStep] = useState<Step | null>(null);
+  const [drawerStep, setDrawerStep] = useState<Step | null>(null);
   /** The shift whose drawer is being counted: the clerk's own, or one that another clerk has left open. */
   const [shiftToCount, setShiftToCount] = useState<ShiftView | null>(null);
   /** The number of the shift that was just closed on this screen, so that its closing (Z) report can be shown. */
-  const [closedNumber, setClosedNumber] = useState<number | null>(null);
+  const [closedShiftNumber, setClosedShiftNumber] = useState<number | null>(null);
   // When the clerk's next shift is opened, here or elsewhere, the screen shows that one.
-  const [latestNumber, setLatestNumber] = useState(session.shift?.shift);
-  if (session.shift !== null && session.shift.shift !== latestNumber) {
-    setLatestNumber(session.shift.shift);
-    setClosedNumber(null);
+  const [latestShiftNumber, setLatestShiftNumber] = useState(session.shift?.shift);
+  if (session.shift !== null && session.shift.shift !== latestShiftNumber) {
+    setLatestShiftNumber(session.shift.shift);
+    setClosedShiftNumber(null);
   }
-  const zReport = useShift(closedNumber);
+  const zReport = useShift(closedShiftNumber);
   const liveShift = useShift(shiftToCount?.shift ?? null);
-  const mayList = allows(session, ['reports']);
+  const mayListShifts = allows(session, ['reports']);
   const { data: shifts = null, error } = useQuery({
     ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }),
-    enabled: mayList,
+    enabled: mayListShifts,
   });
-  const [selectedNumber, setSelectedNumber] = useState<number | null>(null);
+  const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
 
   const findShift = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
-  const ownShift = closedNumber === null ? session.shift : zReport;
-  const report = selectedNumber === null ? ownShift : findShift(selectedNumber);
+  const ownShift = closedShiftNumber === null ? session.shift : zReport;
+  const report = selectedShiftNumber === null ? ownShift : findShift(selectedShiftNumber);
   return (
     <div className="page shift">
       <PageHead title={messages.shift.title}>
         {session.shift === null ? (
-          <Button kind="primary" disabled={!allows(session, ['sell'])} onClick={() => setStep('open')}>
+          <Button kind="primary" disabled={!allows(session, ['sell'])} onClick={() => setDrawerStep('open')}>
             {messages.shift.open}
           </Button>
         ) : (
           <>
-            <Button icon={ArrowDownToLine} onClick={() => setStep('in')}>
+            <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
               {messages.shift.in}
             </Button>
-            <Button icon={ArrowUpFromLine} onClick={() => setStep('out')}>
+            <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
               {messages.shift.out}
             </Button>
             <Button kind="primary" icon={LockKeyhole} onClick={() => setShiftToCount(session.shift)}>
@@ -82,7 +82,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             </>
           )}
         </div>
-        {mayList && (
+        {mayListShifts && (
           <ScrollRegion className="card shift-list" aria-label={messages.shift.list}>
             <h3>{messages.shift.list}</h3>
             {shifts === null && error === null && <p className="empty">{messages.common.wait}</p>}
@@ -94,7 +94,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                     type="button"
                     className="row-button flex-row"
                     aria-pressed={shift.shift === report?.shift}
-                    onClick={() => setSelectedNumber(shift.shift)}
+                    onClick={() => setSelectedShiftNumber(shift.shift)}
                   >
                     <FileText aria-hidden="true" />
                     <span className="row-text">
@@ -116,16 +116,16 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           </ScrollRegion>
         )}
       </div>
-      {step !== null && (
+      {drawerStep !== null && (
         <DrawerDialog
-          step={step}
+          step={drawerStep}
           view={view}
           onDone={() => {
-            setStep(null);
-            setSelectedNumber(null);
-            setClosedNumber(null);
+            setDrawerStep(null);
+            setSelectedShiftNumber(null);
+            setClosedShiftNumber(null);
           }}
-          onClose={() => setStep(null)}
+          onClose={() => setDrawerStep(null)}
         />
       )}
       {shiftToCount !== null && (
@@ -136,8 +136,8 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           view={view}
           onDone={() => {
             setShiftToCount(null);
-            setSelectedNumber(null);
-            setClosedNumber(shiftToCount.shift);
+            setSelectedShiftNumber(null);
+            setClosedShiftNumber(shiftToCount.shift);
           }}
           onClose={() => setShiftToCount(null)}
         />

@@ -10,9 +10,9 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { type DisplayError, ErrorCode, refusalError } from '../ui/errors';
 
-const STOP = { op: 'stop' } as const;
+const STOP_REQUEST = { op: 'stop' } as const;
 
-type Step = { readonly kind: 'asked' | 'leaving' } | { readonly kind: 'failed'; readonly why: DisplayError };
+type Step = { readonly kind: 'asked' | 'leaving' } | { readonly kind: 'failed'; readonly error: DisplayError };
 
 interface ExitButtonProps {
   readonly view: KioskView;
@@ -29,7 +29,7 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
   const close = () => setStep(null);
   const handleResponse = (response: Response | null) => {
     if (response === null) close();
-    else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', why: refusalError(response) });
+    else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', error: refusalError(response) });
   };
   return (
     <>
@@ -42,7 +42,7 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
           <ConfirmDialog onEnd={handleResponse} />
         ) : (
           <ApprovalDialog
-            request={STOP}
+            request={STOP_REQUEST}
             needs="kiosks"
             texts={{ title: messages.leave.title, text: messages.leave.text, allow: messages.leave.open }}
             onEnd={handleResponse}
@@ -56,8 +56,8 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
       {step?.kind === 'failed' && (
         <Dialog title={messages.leave.title} onClose={close}>
           <p role="alert">
-            {messages.leave.failed(step.why.format())}
-            {step.why.code !== null && <ErrorCode code={step.why.code} />}
+            {messages.leave.failed(step.error.format())}
+            {step.error.code !== null && <ErrorCode code={step.error.code} />}
           </p>
           <div className="dialog-actions">
             <Button kind="primary" onClick={close}>
@@ -72,7 +72,7 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
 
 /** A site without clerks has no PINs, so this only asks for confirmation. */
 function ConfirmDialog({ onEnd }: { onEnd: (response: Response | null) => void }) {
-  const stopKiosk = async () => onEnd(await send(STOP));
+  const stopKiosk = async () => onEnd(await send(STOP_REQUEST));
   return (
     <Dialog title={messages.leave.title} onClose={() => onEnd(null)}>
       <p>{messages.leave.noClerks}</p>

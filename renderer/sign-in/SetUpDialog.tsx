@@ -14,13 +14,13 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState('');
   const [pin, setPin] = useState('');
   const [repeatedPin, setRepeatedPin] = useState('');
-  const [field, setField] = useState<'pin' | 'again'>('pin');
+  const [activeField, setActiveField] = useState<'pin' | 'again'>('pin');
   const { run, busy, error, dialog } = useAction(onClose);
   const pinsDiffer = repeatedPin.length >= pin.length && repeatedPin !== pin;
-  const ready = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && repeatedPin === pin;
+  const isValid = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && repeatedPin === pin;
 
   const submit = async () => {
-    if (!ready || busy) return;
+    if (!isValid || busy) return;
     const action: ClerkRequest['action'] = {
       kind: 'add',
       target: makeSlug(name, [], 'manager'),
@@ -38,24 +38,31 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
       <DialogForm onSubmit={submit}>
         <div className="form-row">
           <TextField label={messages.common.name} autoCapitalize="words" maxLength={60} value={name} onValue={setName} />
-          <PinField label={messages.setUp.pin} pin={pin} onPin={setPin} keypad={false} focused={false} onFocus={() => setField('pin')} />
+          <PinField
+            label={messages.setUp.pin}
+            pin={pin}
+            onPin={setPin}
+            keypad={false}
+            focused={false}
+            onFocus={() => setActiveField('pin')}
+          />
           <PinField
             label={messages.setUp.again}
             pin={repeatedPin}
             onPin={setRepeatedPin}
             keypad={false}
             focused={false}
-            onFocus={() => setField('again')}
+            onFocus={() => setActiveField('again')}
           />
         </div>
         <Keypad
-          onDigit={(digit) => (field === 'pin' ? setPin : setRepeatedPin)((old) => `${old}${digit}`.slice(0, PIN_DIGITS_MAX))}
-          onErase={() => (field === 'pin' ? setPin : setRepeatedPin)((old) => old.slice(0, -1))}
+          onDigit={(digit) => (activeField === 'pin' ? setPin : setRepeatedPin)((old) => `${old}${digit}`.slice(0, PIN_DIGITS_MAX))}
+          onErase={() => (activeField === 'pin' ? setPin : setRepeatedPin)((old) => old.slice(0, -1))}
         />
         {pinsDiffer && repeatedPin !== '' && <p className="dialog-warning">{messages.setUp.differ}</p>}
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions close={messages.common.later} confirm={messages.setUp.create} disabled={!ready || busy} />
+      <DialogActions close={messages.common.later} confirm={messages.setUp.create} disabled={!isValid || busy} />
       {dialog}
     </Dialog>
   );

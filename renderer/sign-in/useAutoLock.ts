@@ -31,16 +31,16 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
 }
 
 function now(): Moment {
-  return { wall: Date.now(), steady: performance.now() };
+  return { wall: Date.now(), monotonic: performance.now() };
 }
 
 /** A moment on two clocks, in ms: the machine's, which includes sleep, and the page's, which nobody can change. */
 interface Moment {
   readonly wall: number;
-  readonly steady: number;
+  readonly monotonic: number;
 }
 
 /** Returns the idle time by whichever clock has advanced more: sleep stops the page's clock, and the machine's clock can be set back. */
 export function idleMs(since: Moment, now: Moment): number {
-  return Math.max(now.wall - since.wall, now.steady - since.steady);
+  return Math.max(now.wall - since.wall, now.monotonic - since.monotonic);
 }

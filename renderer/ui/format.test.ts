@@ -16,10 +16,10 @@ describe('format', () => {
   });
 
   it('only distinguishes the two equal hours when the clocks go back', () => {
-    const at = (utc: string) => formatHour(Date.parse(utc), ZONE);
-    expect(at('2026-11-01T08:00:00Z')).toMatch(/1\sAM PDT$/);
-    expect(at('2026-11-01T09:00:00Z')).toMatch(/1\sAM PST$/);
-    expect(at('2026-11-01T10:00:00Z')).toMatch(/2\sAM$/);
+    const hourLabel = (utc: string) => formatHour(Date.parse(utc), ZONE);
+    expect(hourLabel('2026-11-01T08:00:00Z')).toMatch(/1\sAM PDT$/);
+    expect(hourLabel('2026-11-01T09:00:00Z')).toMatch(/1\sAM PST$/);
+    expect(hourLabel('2026-11-01T10:00:00Z')).toMatch(/2\sAM$/);
   });
 
   it("shows an event in the site's time zone, with the year if it is not the current one", () => {

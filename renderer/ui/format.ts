@@ -20,9 +20,9 @@ function dateFormat(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
 
 /** Formats an amount in cents. `short` leaves out ".00", for buttons and chart axes. */
 export function formatMoney(cents: number, currency: string, short = false): string {
-  const unit = centsPerUnit(currency);
-  const noDecimals = short && cents % unit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
-  return numberFormat({ ...moneyFormat(currency), ...noDecimals }).format(cents / unit);
+  const centsInUnit = centsPerUnit(currency);
+  const noDecimals = short && cents % centsInUnit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
+  return numberFormat({ ...moneyFormat(currency), ...noDecimals }).format(cents / centsInUnit);
 }
 
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
@@ -66,21 +66,21 @@ export interface EventDate {
 
 export function formatEventDate(starts: string, timeZone: string, now: Date): EventDate {
   const at = new Date(starts);
-  const year = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
-  const when = dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
-  const month = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
-  const day = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);
-  const isToday = [day, month, year].every((part) => part(at) === part(now));
+  const formatYear = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
+  const weekdayAndTime = dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
+  const formatMonth = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
+  const formatDay = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);
+  const isToday = [formatDay, formatMonth, formatYear].every((part) => part(at) === part(now));
   return {
-    month: isToday ? messages.sales.periods.today : month(at),
-    day: day(at),
-    when: year(at) === year(now) ? when : `${when} ${year(at)}`,
+    month: isToday ? messages.sales.periods.today : formatMonth(at),
+    day: formatDay(at),
+    when: formatYear(at) === formatYear(now) ? weekdayAndTime : `${weekdayAndTime} ${formatYear(at)}`,
   };
 }
 
 /** Formats an ISO 8601 time in full, with weekday, date and time of day. */
-export function formatFullDate(starts: string, timeZone: string): string {
-  return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(starts));
+export function formatFullDate(isoTime: string, timeZone: string): string {
+  return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(isoTime));
 }
 
 export function formatTime(at: Date, timeZone: string): string {

@@ -11,30 +11,30 @@ import { app } from 'electron/main';
 const loader = /** @type {typeof Module & Loader} */ (Module);
 const internalApp = /** @type {typeof app & Record<'setVersion' | 'setAppPath', (value: string) => void>} */ (app);
 
-const preloaded = [];
+const preloadModules = [];
 let folder;
 for (let index = 1; index < process.argv.length && folder === undefined; index += 1) {
-  const word = process.argv[index] ?? '';
-  if (word === '-r' || word === '--require') {
+  const arg = process.argv[index] ?? '';
+  if (arg === '-r' || arg === '--require') {
     index += 1;
-    preloaded.push(process.argv[index]);
-  } else if (word === '-v' || word === '--version') {
+    preloadModules.push(process.argv[index]);
+  } else if (arg === '-v' || arg === '--version') {
     console.log(`v${process.versions.electron}`);
     process.exit(0);
-  } else if (!word.startsWith('-')) folder = path.resolve(word);
+  } else if (!arg.startsWith('-')) folder = path.resolve(arg);
 }
 if (folder === undefined) {
   console.error('use: electron [-r module] <application folder> [arguments]');
   process.exit(1);
 }
 // Preload the modules given with -r. Playwright uses that option to load its own module.
-if (preloaded.length > 0) loader._preloadModules(preloaded);
+if (preloadModules.length > 0) loader._preloadModules(preloadModules);
 
 Object.assign(process, { defaultApp: true });
 try {
-  const manifest = path.join(folder, 'package.json');
-  if (fs.existsSync(manifest)) {
-    const { version, productName, name, desktopName } = JSON.parse(fs.readFileSync(manifest, 'utf8'));
+  const manifestFile = path.join(folder, 'package.json');
+  if (fs.existsSync(manifestFile)) {
+    const { version, productName, name, desktopName } = JSON.parse(fs.readFileSync(manifestFile, 'utf8'));
     if (version) internalApp.setVersion(version);
     if (productName ?? name) app.name = productName ?? name;
     app.setDesktopName(desktopName ?? `${app.name}.desktop`);

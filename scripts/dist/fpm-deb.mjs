@@ -16,13 +16,13 @@ function readArguments(args) {
   /** @type {Record<'depends' | 'recommends' | 'sources', string[]>} */
   const lists = { depends: [], recommends: [], sources: [] };
   const rest = [...args];
-  const value = () => rest.shift() ?? '';
+  const nextArg = () => rest.shift() ?? '';
   while (rest.length > 0) {
-    const arg = value();
+    const arg = nextArg();
     if (arg === '--force' || arg === '--debug') continue;
-    if (arg === '-d' || arg === '--depends') lists.depends.push(value());
-    else if (arg === '--deb-recommends') lists.recommends.push(value());
-    else if (arg.startsWith('-')) options[arg.replace(/^-+/, '')] = value();
+    if (arg === '-d' || arg === '--depends') lists.depends.push(nextArg());
+    else if (arg === '--deb-recommends') lists.recommends.push(nextArg());
+    else if (arg.startsWith('-')) options[arg.replace(/^-+/, '')] = nextArg();
     else lists.sources.push(arg);
   }
   if (options.t !== 'deb' || options.s !== 'dir') throw new Error(`only -s dir -t deb is understood, not -s ${options.s} -t ${options.t}`);
@@ -35,9 +35,9 @@ function readArguments(args) {
  */
 function copySources(sources, root) {
   for (const source of sources) {
-    const at = source.lastIndexOf('=');
-    const from = source.slice(0, at);
-    const to = path.join(root, source.slice(at + 1));
+    const separatorIndex = source.lastIndexOf('=');
+    const from = source.slice(0, separatorIndex);
+    const to = path.join(root, source.slice(separatorIndex + 1));
     const isFolder = from.endsWith('/');
     mkdirSync(isFolder ? to : path.dirname(to), { recursive: true });
     execFileSync('cp', ['-a', '--no-preserve=ownership', isFolder ? `${from}.` : from, to]);
@@ -70,7 +70,7 @@ function formatControl({ options, depends, recommends }, root) {
 }
 
 /** Returns the contents of the package's md5sums file, which `dpkg --verify` uses. @param {string} root */
-function checksums(root) {
+function computeChecksums(root) {
   const list = execFileSync('find', ['.', '-path', './DEBIAN', '-prune', '-o', '-type', 'f', '-exec', 'md5sum', '{}', '+'], {
     cwd: root,
     encoding: 'utf8',
@@ -80,15 +80,15 @@ function checksums(root) {
 }
 
 /**
- * Writes electron-builder's script as a maintainer script that runs only for the actions in `reasons`. dpkg also calls it for others.
+ * Writes electron-builder's script as a maintainer script that runs only for the actions in `actions`. dpkg also calls it for others.
  * @param {string} target
  * @param {string | undefined} source
- * @param {readonly string[]} reasons
+ * @param {readonly string[]} actions
  */
-function writeMaintainerScript(target, source, reasons) {
+function writeMaintainerScript(target, source, actions) {
   if (source === undefined) return;
   const script = readFileSync(source, 'utf8').replace(/^#!.*\n/, '');
-  writeFileSync(target, `#!/bin/bash\ncase "$1" in ${reasons.join('|')}) ;; *) exit 0 ;; esac\n${script}`);
+  writeFileSync(target, `#!/bin/bash\ncase "$1" in ${actions.join('|')}) ;; *) exit 0 ;; esac\n${script}`);
   chmodSync(target, 0o755);
 }
 
@@ -96,17 +96,21 @@ const parsed = readArguments(process.argv.slice(2));
 const root = mkdtempSync(path.join(os.tmpdir(), 'qk-deb-'));
 try {
   copySources(parsed.sources, root);
-  const text = formatControl(parsed, root);
-  const debian = path.join(root, 'DEBIAN');
-  mkdirSync(debian, { mode: 0o755 });
-  writeFileSync(path.join(debian, 'control'), text);
-  writeFileSync(path.join(debian, 'md5sums'), checksums(root));
-  writeMaintainerScript(path.join(debian, 'postinst'), parsed.options['after-install'], ['configure', 'abort-upgrade', 'abort-remove']);
+  const controlText = formatControl(parsed, root);
+  const controlFolder = path.join(root, 'DEBIAN');
+  mkdirSync(controlFolder, { mode: 0o755 });
+  writeFileSync(path.join(controlFolder, 'control'), controlText);
+  writeFileSync(path.join(controlFolder, 'md5sums'), computeChecksums(root));
+  writeMaintainerScript(path.join(controlFolder, 'postinst'), parsed.options['after-install'], [
+    'configure',
+    'abort-upgrade',
+    'abort-remove',
+  ]);
   // Always make the sandbox helper setuid. electron-builder's script does so only if root can't create user namespaces, but a system may
   // allow them for root and deny them to other users.
-  appendFileSync(path.join(debian, 'postinst'), `\nchmod 4755 /opt/${parsed.options.name}/chrome-sandbox\n`);
+  appendFileSync(path.join(controlFolder, 'postinst'), `\nchmod 4755 /opt/${parsed.options.name}/chrome-sandbox\n`);
   // Don't run the removal script on an upgrade: it would delete the app's symbolic link, which the new version needs.
-  writeMaintainerScript(path.join(debian, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
+  writeMaintainerScript(path.join(controlFolder, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
   const compression = COMPRESSIONS[parsed.options['deb-compression'] ?? 'xz'] ?? 'xz';
   execFileSync('dpkg-deb', ['--root-owner-group', `-Z${compression}`, '--build', root, String(parsed.options.package)], {
     stdio: 'inherit',

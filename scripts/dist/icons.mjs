@@ -41,38 +41,38 @@ export async function makeIcons(folder) {
 
 /** Encodes a Windows icon file: a directory with 16 bytes per image, then the images. @param {{ size: number, png: Buffer }[]} images */
 export function encodeIco(images) {
-  const HEADER = 6;
-  const ENTRY = 16;
-  const head = Buffer.alloc(HEADER + ENTRY * images.length);
-  head.writeUInt16LE(1, 2);
-  head.writeUInt16LE(images.length, 4);
-  let offset = head.length;
+  const HEADER_BYTES = 6;
+  const ENTRY_BYTES = 16;
+  const header = Buffer.alloc(HEADER_BYTES + ENTRY_BYTES * images.length);
+  header.writeUInt16LE(1, 2);
+  header.writeUInt16LE(images.length, 4);
+  let offset = header.length;
   images.forEach(({ size, png }, index) => {
-    const at = HEADER + ENTRY * index;
+    const entryOffset = HEADER_BYTES + ENTRY_BYTES * index;
     // The width and the height take one byte each, where 0 means 256.
-    head.writeUInt8(size % 256, at);
-    head.writeUInt8(size % 256, at + 1);
-    head.writeUInt16LE(1, at + 4);
-    head.writeUInt16LE(32, at + 6);
-    head.writeUInt32LE(png.length, at + 8);
-    head.writeUInt32LE(offset, at + 12);
+    header.writeUInt8(size % 256, entryOffset);
+    header.writeUInt8(size % 256, entryOffset + 1);
+    header.writeUInt16LE(1, entryOffset + 4);
+    header.writeUInt16LE(32, entryOffset + 6);
+    header.writeUInt32LE(png.length, entryOffset + 8);
+    header.writeUInt32LE(offset, entryOffset + 12);
     offset += png.length;
   });
-  return Buffer.concat([head, ...images.map(({ png }) => png)]);
+  return Buffer.concat([header, ...images.map(({ png }) => png)]);
 }
 
 /** Encodes an Apple icon file, in which each image follows its type and length. @param {{ type: string, png: Buffer }[]} images */
 export function encodeIcns(images) {
-  const HEADER = 8;
+  const HEADER_BYTES = 8;
   /**
    * @param {string} type
    * @param {Buffer} body
    */
-  const block = (type, body) => {
-    const head = Buffer.alloc(HEADER);
-    head.write(type, 0, 'ascii');
-    head.writeUInt32BE(HEADER + body.length, 4);
-    return Buffer.concat([head, body]);
+  const encodeBlock = (type, body) => {
+    const header = Buffer.alloc(HEADER_BYTES);
+    header.write(type, 0, 'ascii');
+    header.writeUInt32BE(HEADER_BYTES + body.length, 4);
+    return Buffer.concat([header, body]);
   };
-  return block('icns', Buffer.concat(images.map(({ type, png }) => block(type, png))));
+  return encodeBlock('icns', Buffer.concat(images.map(({ type, png }) => encodeBlock(type, png))));
 }

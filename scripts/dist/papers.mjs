@@ -12,13 +12,13 @@ import { makeIcons } from './icons.mjs';
 export async function makePackageFiles(folder, version) {
   mkdirSync(folder, { recursive: true });
   await makeIcons(path.join(folder, 'icons'));
-  const page = readFileSync(path.join(import.meta.dirname, 'resources', 'quorum-kiosk.1'), 'utf8').replaceAll('@VERSION@', version);
+  const manPage = readFileSync(path.join(import.meta.dirname, 'resources', 'quorum-kiosk.1'), 'utf8').replaceAll('@VERSION@', version);
   // gzipSync writes no timestamp, so the same sources always give the same file.
-  writeFileSync(path.join(folder, 'quorum-kiosk.1.gz'), gzipSync(page, { level: 9 }));
+  writeFileSync(path.join(folder, 'quorum-kiosk.1.gz'), gzipSync(manPage, { level: 9 }));
   const libraries = mergeLicences(['main', 'renderer'].map((part) => readFileSync(path.join(ROOT, 'out', part, 'licences.md'), 'utf8')));
   writeFileSync(path.join(folder, 'licences.md'), `# Libraries in Quorum Kiosk\n\n${libraries.map(({ text }) => text).join('\n')}`);
   const names = libraries.map(({ name }) => name);
-  writeFileSync(path.join(folder, 'copyright'), copyright(readFileSync(path.join(ROOT, 'LICENSE'), 'utf8'), names));
+  writeFileSync(path.join(folder, 'copyright'), formatCopyright(readFileSync(path.join(ROOT, 'LICENSE'), 'utf8'), names));
 }
 
 /**
@@ -37,8 +37,8 @@ function mergeLicences(lists) {
  * @param {string} license
  * @param {string[]} libraries
  */
-function copyright(license, libraries) {
-  const indented = license
+function formatCopyright(license, libraries) {
+  const indentedLicense = license
     .trim()
     .split('\n')
     .map((line) => (line.trim() === '' ? ' .' : ` ${line}`))
@@ -53,6 +53,6 @@ ${libraries.map((name) => `  ${name}`).join('\n')}
 Files: *
 Copyright: The Quorum Kiosk founders
 License: Expat
-${indented}
+${indentedLicense}
 `;
 }

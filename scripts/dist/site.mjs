@@ -7,25 +7,25 @@ import { builtProgram, readJson } from '../setup/paths.mjs';
  * Validates a site and prepares its files in a working folder: the public files for the packages (`publicFiles`), and the provisioning
  * files with their codes. The provisioning files and codes of an earlier run are not replaced until `publish` is called.
  * @param {string} folder the site's folder
- * @param {string} release the folder of all packages
+ * @param {string} releaseFolder the folder of all packages
  * @throws SetupError if the site file or a kiosk's bundle is invalid
  */
-export async function prepareSite(folder, release) {
-  const publicFiles = path.join(release, '.made', 'site');
-  const stagingFolder = path.join(release, '.made', 'provisioning');
+export async function prepareSite(folder, releaseFolder) {
+  const publicFiles = path.join(releaseFolder, '.made', 'site');
+  const stagingFolder = path.join(releaseFolder, '.made', 'provisioning');
   for (const workFolder of [publicFiles, stagingFolder]) rmSync(workFolder, { recursive: true, force: true });
   mkdirSync(publicFiles, { recursive: true });
   // This also checks that the site's id is a plain name, so it must come before the id is used in a path.
-  const list = await run(process.execPath, [builtProgram('cli'), 'site', 'provision', folder, '--to', stagingFolder]);
+  const codeList = await run(process.execPath, [builtProgram('cli'), 'site', 'provision', folder, '--to', stagingFolder]);
   const { site } = readJson(path.join(folder, 'site.json'));
   // Copy only these files, so that no secret from the site's folder gets into a package.
   for (const name of ['site.json', 'tickets.pub'])
     if (existsSync(path.join(folder, name))) copyFileSync(path.join(folder, name), path.join(publicFiles, name));
 
-  const output = path.join(release, site);
+  const output = path.join(releaseFolder, site);
   const provisioning = path.join(output, 'provisioning');
   const codes = path.join(output, 'codes.txt');
-  writeFileSync(path.join(stagingFolder, 'codes.txt'), list.split(stagingFolder).join(provisioning), { mode: 0o600, flush: true });
+  writeFileSync(path.join(stagingFolder, 'codes.txt'), codeList.split(stagingFolder).join(provisioning), { mode: 0o600, flush: true });
   const publish = () => {
     mkdirSync(provisioning, { recursive: true, mode: 0o700 });
     const names = provisioningFiles(stagingFolder);

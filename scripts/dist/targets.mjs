@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { SetupError } from '../setup/report.mjs';
 
-const REACHABLE_MS = 8_000;
+const PROBE_TIMEOUT_MS = 8_000;
 const BUILDER_TOOLS_URL = 'https://github.com/electron-userland/electron-builder-binaries/releases/';
 
 /**
@@ -20,7 +20,7 @@ const TARGETS = [
   { name: 'dmg', platform: 'darwin', needsDownload: true },
 ];
 /** @type {Record<string, string>} */
-const SYSTEMS = { linux: 'Linux', win32: 'Windows', darwin: 'macOS' };
+const SYSTEM_NAMES = { linux: 'Linux', win32: 'Windows', darwin: 'macOS' };
 
 /**
  * Returns the package formats to build.
@@ -30,37 +30,37 @@ const SYSTEMS = { linux: 'Linux', win32: 'Windows', darwin: 'macOS' };
  * @returns {Target[]}
  */
 export function chooseTargets(requestedNames, platform) {
-  const available = TARGETS.filter((target) => target.platform === platform);
-  if (available.length === 0) throw new SetupError(`no packages are made on ${platform}; make them on Linux, Windows or macOS`);
-  if (requestedNames.length === 0) return available;
+  const availableTargets = TARGETS.filter((target) => target.platform === platform);
+  if (availableTargets.length === 0) throw new SetupError(`no packages are made on ${platform}; make them on Linux, Windows or macOS`);
+  if (requestedNames.length === 0) return availableTargets;
   return requestedNames.map((requestedName) => {
-    const target = available.find(({ name }) => name.toLowerCase() === requestedName.toLowerCase());
+    const target = availableTargets.find(({ name }) => name.toLowerCase() === requestedName.toLowerCase());
     if (target !== undefined) return target;
     const foreignTarget = TARGETS.find(({ name }) => name.toLowerCase() === requestedName.toLowerCase());
-    const names = available.map(({ name }) => name).join(', ');
+    const names = availableTargets.map(({ name }) => name).join(', ');
     throw new SetupError(
       foreignTarget === undefined
         ? `there is no package "${requestedName}"; on this system there are: ${names}`
-        : `${foreignTarget.name} is made on ${SYSTEMS[foreignTarget.platform]}: run npm run dist -- ${foreignTarget.name} there. Here there are: ${names}`,
+        : `${foreignTarget.name} is made on ${SYSTEM_NAMES[foreignTarget.platform]}: run npm run dist -- ${foreignTarget.name} there. Here there are: ${names}`,
     );
   });
 }
 
 /** Returns why a package can't be built now and what to do about it, or null if it can be built. @param {Target} target */
 export async function findObstacle(target) {
-  if (target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb') && !(await toolsReachable()))
+  if (target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb') && !(await canReachTools()))
     return 'deb needs dpkg-deb, which is not here: make it on Debian or Ubuntu';
-  if (target.needsDownload && !(await toolsReachable()))
+  if (target.needsDownload && !(await canReachTools()))
     return `${target.name} needs a tool of electron-builder's that is downloaded at its first use, and its host can't be reached from here: make it on a machine with a wider network`;
   return null;
 }
 
 /** @type {Promise<boolean> | undefined} */
-let reachable;
-function toolsReachable() {
-  reachable ??= fetch(BUILDER_TOOLS_URL, { method: 'HEAD', redirect: 'manual', signal: AbortSignal.timeout(REACHABLE_MS) }).then(
+let reachability;
+function canReachTools() {
+  reachability ??= fetch(BUILDER_TOOLS_URL, { method: 'HEAD', redirect: 'manual', signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).then(
     () => true,
     () => false,
   );
-  return reachable;
+  return reachability;
 }

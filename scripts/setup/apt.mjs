@@ -2,14 +2,14 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { run } from './command.mjs';
 import { errorMessage, SetupError } from './report.mjs';
 
-const RETRY_MS = 1000;
-const WAIT_MS = 15 * 60 * 1000;
+const RETRY_INTERVAL_MS = 1000;
+const LOCK_TIMEOUT_MS = 15 * 60 * 1000;
 
 /**
  * Installs the newest versions of Debian packages. Waits if another package manager is running, for example for automatic upgrades.
  * @param {readonly string[]} packages
  */
-export async function installPackages(packages, waitMs = WAIT_MS) {
+export async function installPackages(packages, timeoutMs = LOCK_TIMEOUT_MS) {
   let waitedMs = 0;
   let reportedHolder = '';
   for (const args of [
@@ -17,11 +17,11 @@ export async function installPackages(packages, waitMs = WAIT_MS) {
     ['install', '-y', '-qq', '--no-install-recommends', ...packages],
   ]) {
     for (let holder = await aptGet(args); holder !== null; holder = await aptGet(args)) {
-      if (waitedMs >= waitMs) throw new SetupError(`Another package manager is still running: ${holder}. Try again when it has ended.`);
+      if (waitedMs >= timeoutMs) throw new SetupError(`Another package manager is still running: ${holder}. Try again when it has ended.`);
       if (holder !== reportedHolder) process.stderr.write(`\n  Waiting for another package manager: ${holder} ...`);
       reportedHolder = holder;
-      await wait(RETRY_MS);
-      waitedMs += RETRY_MS;
+      await wait(RETRY_INTERVAL_MS);
+      waitedMs += RETRY_INTERVAL_MS;
     }
   }
 }

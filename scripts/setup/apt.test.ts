@@ -11,7 +11,7 @@ import { skipAllBecause } from '../../shared/testing/skip';
 import { installPackages } from './apt.mjs';
 import { findChromium, installBrowser } from './libraries.mjs';
 
-const PACKAGE = 'Package: qk-tiny\nVersion: 1\nArchitecture: all\nMaintainer: nobody <nobody@example.invalid>\nDescription: empty\n';
+const CONTROL_FILE = 'Package: qk-tiny\nVersion: 1\nArchitecture: all\nMaintainer: nobody <nobody@example.invalid>\nDescription: empty\n';
 /** A Perl script that locks a file in the same way as apt and dpkg, and holds the lock until its standard input ends. */
 const LOCK_SCRIPT = `use Fcntl; open(F, '>', shift) or die $!; my $lock = pack('s s x4 q q i x4', F_WRLCK, 0, 0, 0, 0);
   fcntl(F, F_SETLK, $lock) or die $!; $| = 1; print 'held'; <STDIN>;`;
@@ -20,32 +20,32 @@ skipAllBecause(existsSync('/usr/bin/apt-get') && process.getuid?.() === 0 ? null
 
 let folder: string;
 let stderrLines: string[];
-let holder: ChildProcessByStdio<Writable, Readable, null> | undefined;
+let lockHolder: ChildProcessByStdio<Writable, Readable, null> | undefined;
 
 /** Configures the real apt-get to use temporary folders. Its dpkg gets a separate database, so that each lock can be tested alone. */
 beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-apt-'));
-  const at = (name: string) => path.join(folder, name);
+  const inFolder = (name: string) => path.join(folder, name);
   for (const name of ['state', 'cache', 'dpkg', 'database/info', 'database/updates', 'root', 'deb/DEBIAN'])
-    await mkdir(at(name), { recursive: true });
-  await writeFile(at('deb/DEBIAN/control'), PACKAGE);
-  await promisify(execFile)('dpkg-deb', ['--build', at('deb'), at('tiny.deb')]);
-  await writeFile(at('dpkg/status'), '');
-  await writeFile(at('database/status'), '');
-  const config = `Dir::Etc "${at('etc')}"; Dir::State "${at('state')}"; Dir::State::status "${at('dpkg/status')}";
-    Dir::Cache "${at('cache')}"; Dir::Log "${folder}"; APT::Sandbox::User "root";
-    DPkg::Options { "--admindir=${at('database')}"; "--instdir=${at('root')}"; "--log=${at('dpkg.log')}"; };`;
-  await writeFile(at('apt.conf'), config);
-  vi.stubEnv('APT_CONFIG', at('apt.conf'));
+    await mkdir(inFolder(name), { recursive: true });
+  await writeFile(inFolder('deb/DEBIAN/control'), CONTROL_FILE);
+  await promisify(execFile)('dpkg-deb', ['--build', inFolder('deb'), inFolder('tiny.deb')]);
+  await writeFile(inFolder('dpkg/status'), '');
+  await writeFile(inFolder('database/status'), '');
+  const config = `Dir::Etc "${inFolder('etc')}"; Dir::State "${inFolder('state')}"; Dir::State::status "${inFolder('dpkg/status')}";
+    Dir::Cache "${inFolder('cache')}"; Dir::Log "${folder}"; APT::Sandbox::User "root";
+    DPkg::Options { "--admindir=${inFolder('database')}"; "--instdir=${inFolder('root')}"; "--log=${inFolder('dpkg.log')}"; };`;
+  await writeFile(inFolder('apt.conf'), config);
+  vi.stubEnv('APT_CONFIG', inFolder('apt.conf'));
   stderrLines = [];
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
     // Release the lock once the set-up reports that it is waiting.
-    holder?.stdin.end();
+    lockHolder?.stdin.end();
     return stderrLines.push(String(text)) > 0;
   });
 });
 afterEach(async () => {
-  holder?.stdin.end();
+  lockHolder?.stdin.end();
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
   await rm(folder, { recursive: true, force: true });
@@ -53,9 +53,9 @@ afterEach(async () => {
 
 async function holdLock(lock: string): Promise<number | undefined> {
   await mkdir(path.dirname(path.join(folder, lock)), { recursive: true });
-  holder = spawn('perl', ['-e', LOCK_SCRIPT, path.join(folder, lock)], { stdio: ['pipe', 'pipe', 'inherit'] });
-  await once(holder.stdout, 'data');
-  return holder.pid;
+  lockHolder = spawn('perl', ['-e', LOCK_SCRIPT, path.join(folder, lock)], { stdio: ['pipe', 'pipe', 'inherit'] });
+  await once(lockHolder.stdout, 'data');
+  return lockHolder.pid;
 }
 
 it.each([

@@ -20,14 +20,14 @@ const SOURCES = [
   'tsconfig.json',
 ];
 const OUT = path.join(ROOT, 'out');
-const STAMP = path.join(OUT, '.sources');
-const PARTS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part));
+const STAMP_FILE = path.join(OUT, '.sources');
+const OUTPUT_FOLDERS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part));
 
 /**
  * Hashes the name, size and modification time of every source file. Times are whole milliseconds and names use forward slashes, so that
  * Node under Wine gets the same hash and accepts a build that was made on Linux.
  */
-function fingerprint() {
+function hashSources() {
   const hash = createHash('sha256');
   /** @param {string} file */
   const visit = (file) => {
@@ -40,15 +40,15 @@ function fingerprint() {
 }
 
 export function isBuildFresh() {
-  return [STAMP, ...PARTS].every(existsSync) && readFileSync(STAMP, 'utf8') === fingerprint();
+  return [STAMP_FILE, ...OUTPUT_FOLDERS].every(existsSync) && readFileSync(STAMP_FILE, 'utf8') === hashSources();
 }
 
 export async function build() {
   if (isBuildFresh()) return;
   await step('build', async () => {
-    const before = fingerprint();
-    rmSync(STAMP, { force: true });
+    const sourceHash = hashSources();
+    rmSync(STAMP_FILE, { force: true });
     await run(process.execPath, [path.join(ROOT, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js'), 'build'], { cwd: ROOT });
-    writeFileSync(STAMP, before);
+    writeFileSync(STAMP_FILE, sourceHash);
   });
 }

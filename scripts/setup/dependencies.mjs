@@ -6,30 +6,30 @@ import { ROOT, readJson } from './paths.mjs';
 import { SetupError, step } from './report.mjs';
 
 const NODE_MINIMUM = /** @type {const} */ ([20, 19]);
-const STAMP = path.join(ROOT, 'node_modules', '.quorum-kiosk-lock');
+const STAMP_FILE = path.join(ROOT, 'node_modules', '.quorum-kiosk-lock');
 
 /** @param {string} version for example "20.19.0" */
-export function nodeIsRecent(version) {
+export function isNodeSupported(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   return major > NODE_MINIMUM[0] || (major === NODE_MINIMUM[0] && minor >= NODE_MINIMUM[1]);
 }
 
 export function checkNode() {
-  if (!nodeIsRecent(process.versions.node)) {
+  if (!isNodeSupported(process.versions.node)) {
     throw new SetupError(
       `Quorum Kiosk needs Node ${NODE_MINIMUM.join('.')} or later, this is ${process.versions.node}; install a current one and try again.`,
     );
   }
 }
 
-function lockHash() {
+function hashLockFile() {
   return createHash('sha256')
     .update(readFileSync(path.join(ROOT, 'package-lock.json')))
     .digest('hex');
 }
 
 export function areDependenciesFresh() {
-  return existsSync(STAMP) && readFileSync(STAMP, 'utf8') === lockHash() && isComplete();
+  return existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === hashLockFile() && isComplete();
 }
 
 /** Reports whether all packages that npm lists as installed really exist. An interrupted npm leaves some of them missing. */
@@ -47,6 +47,6 @@ export async function installDependencies() {
   await step('dependencies (npm ci; half a minute or more)', async () => {
     await run('npm', ['ci', '--loglevel=error', '--no-audit', '--no-fund'], { cwd: ROOT });
     if (!isComplete()) throw new SetupError('npm ci ended, but packages are missing. Another npm may have removed them: try again.');
-    writeFileSync(STAMP, lockHash());
+    writeFileSync(STAMP_FILE, hashLockFile());
   });
 }

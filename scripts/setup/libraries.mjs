@@ -17,7 +17,7 @@ const WINDOW_LIBRARIES = [
   { name: 'libgbm1', library: 'libgbm.so.1' },
   { name: 'libx11-xcb1', library: 'libX11-xcb.so.1' },
 ];
-const VIRTUAL_DISPLAY = [
+const XVFB_PACKAGES = [
   { name: 'xvfb', file: '/usr/bin/Xvfb' },
   { name: 'xauth', file: '/usr/bin/xauth' },
 ];
@@ -41,7 +41,7 @@ const PRINT_TOOLS = [
 ];
 
 /** The packages for running Node for Windows, which comes as a zip file. The wine package pulls in wine64. */
-const WINE = [
+const WINE_PACKAGES = [
   { name: 'wine', file: '/usr/bin/wine' },
   { name: 'unzip', file: '/usr/bin/unzip' },
 ];
@@ -52,13 +52,13 @@ export function hasDisplay(environment = process.env) {
 
 /** Returns the system packages that windows need but that are missing. @param {boolean} virtualDisplay also check those for Xvfb */
 export function missingPackages(virtualDisplay) {
-  return findMissing(virtualDisplay ? [...VIRTUAL_DISPLAY, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
+  return findMissing(virtualDisplay ? [...XVFB_PACKAGES, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
 }
 
 /** @param {readonly Package[]} packages */
 function findMissing(packages) {
   if (process.platform !== 'linux') return [];
-  const libraryList = loadableLibraries();
+  const libraryList = listLibraries();
   return packages
     .filter(({ file, library }) => (file === undefined ? !libraryList.includes(`${library} `) : !existsSync(file)))
     .map((entry) => packageName(entry));
@@ -74,7 +74,7 @@ export function packageName({ name, t64 }, statusFile = '/var/lib/dpkg/status') 
   return t64 && existsSync(statusFile) && /^Package: lib\S+\dt64$/m.test(readFileSync(statusFile, 'utf8')) ? `${name}t64` : name;
 }
 
-function loadableLibraries() {
+function listLibraries() {
   for (const ldconfig of ['/sbin/ldconfig', 'ldconfig']) {
     try {
       return execFileSync(ldconfig, ['-p'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
@@ -126,7 +126,7 @@ export function installPrintTools() {
 }
 
 export function installWine() {
-  return installTools(findMissing(WINE), 'the tests of Windows', "Windows can't be tested");
+  return installTools(findMissing(WINE_PACKAGES), 'the tests of Windows', "Windows can't be tested");
 }
 
 /**
@@ -134,15 +134,19 @@ export function installWine() {
  * build, which is a third faster.
  */
 export function installBrowser() {
-  return installTools(findChromium() === null ? [HEADLESS] : [], 'the tests of windows', "The page can't be tested in a current browser");
+  return installTools(
+    findChromium() === null ? [HEADLESS_CHROMIUM] : [],
+    'the tests of windows',
+    "The page can't be tested in a current browser",
+  );
 }
 
 /** The name of Debian's package for headless Chromium, which is also the name of the executable. */
-const HEADLESS = 'chromium-headless-shell';
+const HEADLESS_CHROMIUM = 'chromium-headless-shell';
 
 /** The absolute path of a Chromium or Chrome on PATH, or null. */
 export function findChromium() {
-  return findProgram(HEADLESS, 'chromium', 'chromium-browser', 'google-chrome');
+  return findProgram(HEADLESS_CHROMIUM, 'chromium', 'chromium-browser', 'google-chrome');
 }
 
 /** Returns the absolute path of the first of these programs that is on PATH, or null. @param {string[]} names */

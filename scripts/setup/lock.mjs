@@ -3,9 +3,9 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { errorCode } from './report.mjs';
 
-const RETRY_MS = 200;
+const RETRY_INTERVAL_MS = 200;
 /** A lock without a valid owner is taken over after this time. */
-const ORPHAN_MS = 10_000;
+const ORPHAN_TIMEOUT_MS = 10_000;
 
 /** Whether a process is running (a zombie is not). @param {number} pid */
 export function isAlive(pid) {
@@ -35,39 +35,39 @@ function identify(pid) {
  */
 export async function withLock(folder, work, onWait = () => undefined) {
   mkdirSync(folder, { recursive: true });
-  const lock = path.join(folder, '.setup-lock');
+  const lockFolder = path.join(folder, '.setup-lock');
   let isWaiting = false;
   for (;;) {
     try {
-      mkdirSync(lock);
+      mkdirSync(lockFolder);
       break;
     } catch (error) {
       if (errorCode(error) !== 'EEXIST') throw error;
-      if (isOrphan(lock)) {
-        rmSync(lock, { recursive: true, force: true });
+      if (isOrphan(lockFolder)) {
+        rmSync(lockFolder, { recursive: true, force: true });
         continue;
       }
       if (!isWaiting) onWait();
       isWaiting = true;
-      await wait(RETRY_MS);
+      await wait(RETRY_INTERVAL_MS);
     }
   }
   try {
-    writeFileSync(path.join(lock, 'pid'), String(identify(process.pid)));
+    writeFileSync(path.join(lockFolder, 'pid'), String(identify(process.pid)));
     return await work();
   } finally {
-    rmSync(lock, { recursive: true, force: true });
+    rmSync(lockFolder, { recursive: true, force: true });
   }
 }
 
-/** @param {string} lock */
-function isOrphan(lock) {
+/** @param {string} lockFolder */
+function isOrphan(lockFolder) {
   try {
-    const owner = readFileSync(path.join(lock, 'pid'), 'utf8');
+    const owner = readFileSync(path.join(lockFolder, 'pid'), 'utf8');
     return identify(Number.parseInt(owner, 10)) !== owner;
   } catch {
     try {
-      return Date.now() - statSync(lock).mtimeMs > ORPHAN_MS;
+      return Date.now() - statSync(lockFolder).mtimeMs > ORPHAN_TIMEOUT_MS;
     } catch {
       return false;
     }

@@ -34,26 +34,26 @@ const FALLBACK = {
   sha512: 'bWBeKf5c7ctqsQfXIuvjYoIpEU/1KWXOrzgJgm6iF0VEqHba7KOKaxlw6R+CmUkKg+nN5kRA/OUVum+jnYlx8A==',
 };
 /** The download is aborted if nothing arrives for this long. */
-const STALL_MS = 30_000;
+const STALL_TIMEOUT_MS = 30_000;
 /** The download is also aborted if it is not complete after this time. */
-const DOWNLOAD_MS = 60 * 60 * 1000;
+const DOWNLOAD_TIMEOUT_MS = 60 * 60 * 1000;
 /** After a failed download, the next attempt is made after a day. */
-const RETRY_MS = 24 * 60 * 60 * 1000;
+const RETRY_DELAY_MS = 24 * 60 * 60 * 1000;
 
-/** The mirror that @electron/get downloads from, if any. When it changes, a failed download is retried without waiting for RETRY_MS. */
+/** The mirror that @electron/get downloads from, if any. When it changes, a failed download is retried without waiting for RETRY_DELAY_MS. */
 const MIRROR = process.env.npm_config_electron_mirror ?? process.env.ELECTRON_MIRROR ?? '';
 
-const ELECTRON = path.join(ROOT, 'node_modules', 'electron');
-const DIST = path.join(ELECTRON, 'dist');
+const ELECTRON_FOLDER = path.join(ROOT, 'node_modules', 'electron');
+const DIST = path.join(ELECTRON_FOLDER, 'dist');
 /** @type {Partial<Record<NodeJS.Platform, string>>} */
 const EXECUTABLES = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
 const EXECUTABLE = EXECUTABLES[process.platform] ?? 'electron';
 /** Loads the modules that the electron package uses for its installation. */
-const require = createRequire(path.join(ELECTRON, 'install.js'));
+const require = createRequire(path.join(ELECTRON_FOLDER, 'install.js'));
 
 export function runtimeVersion() {
   try {
-    const executable = readFileSync(path.join(ELECTRON, 'path.txt'), 'utf8').trim();
+    const executable = readFileSync(path.join(ELECTRON_FOLDER, 'path.txt'), 'utf8').trim();
     if (!existsSync(path.join(DIST, executable))) return null;
     return readFileSync(path.join(DIST, 'version'), 'utf8').trim().replace(/^v/, '');
   } catch {
@@ -66,7 +66,7 @@ export function isFallback() {
 }
 
 function officialVersion() {
-  return readJson(path.join(ELECTRON, 'package.json')).version;
+  return readJson(path.join(ELECTRON_FOLDER, 'package.json')).version;
 }
 
 /** Returns the path of the file that records why the last download failed. */
@@ -77,33 +77,33 @@ function failureFile() {
 /** Reports whether the installed runtime should be kept. It is false if there is none, or if the download should be retried. */
 export function isRuntimeFresh() {
   const version = runtimeVersion();
-  return version !== null && (version === officialVersion() || recentFailure() !== null || !canAccess(ELECTRON, constants.W_OK));
+  return version !== null && (version === officialVersion() || recentFailure() !== null || !canAccess(ELECTRON_FOLDER, constants.W_OK));
 }
 
 function recentFailure() {
   try {
     const file = failureFile();
     const [reason = '', mirror = ''] = readFileSync(file, 'utf8').split('\n');
-    return Date.now() - statSync(file).mtimeMs < RETRY_MS && mirror === MIRROR ? reason : null;
+    return Date.now() - statSync(file).mtimeMs < RETRY_DELAY_MS && mirror === MIRROR ? reason : null;
   } catch {
     return null;
   }
 }
 
 /** Installs the official runtime. If that fails, keeps the current one or installs the fallback. */
-export async function installRuntime(stallMs = STALL_MS) {
+export async function installRuntime(stallMs = STALL_TIMEOUT_MS) {
   if (isRuntimeFresh()) return;
-  const old = runtimeVersion();
+  const installedVersion = runtimeVersion();
   const hasFallback = process.platform === 'linux' && process.arch === 'x64';
   const failure = (hasFallback ? recentFailure() : null) ?? (await installOfficial(stallMs));
   if (failure === null) return;
-  if (old === null && !hasFallback)
+  if (installedVersion === null && !hasFallback)
     throw new SetupError(
       `Electron ${officialVersion()} can't be installed: ${failure}. There is a fallback for Linux x64 alone: check the network (or set ELECTRON_MIRROR) and try again.`,
     );
   log(`  Electron ${officialVersion()} can't be installed: ${failure}.`);
   log(`  The set-up tries again in a day, or as soon as you delete ${failureFile()}.`);
-  if (old !== null) return;
+  if (installedVersion !== null) return;
   log(`  Falling back to Electron ${FALLBACK.version} from the npm registry: for development and tests; upstream no longer`);
   log('  supports it, and installers built on it are not for production.');
   const cache = cacheFolder();
@@ -147,15 +147,15 @@ async function installOfficial(stallMs) {
  * @param {(folder: string) => unknown} fill
  */
 async function replaceRuntime(fill) {
-  const [newFolder, old] = [`${DIST}.new`, `${DIST}.old`];
-  for (const leftover of [newFolder, old]) rmSync(leftover, { recursive: true, force: true });
+  const [newFolder, oldFolder] = [`${DIST}.new`, `${DIST}.old`];
+  for (const leftover of [newFolder, oldFolder]) rmSync(leftover, { recursive: true, force: true });
   mkdirSync(newFolder);
   await fill(newFolder);
   if (!(await canStart(newFolder))) throw new SetupError('it does not start');
-  if (existsSync(DIST)) renameSync(DIST, old);
+  if (existsSync(DIST)) renameSync(DIST, oldFolder);
   renameSync(newFolder, DIST);
-  writeFileSync(path.join(ELECTRON, 'path.txt'), EXECUTABLE);
-  rmSync(old, { recursive: true, force: true });
+  writeFileSync(path.join(ELECTRON_FOLDER, 'path.txt'), EXECUTABLE);
+  rmSync(oldFolder, { recursive: true, force: true });
 }
 
 /** Reports whether a folder has a complete runtime. @param {string} folder */
@@ -199,11 +199,11 @@ async function fetchFile(url, file, stallMs, progress) {
   const { FetchDownloader, HTTPError } = require('@electron/get');
   const { host } = new URL(url);
   const controller = new AbortController();
-  const timer = setTimeout(() => controller.abort(new SetupError(`nothing arrived from ${host} for ${stallMs / 1000} s`)), stallMs);
-  const limit = setTimeout(() => controller.abort(new SetupError(`the download from ${host} took over an hour`)), DOWNLOAD_MS);
+  const stallTimer = setTimeout(() => controller.abort(new SetupError(`nothing arrived from ${host} for ${stallMs / 1000} s`)), stallMs);
+  const totalTimer = setTimeout(() => controller.abort(new SetupError(`the download from ${host} took over an hour`)), DOWNLOAD_TIMEOUT_MS);
   /** @param {{ percent: number }} state */
   const getProgressCallback = async ({ percent }) => {
-    timer.refresh();
+    stallTimer.refresh();
     progress(`${Math.floor(percent * 100)} %`);
   };
   try {
@@ -218,8 +218,8 @@ async function fetchFile(url, file, stallMs, progress) {
     }
     throw error;
   } finally {
-    clearTimeout(timer);
-    clearTimeout(limit);
+    clearTimeout(stallTimer);
+    clearTimeout(totalTimer);
   }
 }
 
@@ -273,18 +273,18 @@ async function unzip(file, target) {
   const { default: yauzl } = await import('yauzl');
   /** @type {import('yauzl').ZipFile} */
   const zip = await new Promise((resolve, reject) => {
-    yauzl.open(file, { lazyEntries: true }, (error, opened) => (error ? reject(error) : resolve(opened)));
+    yauzl.open(file, { lazyEntries: true }, (error, zipFile) => (error ? reject(error) : resolve(zipFile)));
   });
   const openStream = promisify(zip.openReadStream.bind(zip));
   await new Promise((resolve, reject) => {
     zip.on('end', resolve).on('error', reject);
     zip.on('entry', (entry) => {
-      const to = runtimeName(entry.fileName);
-      if (to === null) {
+      const relativePath = runtimeName(entry.fileName);
+      if (relativePath === null) {
         zip.readEntry();
         return;
       }
-      const destination = path.join(target, to);
+      const destination = path.join(target, relativePath);
       mkdirSync(path.dirname(destination), { recursive: true });
       openStream(entry)
         .then((stream) => pipeline(stream, createWriteStream(destination, { mode: (entry.externalFileAttributes >>> 16) & 0o777 })))

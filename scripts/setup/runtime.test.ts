@@ -15,9 +15,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { skipAllBecause } from '../../shared/testing/skip';
 
 const execute = promisify(execFile);
-const modules = path.resolve(import.meta.dirname, '../../node_modules');
-const RELEASE = `electron-v2.0.0-linux-${process.arch}.zip`;
-const FAILURE = 'electron-2.0.0-download-failed';
+const nodeModules = path.resolve(import.meta.dirname, '../../node_modules');
+const RELEASE_ZIP = `electron-v2.0.0-linux-${process.arch}.zip`;
+const FAILURE_FILE = 'electron-2.0.0-download-failed';
 
 skipAllBecause(process.platform === 'linux' && process.arch === 'x64' ? null : 'tested where there is a fallback: on Linux x64');
 
@@ -26,20 +26,21 @@ let server: Server;
 let handler: RequestListener;
 let requestedUrls: string[];
 
-const at = (file: string) => path.join(root, 'node_modules/electron', file);
+const electronPath = (file: string) => path.join(root, 'node_modules/electron', file);
 const cachePath = (file: string) => path.join(root, 'cache/quorum-kiosk', file);
-const runtime = () => readFile(at('dist/version'), 'utf8');
+const readVersion = () => readFile(electronPath('dist/version'), 'utf8');
 
 /** Creates a checkout that has runtime 1.0.0 but needs 2.0.0, and a download server. */
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-runtime-'));
   await cp(import.meta.dirname, path.join(root, 'scripts/setup'), { recursive: true });
-  await mkdir(at('dist'), { recursive: true });
-  for (const scope of ['@electron', '@electron-internal']) await symlink(path.join(modules, scope), path.join(root, 'node_modules', scope));
-  await writeFile(at('package.json'), '{ "version": "2.0.0" }');
-  await writeFile(at('checksums.json'), JSON.stringify({ [RELEASE]: '0'.repeat(64) }));
-  await makeRuntime(at('dist'), '1.0.0');
-  await writeFile(at('path.txt'), 'electron');
+  await mkdir(electronPath('dist'), { recursive: true });
+  for (const scope of ['@electron', '@electron-internal'])
+    await symlink(path.join(nodeModules, scope), path.join(root, 'node_modules', scope));
+  await writeFile(electronPath('package.json'), '{ "version": "2.0.0" }');
+  await writeFile(electronPath('checksums.json'), JSON.stringify({ [RELEASE_ZIP]: '0'.repeat(64) }));
+  await makeRuntime(electronPath('dist'), '1.0.0');
+  await writeFile(electronPath('path.txt'), 'electron');
   await mkdir(cachePath(''), { recursive: true });
   requestedUrls = [];
   server = createServer((request, response) => {
@@ -61,7 +62,7 @@ async function makeRuntime(folder: string, version: string) {
 }
 
 async function publish(folder: string) {
-  const zip = path.join(root, RELEASE);
+  const zip = path.join(root, RELEASE_ZIP);
   // 7zip-bin ships the binary without execute permission.
   const zipper = path.join(root, '7za');
   await cp(path7za, zipper);
@@ -69,18 +70,18 @@ async function publish(folder: string) {
   await execute(zipper, ['a', '-tzip', '-mx=0', zip, '.'], { cwd: folder });
   const hash = createHash('sha256');
   await pipeline(createReadStream(zip), hash);
-  await writeFile(at('checksums.json'), JSON.stringify({ [RELEASE]: hash.digest('hex') }));
+  await writeFile(electronPath('checksums.json'), JSON.stringify({ [RELEASE_ZIP]: hash.digest('hex') }));
   const { size } = await stat(zip);
   handler = (_, response) => createReadStream(zip).pipe(response.writeHead(200, { 'content-length': size }));
 }
 
-function mirror(): string {
+function mirrorUrl(): string {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 }
 
 function start(stallMs: number) {
   const script = `import('./scripts/setup/runtime.mjs').then(({ installRuntime }) => installRuntime(${stallMs}))`;
-  const env = { ...process.env, npm_config_electron_mirror: mirror(), XDG_CACHE_HOME: path.join(root, 'cache') };
+  const env = { ...process.env, npm_config_electron_mirror: mirrorUrl(), XDG_CACHE_HOME: path.join(root, 'cache') };
   return spawn(process.execPath, ['-e', script], { cwd: root, env, stdio: ['ignore', 'inherit', 'pipe'] });
 }
 
@@ -96,27 +97,27 @@ async function setUp(stallMs = 30_000): Promise<string> {
 
 describe('the official runtime', () => {
   it('is installed a day after a failure, and after a kill', async () => {
-    await writeFile(cachePath(FAILURE), `no network\n${mirror()}\n`);
-    await utimes(cachePath(FAILURE), 0, 0);
+    await writeFile(cachePath(FAILURE_FILE), `no network\n${mirrorUrl()}\n`);
+    await utimes(cachePath(FAILURE_FILE), 0, 0);
     handler = (_, response) => {
       // Send more than the socket buffers hold, so that the set-up is killed only after it has begun to read.
       response.writeHead(200, { 'content-length': 1e9 }).write(Buffer.alloc(16e6), () => child.kill('SIGKILL'));
     };
     const child = start(30_000);
     expect(await once(child, 'close')).toEqual([null, 'SIGKILL']);
-    expect(await runtime()).toBe('1.0.0');
+    expect(await readVersion()).toBe('1.0.0');
 
     await makeRuntime(path.join(root, 'new'), '2.0.0');
     await publish(path.join(root, 'new'));
     await setUp();
-    expect(await runtime()).toBe('2.0.0');
-    expect(existsSync(cachePath(FAILURE))).toBe(false);
+    expect(await readVersion()).toBe('2.0.0');
+    expect(existsSync(cachePath(FAILURE_FILE))).toBe(false);
 
     // Simulate a kill between the two renames that replace the runtime. The set-up then installs it from the cache again.
-    await rename(at('dist'), at('dist.old'));
+    await rename(electronPath('dist'), electronPath('dist.old'));
     await setUp();
-    expect(await runtime()).toBe('2.0.0');
-    expect(requestedUrls).toEqual(Array(2).fill(`/v2.0.0/${RELEASE}`));
+    expect(await readVersion()).toBe('2.0.0');
+    expect(requestedUrls).toEqual(Array(2).fill(`/v2.0.0/${RELEASE_ZIP}`));
   });
 
   it.each<[string, RequestListener, string, number?]>([
@@ -137,44 +138,44 @@ describe('the official runtime', () => {
   ])('is aborted after %s, and the old runtime stays', async (_, listener, reason, stallMs) => {
     handler = listener;
     expect(await setUp(stallMs)).toContain(reason);
-    expect(await runtime()).toBe('1.0.0');
-    expect(await readFile(cachePath(FAILURE), 'utf8')).toContain(reason);
+    expect(await readVersion()).toBe('1.0.0');
+    expect(await readFile(cachePath(FAILURE_FILE), 'utf8')).toContain(reason);
   });
 });
 
 it('a slow download is not aborted', async () => {
   await makeRuntime(path.join(root, 'new'), '2.0.0');
   await publish(path.join(root, 'new'));
-  const zip = await readFile(path.join(root, RELEASE));
+  const zip = await readFile(path.join(root, RELEASE_ZIP));
   handler = async (_, response) => {
-    for (let sent = 0; sent < zip.length; sent += zip.length / 55) {
-      response.write(zip.subarray(sent, sent + zip.length / 55));
+    for (let offset = 0; offset < zip.length; offset += zip.length / 55) {
+      response.write(zip.subarray(offset, offset + zip.length / 55));
       await wait(100);
     }
     response.end();
   };
   await setUp(5000);
-  expect(await runtime()).toBe('2.0.0');
+  expect(await readVersion()).toBe('2.0.0');
 });
 
 it('the installed runtime still starts after it was zipped, downloaded and unpacked', async () => {
-  await publish(path.join(modules, 'electron/dist'));
+  await publish(path.join(nodeModules, 'electron/dist'));
   await setUp();
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
-  const { stdout } = await execute(at('dist/electron'), ['-p', 'process.versions.electron'], { env });
-  expect(stdout.trim()).toBe(await runtime());
+  const { stdout } = await execute(electronPath('dist/electron'), ['-p', 'process.versions.electron'], { env });
+  expect(stdout.trim()).toBe(await readVersion());
 });
 
 it('for a day after a failure the download is not tried again, and a new clone gets the fallback', async () => {
-  await writeFile(cachePath(FAILURE), `no network\n${mirror()}\n`);
+  await writeFile(cachePath(FAILURE_FILE), `no network\n${mirrorUrl()}\n`);
   expect(await setUp()).toBe('');
-  await rm(at('dist'), { recursive: true });
+  await rm(electronPath('dist'), { recursive: true });
   await makeRuntime(cachePath('electron-33.2.1-linux-x64'), '33.2.1');
   expect(await setUp()).toContain("2.0.0 can't be installed: no network.");
-  expect(await runtime()).toBe('33.2.1');
+  expect(await readVersion()).toBe('33.2.1');
   expect(requestedUrls).toEqual([]);
 
-  await writeFile(cachePath(FAILURE), 'no network\nhttps://another.example/\n');
+  await writeFile(cachePath(FAILURE_FILE), 'no network\nhttps://another.example/\n');
   handler = (_, response) => response.writeHead(404).end();
   expect(await setUp()).toContain('answered with HTTP status 404');
 });

@@ -19,7 +19,7 @@ import { log, SetupError, step } from './report.mjs';
 
 const NODE_VERSION = '22.22.2';
 const ACTIONLINT_VERSION = '1.7.12';
-const DOWNLOAD_MS = 10 * 60 * 1000;
+const DOWNLOAD_TIMEOUT_MS = 10 * 60 * 1000;
 
 /** Node for Windows, with npm. @type {Tool} */
 export const WINDOWS_NODE = {
@@ -56,14 +56,14 @@ export function findTool(tool) {
  */
 export async function installTool(tool) {
   const folder = toolFolder(tool);
-  const draft = `${folder}.new`;
+  const stagingFolder = `${folder}.new`;
   const name = `${tool.conda} for ${tool.platform}`;
   await withLock(cacheFolder(), async () => {
     if (findTool(tool) !== null) return;
-    for (const incomplete of [folder, draft]) rmSync(incomplete, { recursive: true, force: true });
+    for (const leftover of [folder, stagingFolder]) rmSync(leftover, { recursive: true, force: true });
     const install = findProgram('micromamba') === null ? downloadArchive : installCondaPackage;
-    await step(name, () => install(tool, draft));
-    renameSync(draft, folder);
+    await step(name, () => install(tool, stagingFolder));
+    renameSync(stagingFolder, folder);
   }).catch((error) => log(`${name} can't be installed: ${error.message}`));
 }
 
@@ -73,7 +73,7 @@ export async function installTool(tool) {
  */
 async function installCondaPackage({ conda, platform }, folder) {
   const args = ['create', '-y', '-p', folder, '--platform', platform, '--override-channels', '-c', 'conda-forge', '--no-deps', conda];
-  await run('micromamba', args, { timeoutMs: DOWNLOAD_MS });
+  await run('micromamba', args, { timeoutMs: DOWNLOAD_TIMEOUT_MS });
 }
 
 /**
@@ -95,7 +95,7 @@ async function downloadArchive({ archive, checksums }, folder) {
 
 /** @param {string | URL} url */
 async function download(url) {
-  const response = await fetch(url, { signal: AbortSignal.timeout(DOWNLOAD_MS) }).catch(() => null);
+  const response = await fetch(url, { signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) }).catch(() => null);
   if (!response?.ok) throw new SetupError(`${url} can't be downloaded. If micromamba is on PATH, the set-up uses conda-forge instead.`);
   return Buffer.from(await response.arrayBuffer());
 }

@@ -18,22 +18,22 @@ it('downloads a tool from its makers if there is no micromamba, and rejects a da
   await writeFile(path.join(folder, 'actionlint'), 'the program');
   const archive = execFileSync('tar', ['-cz', 'actionlint'], { cwd: folder });
   const sums = `${createHash('sha256').update(archive).digest('hex')}  tool.tar.gz\n`;
-  let served = archive.subarray(1);
-  const server = createServer(({ url }, response) => response.end(url === `/v1/${ACTIONLINT.checksums}` ? sums : served));
+  let servedArchive = archive.subarray(1);
+  const server = createServer(({ url }, response) => response.end(url === `/v1/${ACTIONLINT.checksums}` ? sums : servedArchive));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const tool = { ...ACTIONLINT, archive: `http://127.0.0.1:${(server.address() as AddressInfo).port}/v1/tool.tar.gz` };
   vi.stubEnv('XDG_CACHE_HOME', folder);
-  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const stderrSpy = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(async () => {
-    stderr.mockRestore();
+    stderrSpy.mockRestore();
     server.close();
     await rm(folder, { recursive: true });
   });
 
   await installTool(tool);
-  expect(stderr).toHaveBeenLastCalledWith(expect.stringContaining('tool.tar.gz has the wrong checksum'));
+  expect(stderrSpy).toHaveBeenLastCalledWith(expect.stringContaining('tool.tar.gz has the wrong checksum'));
   expect(findTool(tool)).toBeNull();
-  served = archive;
+  servedArchive = archive;
   await installTool(tool);
   expect(await readFile(findTool(tool)!, 'utf8')).toBe('the program');
 });

@@ -35,8 +35,8 @@ export function makeDemoSite() {
   const existed = existsSync(site);
   if (!existed) {
     mkdirSync(folder, { recursive: true });
-    const size = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
-    const options = ['--site', 'demo', ...size, '--from', seasonFile()];
+    const sizeArgs = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
+    const options = ['--site', 'demo', ...sizeArgs, '--from', seasonFile()];
     const { status, stderr, error } = spawnSync(process.execPath, [builtProgram('cli'), 'site', 'create', folder, ...options]);
     if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
@@ -90,11 +90,11 @@ export function lockDemo() {
   mkdirSync(folder, { recursive: true });
   const file = path.join(folder, 'start.pid');
   // Write a draft and hard-link it into place, so that the lock file is never seen empty.
-  const draft = `${file}.${process.pid}`;
+  const tempFile = `${file}.${process.pid}`;
   for (let attempt = 0; attempt < 2; attempt += 1) {
     try {
-      writeFileSync(draft, String(process.pid));
-      linkSync(draft, file);
+      writeFileSync(tempFile, String(process.pid));
+      linkSync(tempFile, file);
       return () => rmSync(file, { force: true });
     } catch (error) {
       if (errorCode(error) !== 'EEXIST') throw error;
@@ -106,7 +106,7 @@ export function lockDemo() {
       }
       rmSync(file, { force: true });
     } finally {
-      rmSync(draft, { force: true });
+      rmSync(tempFile, { force: true });
     }
   }
   throw new SetupError(`another npm start has just begun; try again`);
@@ -130,16 +130,17 @@ function isStartScript(pid) {
 export async function busyKiosks(siteFile, kiosks) {
   /** @type {import('../../shared/domain/site').SiteFile} */
   const site = readJson(siteFile);
-  const busy = [];
-  for (const { id, host, port } of site.kiosks) if (kiosks.includes(id) && !(await isFree(host, port))) busy.push({ id, host, port });
-  return busy;
+  const busyAddresses = [];
+  for (const { id, host, port } of site.kiosks)
+    if (kiosks.includes(id) && !(await isPortFree(host, port))) busyAddresses.push({ id, host, port });
+  return busyAddresses;
 }
 
 /**
  * @param {string} host
  * @param {number} port
  */
-function isFree(host, port) {
+function isPortFree(host, port) {
   return new Promise((resolve) => {
     const server = net.createServer();
     server.once('error', () => resolve(false));

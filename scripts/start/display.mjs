@@ -5,7 +5,7 @@ import { SetupError } from '../setup/report.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startDisplay>>} Display */
 
-const START_MS = 15_000;
+const START_TIMEOUT_MS = 15_000;
 
 /**
  * Returns the environment variables for opening windows. It prefers X, because on Wayland programs can't position their windows.
@@ -14,9 +14,9 @@ const START_MS = 15_000;
  */
 export function windowEnvironment(display) {
   // Editors that are built on Electron pass this variable on. With it, Electron runs as plain Node and opens no window.
-  const { ELECTRON_RUN_AS_NODE: _, ...inherited } = process.env;
+  const { ELECTRON_RUN_AS_NODE: _, ...parentEnv } = process.env;
   /** @type {NodeJS.ProcessEnv} */
-  const env = display === null ? inherited : { ...inherited, DISPLAY: display.name };
+  const env = display === null ? parentEnv : { ...parentEnv, DISPLAY: display.name };
   return env.DISPLAY ? { ...env, XDG_SESSION_TYPE: 'x11' } : env;
 }
 
@@ -32,7 +32,7 @@ export async function startDisplay({ endsWithLastWindow = false, size = '1920x10
   if (endsWithLastWindow) args.push('-terminate');
   const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'], detached: true });
   const pipe = /** @type {import('node:stream').Readable} */ (server.stdio[3]);
-  const timer = setTimeout(() => server.kill('SIGKILL'), START_MS);
+  const timer = setTimeout(() => server.kill('SIGKILL'), START_TIMEOUT_MS);
   const failure = once(server, 'exit').then(() => {
     throw new SetupError('the virtual display (Xvfb) did not start');
   });

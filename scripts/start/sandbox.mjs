@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { log } from '../setup/report.mjs';
 import { windowEnvironment } from './display.mjs';
 
-const PROBE_MS = 30_000;
+const PROBE_TIMEOUT_MS = 30_000;
 /** @type {boolean | undefined} */
-let available;
+let isAvailable;
 
 /**
  * Reports whether this checkout's Electron can use Chromium's sandbox. If it can't, the first call says so in one line on standard error.
@@ -13,12 +13,12 @@ let available;
  * @returns {boolean}
  */
 export function hasSandbox(electron) {
-  if (available === undefined) {
+  if (isAvailable === undefined) {
     const reason = findObstacle(electron);
     if (reason !== null) log(`Running without Chromium's sandbox, because ${reason}. An installed kiosk always uses it.`);
-    available = reason === null;
+    isAvailable = reason === null;
   }
-  return available;
+  return isAvailable;
 }
 
 /** Returns the arguments that Electron needs to start on this machine: none, or --no-sandbox. @param {string} electron */
@@ -39,7 +39,7 @@ function findObstacle(electron) {
     cwd: '/tmp',
     env: windowEnvironment(null),
     encoding: 'utf8',
-    timeout: PROBE_MS,
+    timeout: PROBE_TIMEOUT_MS,
     killSignal: 'SIGKILL',
   });
   return /FATAL.*(sandbox|zygote|credentials)/i.test(stderr ?? '') ? 'this system does not let it create user namespaces' : null;

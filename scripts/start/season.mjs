@@ -4,8 +4,8 @@ import { ROOT, readJson } from '../setup/paths.mjs';
 
 /** @typedef {import('../../shared/domain/site').EventSpec & { starts: string }} DatedEvent */
 
-const EXAMPLE = path.join(ROOT, 'examples', 'ucsb-soccer', 'site.json');
-const DEMO_KEEP = 10;
+const EXAMPLE_FILE = path.join(ROOT, 'examples', 'ucsb-soccer', 'site.json');
+const DEMO_RESERVE_SIZE = 10;
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
@@ -15,10 +15,10 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
  */
 export function seasonFrom(now) {
   /** @type {{ timeZone: string, events: [DatedEvent, ...DatedEvent[]] }} */
-  const { timeZone, events } = readJson(EXAMPLE);
-  const days = Math.ceil((now - Date.parse(events[0].starts)) / DAY_MS);
+  const { timeZone, events } = readJson(EXAMPLE_FILE);
+  const offsetDays = Math.ceil((now - Date.parse(events[0].starts)) / DAY_MS);
   return events.map((event) => {
-    const starts = addDays(event.starts, days, timeZone);
+    const starts = addDays(event.starts, offsetDays, timeZone);
     return { ...event, id: `${starts.slice(0, 10)}-${event.id}`, starts };
   });
 }
@@ -26,11 +26,11 @@ export function seasonFrom(now) {
 /** Writes a site file with a season that begins now, and returns its path. */
 export function seasonFile() {
   const file = path.join(ROOT, 'out', 'season.json');
-  const draft = `${file}.${process.pid}`;
+  const tempFile = `${file}.${process.pid}`;
   // The demo opens on the first event, which uses plain Multi-Paxos. The second event gets reserves, so that it can be sold offline.
-  const events = seasonFrom(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_KEEP } : event));
-  writeFileSync(draft, JSON.stringify({ ...readJson(EXAMPLE), events }, null, 2));
-  renameSync(draft, file);
+  const events = seasonFrom(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_RESERVE_SIZE } : event));
+  writeFileSync(tempFile, JSON.stringify({ ...readJson(EXAMPLE_FILE), events }, null, 2));
+  renameSync(tempFile, file);
   return file;
 }
 
@@ -41,8 +41,8 @@ export function seasonFile() {
  * @param {string} timeZone
  */
 function addDays(starts, days, timeZone) {
-  const local = new Date(Date.parse(`${starts.slice(0, 19)}Z`) + days * DAY_MS).toISOString().slice(0, 19);
-  const parts = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }).formatToParts(new Date(`${local}Z`));
+  const localTime = new Date(Date.parse(`${starts.slice(0, 19)}Z`) + days * DAY_MS).toISOString().slice(0, 19);
+  const parts = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }).formatToParts(new Date(`${localTime}Z`));
   const offset = parts.find(({ type }) => type === 'timeZoneName')?.value.slice(3) || '+00:00';
-  return `${local}${offset}`;
+  return `${localTime}${offset}`;
 }

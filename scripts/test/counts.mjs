@@ -9,8 +9,8 @@ const NO_REASON = 'no reason given';
 /** The first line of a message, without terminal colours. @param {string | undefined} message */
 function firstLine(message) {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: this strips ANSI colour codes.
-  const plain = (message ?? '').replace(/\u001b\[[\d;]*m/g, '').trim();
-  return plain.split('\n')[0] || NO_REASON;
+  const plainText = (message ?? '').replace(/\u001b\[[\d;]*m/g, '').trim();
+  return plainText.split('\n')[0] || NO_REASON;
 }
 
 /**
@@ -69,28 +69,28 @@ export function countPlaywright(report) {
  * @param {{ ok: boolean, seed: number, report?: string, missing: string[] }[]} report
  */
 export function countNemesis(report) {
-  const missing = new Set(report.flatMap((run) => run.missing));
+  const missingFaults = new Set(report.flatMap((run) => run.missing));
   return {
     passed: report.filter(({ ok }) => ok).length,
     failed: report
       .filter(({ ok }) => !ok)
       .map(({ seed, report: details }) => ({ name: `nemesis, seed ${seed}`, reason: firstLine(details) })),
-    skipped: [...missing].map((reason) => ({ name: 'nemesis', reason })),
+    skipped: [...missingFaults].map((reason) => ({ name: 'nemesis', reason })),
   };
 }
 
 /** The most failed tests that are retried. If more fail, a slow machine is not a likely cause. */
-const RETRIED_MAX = 2;
+const RETRIED_TESTS_MAX = 2;
 
 /**
  * Reports whether the failed test files may be retried. That requires only a few failures, all in known files, and none in a test with
  * random seeds, because a retry with another seed would hide the bug.
  * @param {Counts} counts
  */
-export function mayRunAgain({ failed }) {
+export function canRetry({ failed }) {
   return (
     failed.length > 0 &&
-    failed.length <= RETRIED_MAX &&
+    failed.length <= RETRIED_TESTS_MAX &&
     failed.every(({ name, reason, file }) => file !== undefined && !/\bseed\b/i.test(`${name} ${reason}`))
   );
 }

@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-const NAME = 'qk-state-';
+const FOLDER_PREFIX = 'qk-state-';
 
 // On macOS the usual temporary folder is behind a symbolic link, and its path leaves too little room for the names of sockets.
 if (process.platform === 'darwin') process.env.TMPDIR = '/private/tmp';
 
 /** Gives the kiosks of a test run their own state folder. Vitest's workers load this too and share it. */
-if (!path.basename(process.env.XDG_STATE_HOME ?? '').startsWith(NAME)) {
-  const folder = mkdtempSync(path.join(os.tmpdir(), NAME));
+if (!path.basename(process.env.XDG_STATE_HOME ?? '').startsWith(FOLDER_PREFIX)) {
+  const folder = mkdtempSync(path.join(os.tmpdir(), FOLDER_PREFIX));
   process.env.XDG_STATE_HOME = folder;
   if (process.platform === 'win32') process.env.LOCALAPPDATA = folder;
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));

@@ -4,13 +4,13 @@ import { changesState } from '../commands/index';
 import { HELP_TEXT, parseLine } from './commandLine';
 import { requestSchema } from './requests';
 
-function request(line: string): unknown {
+function parseRequest(line: string): unknown {
   const parsed = parseLine(line, 'USD');
   if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message ?? 'empty'}`);
   return parsed.request;
 }
 
-function refusal(line: string): string {
+function parseErrorMessage(line: string): string {
   const parsed = parseLine(line, 'USD');
   if (parsed === null || parsed.ok) throw new Error(`${line} is taken as ${JSON.stringify(parsed)}`);
   return parsed.message;
@@ -104,7 +104,7 @@ describe('a correct line', () => {
       },
     ],
   ])('%s', (line, expected) => {
-    expect(request(line)).toEqual(expected);
+    expect(parseRequest(line)).toEqual(expected);
     expect(requestSchema.parse(expected)).toEqual(expected);
   });
 
@@ -179,12 +179,12 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['change address 2', 'say where: change address <kiosk_id> <host:port>'],
     ['recover', 'say which site, to show that it is meant: recover <site>'],
   ])('%s', (line, message) => {
-    expect(refusal(line!)).toBe(message);
+    expect(parseErrorMessage(line!)).toBe(message);
   });
 
   it('shortens long text and replaces control characters in messages', () => {
-    expect(refusal('x'.repeat(100_000))).toBe(`there is no command "${'x'.repeat(60)}…"; try help`);
-    expect(refusal('buy 1 \u001b[31mred')).toMatch(/^"\uFFFD\[31mred" is not a valid event id/);
+    expect(parseErrorMessage('x'.repeat(100_000))).toBe(`there is no command "${'x'.repeat(60)}…"; try help`);
+    expect(parseErrorMessage('buy 1 \u001b[31mred')).toMatch(/^"\uFFFD\[31mred" is not a valid event id/);
   });
 
   it('keeps the request id of a wrong line, if the id is valid', () => {
@@ -197,7 +197,7 @@ describe('a wrong line is refused, and the message says what would be right', ()
 });
 
 describe('any line', () => {
-  const word = fc.oneof(
+  const wordArbitrary = fc.oneof(
     fc.constantFrom(
       'buy',
       'show',
@@ -223,7 +223,7 @@ describe('any line', () => {
       fc.property(
         fc.oneof(
           fc.string({ unit: 'binary' }),
-          fc.array(word, { maxLength: 8 }).map((words) => words.join(' ')),
+          fc.array(wordArbitrary, { maxLength: 8 }).map((words) => words.join(' ')),
         ),
         (line) => {
           const parsed = parseLine(line, 'USD');

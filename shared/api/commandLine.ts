@@ -18,8 +18,8 @@ const PARSEABLE_COMMANDS: readonly Definition[] = COMMANDS.filter((definition) =
 const HELP_COLUMN = 33;
 
 export const HELP_TEXT = PARSEABLE_COMMANDS.flatMap(({ help = [] }) => help)
-  .flatMap(({ use, does }) =>
-    use.length < HELP_COLUMN ? [`${use.padEnd(HELP_COLUMN)}${does}`] : [use, `${' '.repeat(HELP_COLUMN)}${does}`],
+  .flatMap(({ usage, description }) =>
+    usage.length < HELP_COLUMN ? [`${usage.padEnd(HELP_COLUMN)}${description}`] : [usage, `${' '.repeat(HELP_COLUMN)}${description}`],
   )
   .join('\n');
 
@@ -27,7 +27,7 @@ export const COMMAND_NAMES: readonly string[] = PARSEABLE_COMMANDS.map(({ op }) 
 
 export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   PARSEABLE_COMMANDS.map(({ op, help = [] }) => {
-    const options = help.flatMap(({ use }) => use.match(/--[a-z-]+/g) ?? []);
+    const options = help.flatMap(({ usage }) => usage.match(/--[a-z-]+/g) ?? []);
     return [op, [...new Set([...options, ...(changesState(op) ? REQUEST_OPTIONS.map((option) => `--${option}`) : [])])]];
   }),
 );
@@ -42,7 +42,7 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
   if (op === undefined) return null;
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
-    if (command?.parse === undefined) throw new ParseError(unknownCommand(op));
+    if (command?.parse === undefined) throw new ParseError(unknownCommandText(op));
     return { ok: true, request: command.parse(words, currency) as Request };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
@@ -56,11 +56,11 @@ function findRequestId(words: readonly string[]): string | undefined {
   const index = words.findIndex((word) => word === '--id' || word.startsWith('--id='));
   if (index === -1) return undefined;
   const word = words[index]!;
-  const id = requestIdSchema.safeParse(word === '--id' ? words[index + 1] : word.slice('--id='.length));
-  return id.success ? id.data : undefined;
+  const parsedId = requestIdSchema.safeParse(word === '--id' ? words[index + 1] : word.slice('--id='.length));
+  return parsedId.success ? parsedId.data : undefined;
 }
 
-function unknownCommand(op: string): string {
+function unknownCommandText(op: string): string {
   const suggestion = findClosestName(op, COMMAND_NAMES);
   return `there is no command ${quote(op)}; ${suggestion === null ? 'try help' : `did you mean ${suggestion}?`}`;
 }

@@ -1,12 +1,14 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
-import { findLoggedDefinition, type KnownLogged } from '../commands';
+import { findLoggedDefinition, type KnownLoggedDefinition } from '../commands';
 import type { AppliedReason, CommandResult } from '../commands/results';
 import type { Admission } from '../domain/sales';
 
 type Op = Command['op'];
 
-type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<ReturnType<Extract<KnownLogged, { op: O }>['view'][Part]>>;
+type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<
+  ReturnType<Extract<KnownLoggedDefinition, { op: O }>['view'][Part]>
+>;
 
 /** A command without its secrets, as a discriminated union over `op`. If the command was executed offline, `offline` is its request id. */
 export type CommandView<O extends Op = Op> = {

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { COMMANDS, changesState } from '../commands';
 
-const [first, ...others] = COMMANDS.map(({ request }) => request);
-export const requestSchema = z.discriminatedUnion('op', [first!, ...others]);
+const [firstSchema, ...otherSchemas] = COMMANDS.map(({ request }) => request);
+export const requestSchema = z.discriminatedUnion('op', [firstSchema!, ...otherSchemas]);
 /** A request from a clerk or the operator, made in the window, in its console or with the command-line client. */
 export type Request = z.infer<typeof requestSchema>;
 export type Operation = Request['op'];

@@ -42,6 +42,7 @@ export interface Refusal {
   readonly said?: LocalizedMessage;
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;
+  /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
   readonly remaining?: number;
   /** For `already_used`: the earlier admission. */
   readonly first?: Admission;

@@ -28,6 +28,7 @@ export interface KioskSummary {
   readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
   readonly leader: boolean;
   readonly self: boolean;
+  /** True if the local kiosk is connected to this one. */
   readonly linked: boolean;
   /** The commit index that the kiosk last reported, or null if it is not responding. */
   readonly chosen: Slot | null;
@@ -79,6 +80,7 @@ export interface KioskView {
   readonly kiosks: readonly KioskSummary[];
   /** Who is signed in at this kiosk's window. */
   readonly session: SessionView;
+  /** The last slot that this kiosk has applied. */
   readonly applied: Slot;
   readonly runtime: string;
   readonly appVersion: string;

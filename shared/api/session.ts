@@ -29,6 +29,7 @@ export type SignIn =
       readonly ok: false;
       readonly reason: 'wrong_pin' | 'unknown_clerk' | 'wait' | 'faulty';
       readonly message: string;
+      /** The message as a code and values, so that a window can translate it. */
       readonly said: LocalizedMessage;
       /** Set after too many wrong PINs: how many milliseconds must pass before another attempt is accepted. */
       readonly waitMs?: number;

@@ -7,28 +7,28 @@ import { logView } from './definition';
 import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
 import { ParseError, parseGateOption, parseRequestOptions, parseTicketCode, REQUEST_OPTIONS, splitOptions } from './parsing';
 
-const op = z.literal('admit');
+const opSchema = z.literal('admit');
 /** What a scan does: `in` admits the ticket holder, `out` checks them out, and `undo` reverts the ticket's last scan. */
 const actionSchema = z.enum(['in', 'out', 'undo']);
 /** Set if a manager has approved the request, which allows an old scan to be undone. */
-const manager = z.literal(true).optional();
+const managerFlagSchema = z.literal(true).optional();
 const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
-const request = z.strictObject({
-  op,
+const requestSchema = z.strictObject({
+  op: opSchema,
   code: codeSchema,
   /** The default is `in`. */
   action: actionSchema.optional(),
-  manager,
+  manager: managerFlagSchema,
   /** The event that the gate admits. By default it admits all of today's events. */
   gate: nameIdSchema.optional(),
   ...requestFields,
 });
-const command = z.strictObject({
-  op,
+const commandSchema = z.strictObject({
+  op: opSchema,
   ...commandFields,
   ...offlineFields,
   action: actionSchema,
-  manager,
+  manager: managerFlagSchema,
   sale: saleIdSchema,
   event: nameIdSchema,
   number: z.int().min(1),
@@ -38,8 +38,8 @@ const command = z.strictObject({
 });
 
 export type GateAction = z.infer<typeof actionSchema>;
-export type AdmitRequest = z.infer<typeof request>;
-export type AdmitCommand = z.infer<typeof command>;
+export type AdmitRequest = z.infer<typeof requestSchema>;
+export type AdmitCommand = z.infer<typeof commandSchema>;
 export interface AdmitResult extends Applied<'admit'> {
   readonly action: GateAction;
   readonly sale: string;
@@ -61,29 +61,32 @@ export const admit = {
   op: 'admit',
   permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),
   notDone: 'let_in',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
-    { use: 'admit <code> [--event ID] [--id ID] [--timeout MS]', does: 'let somebody in, once; only for this event, or those of today' },
-    { use: 'admit <code> --out', does: 'let somebody out who may come back' },
-    { use: 'admit <code> --undo [--manager]', does: 'undo a scan; --manager: also after a minute' },
+    {
+      usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',
+      description: 'let somebody in, once; only for this event, or those of today',
+    },
+    { usage: 'admit <code> --out', description: 'let somebody out who may come back' },
+    { usage: 'admit <code> --undo [--manager]', description: 'undo a scan; --manager: also after a minute' },
   ],
   parse(words): AdmitRequest {
-    const [out, undo, byManager] = FLAGS.map((flag) => words.includes(flag));
-    if (out && undo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
+    const [isCheckOut, isUndo, isManagerApproved] = FLAGS.map((flag) => words.includes(flag));
+    if (isCheckOut && isUndo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
     const rest = words.filter((word) => !FLAGS.includes(word));
     const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, 'event']);
     return {
       op: 'admit',
       code: parseTicketCode(positional, 'admit'),
-      ...(out ? { action: 'out' } : undo ? { action: 'undo' } : {}),
-      ...(byManager ? { manager: true } : {}),
+      ...(isCheckOut ? { action: 'out' } : isUndo ? { action: 'undo' } : {}),
+      ...(isManagerApproved ? { manager: true } : {}),
       ...parseGateOption(options),
       ...parseRequestOptions(options),
     };
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline }: ResponseTo<AdmitResult>) =>
-    `${ACTION_TEXTS[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
+    `${ACTION_TEXTS[action]}${action === 'in' ? idCheckText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
   view: logView({
     command: ({ sale, event, number, action }: AdmitCommand) => ({ sale, event, number, change: action }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
@@ -91,6 +94,6 @@ export const admit = {
   }),
 } as const satisfies LoggedDefinition;
 
-export function checkText(check: string | null): string {
+export function idCheckText(check: string | null): string {
   return check === null ? '' : `, ${check}: check ID`;
 }

@@ -22,8 +22,8 @@ import {
 } from './parsing';
 import { parseDigits, quote } from './typedText';
 
-const op = z.literal('buy');
-const n = z.int().min(1).max(MAX_TICKETS_PER_BUY);
+const opSchema = z.literal('buy');
+const quantitySchema = z.int().min(1).max(MAX_TICKETS_PER_BUY);
 const optionalFields = {
   /** How the customer pays. The default is the exact amount in cash, or `free` if the total is 0. */
   payment: paymentSchema.optional(),
@@ -33,12 +33,12 @@ const optionalFields = {
   hold: saleIdSchema.optional(),
 };
 
-const request = z.strictObject({
-  op,
+const requestSchema = z.strictObject({
+  op: opSchema,
   items: z
     .array(
       z.strictObject({
-        n,
+        n: quantitySchema,
         /** If the event and category are omitted, the first category of the first open event is sold. */
         event: nameIdSchema.optional(),
         category: nameIdSchema.optional(),
@@ -54,9 +54,9 @@ const request = z.strictObject({
   ...requestFields,
 });
 
-const itemSchema = z.strictObject({ event: nameIdSchema, category: nameIdSchema, n });
-const command = z.strictObject({
-  op,
+const itemSchema = z.strictObject({ event: nameIdSchema, category: nameIdSchema, n: quantitySchema });
+const commandSchema = z.strictObject({
+  op: opSchema,
   ...commandFields,
   ...recallFields,
   items: z.array(itemSchema).min(1).max(MAX_ITEMS_PER_BUY),
@@ -70,8 +70,8 @@ const command = z.strictObject({
 });
 
 export type BuyItem = z.infer<typeof itemSchema>;
-export type BuyRequest = z.infer<typeof request>;
-export type BuyCommand = z.infer<typeof command>;
+export type BuyRequest = z.infer<typeof requestSchema>;
+export type BuyCommand = z.infer<typeof commandSchema>;
 export interface BuyResult extends Applied<'buy'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
@@ -98,12 +98,13 @@ export const buy = {
   op: 'buy',
   permission: 'sell',
   notDone: 'sold',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
     {
-      use: 'buy <n> [event[/category]] [+ <n> event/category ...] [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY] [--hold HOLD] [--id ID] [--timeout MS] [--clerk NAME]',
-      does: 'buy tickets, all or none; for exact cash, unless said otherwise',
+      usage:
+        'buy <n> [event[/category]] [+ <n> event/category ...] [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY] [--hold HOLD] [--id ID] [--timeout MS] [--clerk NAME]',
+      description: 'buy tickets, all or none; for exact cash, unless said otherwise',
     },
   ],
   parse(words, currency): BuyRequest {
@@ -140,25 +141,25 @@ export const buy = {
   }),
 } as const satisfies LoggedDefinition;
 
-function parseItem([count, target, ...extra]: readonly string[], index: number): BuyRequest['items'][number] {
-  if (count === undefined)
+function parseItem([countText, target, ...extra]: readonly string[], index: number): BuyRequest['items'][number] {
+  if (countText === undefined)
     throw new ParseError(
       index === 0
         ? `say how many: buy <n>, a whole number from 1 to ${MAX_TICKETS_PER_BUY}`
         : 'after + comes a number and event/category, for example + 2 match/child',
     );
   if (extra.length > 0) throw new ParseError(`buy takes a number and event/category; what is ${quote(extra.join(' '))}?`);
-  const tickets = parseDigits(count);
-  if (Number.isNaN(tickets) || tickets < 1)
-    throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quote(count)}`);
-  if (tickets > MAX_TICKETS_PER_BUY) throw new ParseError(tooManyTicketsText(count));
-  if (target !== undefined) return { n: tickets, ...parseEventCategory(target) };
-  if (index > 0) throw new ParseError(`after + comes a number and event/category, for example + ${tickets} match/child`);
-  return { n: tickets };
+  const quantity = parseDigits(countText);
+  if (Number.isNaN(quantity) || quantity < 1)
+    throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quote(countText)}`);
+  if (quantity > MAX_TICKETS_PER_BUY) throw new ParseError(tooManyTicketsText(countText));
+  if (target !== undefined) return { n: quantity, ...parseEventCategory(target) };
+  if (index > 0) throw new ParseError(`after + comes a number and event/category, for example + ${quantity} match/child`);
+  return { n: quantity };
 }
 
-function tooManyTicketsText(count: string): string {
-  return `one buy takes at most ${MAX_TICKETS_PER_BUY} tickets, not ${count}`;
+function tooManyTicketsText(countText: string): string {
+  return `one buy takes at most ${MAX_TICKETS_PER_BUY} tickets, not ${countText}`;
 }
 
 function parseEventCategory(text: string): { event: string; category?: string } {
@@ -174,14 +175,14 @@ function parseHold(options: ReadonlyMap<string, string>): { hold?: string } {
 }
 
 function parsePayment(options: ReadonlyMap<string, string>, currency: string | null): { payment?: Payment; expects?: number } {
-  const pay = options.get('pay');
+  const payOption = options.get('pay');
   const given = options.get('given');
   const expects = options.get('expects');
-  const payment = parsePaymentKind(pay ?? 'cash', currency);
-  if (given !== undefined && payment.kind !== 'cash') throw new ParseError(`--given is for cash; leave it out, or --pay ${pay}`);
-  const cash = given === undefined ? {} : { given: parseAmount(given, '--given', currency) };
+  const payment = parsePaymentKind(payOption ?? 'cash', currency);
+  if (given !== undefined && payment.kind !== 'cash') throw new ParseError(`--given is for cash; leave it out, or --pay ${payOption}`);
+  const givenField = given === undefined ? {} : { given: parseAmount(given, '--given', currency) };
   return {
-    ...(pay === undefined && given === undefined ? {} : { payment: { ...payment, ...cash } }),
+    ...(payOption === undefined && given === undefined ? {} : { payment: { ...payment, ...givenField } }),
     ...(expects === undefined ? {} : { expects: parseAmount(expects, '--expects', currency) }),
   };
 }
@@ -190,6 +191,6 @@ function parsePayment(options: ReadonlyMap<string, string>, currency: string | n
 export function paymentText({ kind, given, change, rounding }: Paid, total: number, currency: string): string {
   if (kind === 'card') return ' by card';
   if (kind === 'split') return ` (${plainMoney(given, currency)} in cash, ${plainMoney(total - given, currency)} by card)`;
-  const cash = rounding === 0 ? '' : `, in cash ${plainMoney(given - change, currency)}`;
-  return change === 0 ? cash : `${cash} (${plainMoney(given, currency)} given, ${plainMoney(change, currency)} back)`;
+  const roundedCashText = rounding === 0 ? '' : `, in cash ${plainMoney(given - change, currency)}`;
+  return change === 0 ? roundedCashText : `${roundedCashText} (${plainMoney(given, currency)} given, ${plainMoney(change, currency)} back)`;
 }

@@ -10,11 +10,11 @@ import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '
 import { quote } from './typedText';
 
 const fields = { op: z.literal('cancel'), target: requestIdSchema };
-const request = z.strictObject({ ...fields, ...requestFields });
-const command = z.strictObject({ ...fields, ...commandFields, ...ownerFields });
+const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const commandSchema = z.strictObject({ ...fields, ...commandFields, ...ownerFields });
 
-export type CancelRequest = z.infer<typeof request>;
-export type CancelCommand = z.infer<typeof command>;
+export type CancelRequest = z.infer<typeof requestSchema>;
+export type CancelCommand = z.infer<typeof commandSchema>;
 export interface CancelResult extends Applied<'cancel'> {
   readonly target: RequestId;
   /** The sale that was cancelled, or null if the target request had sold nothing. In that case it can no longer take effect. */
@@ -36,12 +36,12 @@ export const cancel = {
     return pending.clerk === context.id ? 'clerk' : 'clerks';
   },
   notDone: 'cancelled',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
     {
-      use: 'cancel <requestId> [--id ID] [--timeout MS]',
-      does: 'give a request up: it is never sold, or its unprinted tickets go back',
+      usage: 'cancel <requestId> [--id ID] [--timeout MS]',
+      description: 'give a request up: it is never sold, or its unprinted tickets go back',
     },
   ],
   parse(words): CancelRequest {

@@ -4,7 +4,7 @@ import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import { type Applied, type Definition, type LoggedDefinition, logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions, unexpectedWord } from './parsing';
+import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions, unexpectedWordText } from './parsing';
 import { quote } from './typedText';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
@@ -25,8 +25,8 @@ const changeSchema = z.discriminatedUnion('kind', [
 ]);
 
 const kioskFields = { kiosk: kioskIdSchema, host: hostSchema.optional(), port: portSchema.optional() };
-const request = z.strictObject({ op: z.literal('change'), change: z.enum(CHANGES), ...kioskFields, ...requestFields });
-const command = z.strictObject({
+const requestSchema = z.strictObject({ op: z.literal('change'), change: z.enum(CHANGES), ...kioskFields, ...requestFields });
+const commandSchema = z.strictObject({
   op: z.literal('change'),
   ...commandFields,
   ...recallFields,
@@ -39,8 +39,8 @@ const command = z.strictObject({
 });
 
 export type Change = z.infer<typeof changeSchema>;
-export type ChangeRequest = z.infer<typeof request>;
-export type ChangeCommand = z.infer<typeof command>;
+export type ChangeRequest = z.infer<typeof requestSchema>;
+export type ChangeCommand = z.infer<typeof commandSchema>;
 export interface ChangeResponse {
   readonly ok: true;
   readonly op: 'add_kiosk' | 'change';
@@ -55,18 +55,18 @@ export const change = {
   op: 'change',
   permission: 'kiosks',
   notDone: 'changed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
     {
-      use: 'change add|remove|readmit|leader <kiosk_id> [--id ID] [--timeout MS]',
-      does: 'vote a kiosk in (as add_kiosk), or out; let one that lost its data vote again; hand leadership over',
+      usage: 'change add|remove|readmit|leader <kiosk_id> [--id ID] [--timeout MS]',
+      description: 'vote a kiosk in (as add_kiosk), or out; let one that lost its data vote again; hand leadership over',
     },
-    { use: 'change address <kiosk_id> <host:port>', does: 'where the kiosk is found from now on' },
+    { usage: 'change address <kiosk_id> <host:port>', description: 'where the kiosk is found from now on' },
   ],
   parse([word, ...words]): ChangeRequest {
     const kind = CHANGES.find((candidate) => candidate === word);
-    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${unexpectedWord(word)}`);
+    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${unexpectedWordText(word)}`);
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (kind !== 'add' && kind !== 'address' && positional.length > 1)
       throw new ParseError(`change ${kind} takes a kiosk id alone; what is ${quote(positional.slice(1).join(' '))}?`);
@@ -84,19 +84,19 @@ export const change = {
   }),
 } as const satisfies LoggedDefinition;
 
-const addRequest = z.strictObject({ op: z.literal('add_kiosk'), ...kioskFields, ...requestFields });
+const addRequestSchema = z.strictObject({ op: z.literal('add_kiosk'), ...kioskFields, ...requestFields });
 
-export type AddKioskRequest = z.infer<typeof addRequest>;
+export type AddKioskRequest = z.infer<typeof addRequestSchema>;
 
 /** The same as `change add`. */
 export const addKiosk = {
   op: 'add_kiosk',
   permission: 'kiosks',
-  request: addRequest,
+  request: addRequestSchema,
   help: [
     {
-      use: 'add_kiosk <kiosk_id> [host:port] [--id ID] [--timeout MS]',
-      does: 'vote a running kiosk in, with progress; change remove takes it back',
+      usage: 'add_kiosk <kiosk_id> [host:port] [--id ID] [--timeout MS]',
+      description: 'vote a running kiosk in, with progress; change remove takes it back',
     },
   ],
   parse(words): AddKioskRequest {

@@ -9,16 +9,16 @@ import {
   ParseError,
   parseRequestOptions,
   REQUEST_OPTIONS,
-  singleArgument,
+  requireOneArgument,
   splitFreeText,
   splitOptions,
   titleCase,
-  unexpectedWord,
+  unexpectedWordText,
 } from './parsing';
 import { quote } from './typedText';
 
 /** Builds the schema of an action. `pin` is the schema of a plain PIN (in a request) or a hashed one (in the log). */
-const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>
+const buildActionSchema = <Pin extends z.ZodType>(pin: Pin) =>
   z.discriminatedUnion('kind', [
     z.strictObject({
       kind: z.literal('add'),
@@ -39,13 +39,13 @@ const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>
     }),
   ]);
 
-const op = z.literal('clerk');
+const opSchema = z.literal('clerk');
 /** A request carries the plain PIN. The kiosk hashes it, and only the hash is written to the log. */
-const request = z.strictObject({ op, action: actionSchema(pinSchema), ...requestFields });
-const command = z.strictObject({ op, ...commandFields, action: actionSchema(pinHashSchema) });
+const requestSchema = z.strictObject({ op: opSchema, action: buildActionSchema(pinSchema), ...requestFields });
+const commandSchema = z.strictObject({ op: opSchema, ...commandFields, action: buildActionSchema(pinHashSchema) });
 
-export type ClerkRequest = z.infer<typeof request>;
-export type ClerkCommand = z.infer<typeof command>;
+export type ClerkRequest = z.infer<typeof requestSchema>;
+export type ClerkCommand = z.infer<typeof commandSchema>;
 export type ClerkAction = ClerkCommand['action'];
 export interface ClerkResult extends Applied<'clerk'> {
   readonly clerk: string;
@@ -61,15 +61,15 @@ export const clerk = {
     return changesOwnPin ? 'clerk' : 'clerks';
   },
   notDone: 'changed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
     {
-      use: `clerk add <id> --pin PIN [--may all|PERMISSION,...] [--name TEXT]`,
-      does: `somebody who sells at the windows; permissions: ${PERMISSIONS.join(', ')}`,
+      usage: `clerk add <id> --pin PIN [--may all|PERMISSION,...] [--name TEXT]`,
+      description: `somebody who sells at the windows; permissions: ${PERMISSIONS.join(', ')}`,
     },
-    { use: 'clerk change <id> [--pin PIN] [--may ...] [--name TEXT]', does: 'a new PIN, permissions or name' },
-    { use: 'clerk disable|enable <id>', does: 'forbid or allow signing in' },
+    { usage: 'clerk change <id> [--pin PIN] [--may ...] [--name TEXT]', description: 'a new PIN, permissions or name' },
+    { usage: 'clerk disable|enable <id>', description: 'forbid or allow signing in' },
   ],
   parse([kind, ...words]): ClerkRequest {
     const { before, text } = splitFreeText(words, 'name', NAME_LENGTH_MAX);
@@ -77,13 +77,13 @@ export const clerk = {
     const pin = options.get('pin');
     const permissionList = options.get('may');
     if (pin !== undefined && !pinSchema.safeParse(pin).success) throw new ParseError('--pin is 4 to 12 digits');
-    const common = parseRequestOptions(options);
+    const requestOptions = parseRequestOptions(options);
     switch (kind) {
       case 'add': {
         const target = parseClerkId(positional, kind);
         if (pin === undefined) throw new ParseError('say a PIN of 4 to 12 digits: --pin PIN');
         const permissions: Permission[] = permissionList === undefined ? ['sell', 'reprint', 'admit'] : parsePermissions(permissionList);
-        return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...common };
+        return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...requestOptions };
       }
       case 'change': {
         const target = parseClerkId(positional, kind);
@@ -94,29 +94,29 @@ export const clerk = {
           ...(permissionList === undefined ? {} : { permissions: parsePermissions(permissionList) }),
           ...(pin === undefined ? {} : { pin }),
         };
-        return { op: 'clerk', action: { kind, target, ...changes }, ...common };
+        return { op: 'clerk', action: { kind, target, ...changes }, ...requestOptions };
       }
       case 'disable':
       case 'enable': {
         const target = parseClerkId(positional, kind);
         if (pin !== undefined || permissionList !== undefined || text !== undefined)
           throw new ParseError(`clerk ${kind} takes a clerk alone; change the rest with: clerk change ${target}`);
-        return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...common };
+        return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...requestOptions };
       }
       default:
-        throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${unexpectedWord(kind)}`);
+        throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${unexpectedWordText(kind)}`);
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
   view: logView({
-    command: ({ op, action }: ClerkCommand) => ({ change: describeClerk(action), action: { op, action: withoutPin(action) } }),
+    command: ({ op, action }: ClerkCommand) => ({ change: describeClerkAction(action), action: { op, action: withoutPin(action) } }),
     result: (_: ClerkResult) => ({}),
     commandText: ({ change }) => `clerk ${change}`,
   }),
 } as const satisfies LoggedDefinition;
 
 function parseClerkId(positional: readonly string[], kind: string): string {
-  const id = singleArgument(positional, `say which clerk: clerk ${kind} <id>`);
+  const id = requireOneArgument(positional, `say which clerk: clerk ${kind} <id>`);
   if (!clerkIdSchema.safeParse(id).success)
     throw new ParseError(`${quote(id)} is not a valid clerk id: 1 to 64 letters, digits, dots, dashes and underscores, and not "operator"`);
   return id;
@@ -143,7 +143,7 @@ function withoutPin(action: ClerkAction): ClerkActionView {
   return { ...rest, newPin: action.kind === 'change' && pin !== undefined };
 }
 
-function describeClerk(action: ClerkAction): string {
+function describeClerkAction(action: ClerkAction): string {
   const { kind, target, name, permissions, pin } = action;
   const parts = [
     name === undefined ? '' : `name ${name}`,

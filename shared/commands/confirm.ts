@@ -3,20 +3,20 @@ import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, offlineFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
+import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = {
   op: z.literal('confirm'),
   sale: saleIdSchema,
-  ...paperFields,
+  ...printTargetFields,
   /** Set if printing failed. It lists the copy number of each claim to release. A claim is kept if a later claim has been made. */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
-const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
-const command = z.strictObject({ ...fields, ...commandFields, ...offlineFields }).refine(...ticketsOrReceipt);
+const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
+const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFields }).refine(...ticketsOrReceipt);
 
-export type ConfirmRequest = z.infer<typeof request>;
-export type ConfirmCommand = z.infer<typeof command>;
+export type ConfirmRequest = z.infer<typeof requestSchema>;
+export type ConfirmCommand = z.infer<typeof commandSchema>;
 export interface ConfirmResult extends Applied<'confirm'> {
   readonly sale: string;
 }
@@ -30,8 +30,8 @@ export const confirm = {
   // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
   notDone: 'noted',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
   view: logView({
     command: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({

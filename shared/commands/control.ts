@@ -6,7 +6,7 @@ export const stop = {
   op: 'stop',
   permission: 'kiosks',
   request: z.strictObject({ op: z.literal('stop') }),
-  help: [{ use: 'stop', does: 'hand over leadership and shut down cleanly' }],
+  help: [{ usage: 'stop', description: 'hand over leadership and shut down cleanly' }],
   parse: (words) => parseWithoutArguments('stop', words),
   formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping: leadership is handed over, then this kiosk leaves',
 } as const satisfies Definition;
@@ -15,7 +15,7 @@ export const exit = {
   op: 'exit',
   permission: 'kiosks',
   request: z.strictObject({ op: z.literal('exit') }),
-  help: [{ use: 'exit', does: 'a hard kill, as a power cut' }],
+  help: [{ usage: 'exit', description: 'a hard kill, as a power cut' }],
   parse: (words) => parseWithoutArguments('exit', words),
   formatResponse: (_: { readonly ok: true; readonly op: 'exit' }) => 'killed, as by a power cut',
 } as const satisfies Definition;
@@ -24,7 +24,7 @@ export const help = {
   op: 'help',
   permission: 'clerk',
   request: z.strictObject({ op: z.literal('help') }),
-  help: [{ use: 'help', does: 'this list' }],
+  help: [{ usage: 'help', description: 'this list' }],
   parse: (words) => parseWithoutArguments('help', words),
   formatResponse: ({ text }: { readonly ok: true; readonly op: 'help'; readonly text: string }) => text,
 } as const satisfies Definition;

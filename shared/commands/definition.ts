@@ -24,7 +24,7 @@ export interface Definition {
   readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
   readonly request: z.ZodObject;
   /** Commands that can be typed have `help`, their lines in the help text, and `parse`, which parses their arguments. */
-  readonly help?: readonly { readonly use: string; readonly does: string }[];
+  readonly help?: readonly { readonly usage: string; readonly description: string }[];
   /** @throws ParseError */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
   /** Formats a successful response as the command-line client prints it. */
@@ -71,6 +71,7 @@ export interface Applied<Op extends string> {
   readonly ok: true;
   readonly op: Op;
   readonly slot: Slot;
+  /** Set if the request had been applied before, so this repeats its first result. */
   readonly duplicate?: true;
   /** Set if the kiosk executed the command offline and will report it later. `slot` is then its last applied slot. */
   readonly offline?: true;

@@ -13,11 +13,11 @@ import {
   parseNameId,
   parseRequestOptions,
   REQUEST_OPTIONS,
-  singleArgument,
+  requireOneArgument,
   splitFreeText,
   splitOptions,
   titleCase,
-  unexpectedWord,
+  unexpectedWordText,
 } from './parsing';
 import { quote } from './typedText';
 
@@ -60,12 +60,12 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
 ]);
 
 const fields = { op: z.literal('event'), action: eventActionSchema };
-const request = z.strictObject({ ...fields, ...requestFields });
-const command = z.strictObject({ ...fields, ...commandFields, ...recallFields });
+const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const commandSchema = z.strictObject({ ...fields, ...commandFields, ...recallFields });
 
 export type EventAction = z.infer<typeof eventActionSchema>;
-export type EventRequest = z.infer<typeof request>;
-export type EventCommand = z.infer<typeof command>;
+export type EventRequest = z.infer<typeof requestSchema>;
+export type EventCommand = z.infer<typeof commandSchema>;
 export interface EventResult extends Applied<'event'> {
   readonly event: string;
 }
@@ -74,31 +74,33 @@ export const event = {
   op: 'event',
   permission: 'events',
   notDone: 'changed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   since: ({ action }: EventCommand) => ('keep' in (action.kind === 'create' ? action.event : action) ? RESERVES_VERSION : 1),
   help: [
     {
-      use: 'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
-      does: 'a new event; TEXT takes the rest of the line',
+      usage:
+        'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
+      description: 'a new event; TEXT takes the rest of the line',
     },
-    { use: 'event open|close <id>', does: 'sell it, or stop selling it' },
-    { use: 'event cancel <id>', does: 'it does not take place: its tickets let nobody in; see refunds' },
+    { usage: 'event open|close <id>', description: 'sell it, or stop selling it' },
+    { usage: 'event cancel <id>', description: 'it does not take place: its tickets let nobody in; see refunds' },
     {
-      use: 'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
-      does: 'never below what is sold; --keep: tickets that each kiosk can sell while the network is down',
+      usage:
+        'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
+      description: 'never below what is sold; --keep: tickets that each kiosk can sell while the network is down',
     },
   ],
   parse([kind, ...words], currency): EventRequest {
     const hasDetails = kind === 'create' || kind === 'change';
     if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
-      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWord(kind)}`);
+      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWordText(kind)}`);
     const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
     const { positional, options } = splitOptions(before, [
       ...REQUEST_OPTIONS,
       ...(hasDetails ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIME_OPTIONS.keys()] : []),
     ]);
-    const id = parseNameId(singleArgument(positional, `say which event: event ${kind} <id>`), 'event');
+    const id = parseNameId(requireOneArgument(positional, `say which event: event ${kind} <id>`), 'event');
     const action = hasDetails ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
@@ -109,7 +111,7 @@ export const event = {
       action: { op, action },
     }),
     result: (_: EventResult) => ({}),
-    commandText: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${eventDetails(action, currency)}`,
+    commandText: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${eventDetailsText(action, currency)}`,
   }),
 } as const satisfies LoggedDefinition;
 
@@ -123,12 +125,12 @@ const TIME_OPTIONS = new Map([
 function parseEventDetails(
   kind: 'create' | 'change',
   id: string,
-  text: string | undefined,
+  name: string | undefined,
   options: ReadonlyMap<string, string>,
   currency: string | null,
 ): EventAction {
   const capacityText = options.get('capacity');
-  const price = options.get('price');
+  const pricesText = options.get('price');
   const quotas = parseQuotas(options.get('quota'));
   const parseTimes = <T>(parse: (text: string, option: string) => T) =>
     Object.fromEntries(
@@ -137,26 +139,26 @@ function parseEventDetails(
         return value === undefined ? [] : [[field, parse(value, option)]];
       }),
     );
-  const keep = options.get('keep');
-  const settings = { ...parseReentry(options), ...(keep === undefined ? {} : { keep: parseInteger(keep, '--keep', 0, MAX_KEEP) }) };
+  const keepText = options.get('keep');
+  const settings = { ...parseReentry(options), ...(keepText === undefined ? {} : { keep: parseInteger(keepText, '--keep', 0, MAX_KEEP) }) };
   const timeChanges = parseTimes((value, option) => (value === 'none' ? null : parseEventTime(value, option)));
   const capacity = capacityText === undefined ? undefined : parseInteger(capacityText, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
     if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
-    const prices = price === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(price, currency);
+    const prices = pricesText === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(pricesText, currency);
     const unpricedQuota = quotas.find(({ category }) => !prices.some((entry) => entry.category === category));
     if (unpricedQuota !== undefined) throw new ParseError(`--quota names the category ${unpricedQuota.category}, but --price does not`);
     const categories = prices.map((entry) => {
       const quota = quotas.find(({ category }) => category === entry.category)?.quota ?? null;
       return { id: entry.category, name: titleCase(entry.category), price: entry.price, ...(quota === null ? {} : { quota }) };
     });
-    const spec = { id, name: text ?? titleCase(id), capacity, categories };
+    const spec = { id, name: name ?? titleCase(id), capacity, categories };
     return { kind, event: { ...spec, ...settings, ...parseTimes((text, option) => parseEventTime(text, option)) } };
   }
   if (
-    text === undefined &&
+    name === undefined &&
     capacity === undefined &&
-    price === undefined &&
+    pricesText === undefined &&
     quotas.length === 0 &&
     Object.keys({ ...timeChanges, ...settings }).length === 0
   )
@@ -166,9 +168,9 @@ function parseEventDetails(
   return {
     kind,
     event: id,
-    ...(text === undefined ? {} : { name: text }),
+    ...(name === undefined ? {} : { name }),
     ...(capacity === undefined ? {} : { capacity }),
-    ...(price === undefined ? {} : { prices: parsePrices(price, currency) }),
+    ...(pricesText === undefined ? {} : { prices: parsePrices(pricesText, currency) }),
     ...(quotas.length === 0 ? {} : { quotas }),
     ...timeChanges,
     ...settings,
@@ -209,10 +211,10 @@ function parseEventTime(text: string, option: string): string {
   return parsed.data;
 }
 
-function eventDetails(action: EventAction, currency: string): string {
+function eventDetailsText(action: EventAction, currency: string): string {
   if (action.kind === 'create') {
     const { capacity, categories, keep } = action.event;
-    return `: ${capacity} tickets, ${priceList(categories, currency)}${keep ? `, keep ${keep} at each kiosk` : ''}`;
+    return `: ${capacity} tickets, ${priceListText(categories, currency)}${keep ? `, keep ${keep} at each kiosk` : ''}`;
   }
   if (action.kind !== 'change') return '';
   const parts = [
@@ -223,8 +225,8 @@ function eventDetails(action: EventAction, currency: string): string {
     action.capacity === undefined ? '' : `${action.capacity} tickets`,
     action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
     action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
-    priceList(action.categories ?? [], currency),
-    priceList(
+    priceListText(action.categories ?? [], currency),
+    priceListText(
       (action.prices ?? []).map(({ category, price }) => ({ id: category, price })),
       currency,
     ),
@@ -237,7 +239,7 @@ function quotaText(quota: number | null): string {
   return quota === null ? 'without a quota' : `at most ${quota}`;
 }
 
-function priceList(
+function priceListText(
   categories: readonly { readonly id: string; readonly price: number; readonly quota?: number | undefined }[],
   currency: string,
 ): string {

@@ -36,7 +36,7 @@ const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z
 export const ticketsSchema = anyTicketsSchema.min(1);
 
 /** Fields that say what to print: either a list of tickets or the receipt. */
-export const paperFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
+export const printTargetFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
 
 /** Arguments for zod's `refine` that require either tickets or the receipt, but not both. */
 export const ticketsOrReceipt = [

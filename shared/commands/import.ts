@@ -7,14 +7,14 @@ import { commandFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { type Report, reportText } from './settle';
 
-const op = z.literal('import');
+const opSchema = z.literal('import');
 /** `file` is a full path on the kiosk's machine. */
-const request = z.strictObject({ op, file: z.string().min(1).max(1_000), ...requestFields });
+const requestSchema = z.strictObject({ op: opSchema, file: z.string().min(1).max(1_000), ...requestFields });
 /** Each command imports one sale. */
-const command = z.strictObject({ op, ...commandFields, sale: reserveSaleSchema });
+const commandSchema = z.strictObject({ op: opSchema, ...commandFields, sale: reserveSaleSchema });
 
-export type ImportRequest = z.infer<typeof request>;
-export type ImportCommand = z.infer<typeof command>;
+export type ImportRequest = z.infer<typeof requestSchema>;
+export type ImportCommand = z.infer<typeof commandSchema>;
 export interface ImportResult extends Applied<'import'>, Report {}
 
 /** Imports the offline sales from a lost kiosk's ledger file. It frees no unsold ticket numbers, because the file may be out of date. */
@@ -22,10 +22,10 @@ export const importLedger = {
   op: 'import',
   permission: 'kiosks',
   notDone: 'changed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   since: () => RESERVES_VERSION,
-  help: [{ use: 'import <full path of ledger.db>', does: 'enter the sales that a lost kiosk made from its reserve' }],
+  help: [{ usage: 'import <full path of ledger.db>', description: 'enter the sales that a lost kiosk made from its reserve' }],
   parse(words): ImportRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');

@@ -52,30 +52,32 @@ export const COMMANDS = [
 ] as const;
 export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), lend, settle];
 
-const [first, ...others] = LOGGED_COMMANDS.map(({ command }) => command);
-export const commandSchema = z.discriminatedUnion('op', [first!, ...others]);
+const [firstSchema, ...otherSchemas] = LOGGED_COMMANDS.map(({ command }) => command);
+export const commandSchema = z.discriminatedUnion('op', [firstSchema!, ...otherSchemas]);
 /** A command: the form in which a request is stored in the log. */
 export type Command = z.infer<typeof commandSchema>;
 
 type KnownDefinition = (typeof COMMANDS)[number];
-export type KnownLogged = (typeof LOGGED_COMMANDS)[number];
+export type KnownLoggedDefinition = (typeof LOGGED_COMMANDS)[number];
 
 /** The union of all responses except refusals. */
 export type OkResponse = Parameters<KnownDefinition['formatResponse']>[0];
 
-const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
-const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
+const definitionsByOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
+const loggedDefinitionsByOp: ReadonlyMap<string, EntryDefinition> = new Map(
+  LOGGED_COMMANDS.map((definition) => [definition.op, definition]),
+);
 
 /** Returns a command's definition. Pass its functions only values with the same `op`; the compiler can't check this. */
 export function findDefinition(op: KnownDefinition['op']): Definition {
-  return byOp.get(op)!;
+  return definitionsByOp.get(op)!;
 }
 
-export function findLoggedDefinition(op: KnownLogged['op']): EntryDefinition {
-  return loggedByOp.get(op)!;
+export function findLoggedDefinition(op: KnownLoggedDefinition['op']): EntryDefinition {
+  return loggedDefinitionsByOp.get(op)!;
 }
 
 /** Whether a command changes the state of the site. Such requests have an id. */
 export function changesState(op: string): boolean {
-  return 'id' in (byOp.get(op)?.request.shape ?? {});
+  return 'id' in (definitionsByOp.get(op)?.request.shape ?? {});
 }

@@ -8,7 +8,7 @@ import type { Applied, EntryDefinition } from './definition';
 import { logView } from './definition';
 import { commandFields } from './fields';
 
-const command = z.strictObject({
+const commandSchema = z.strictObject({
   op: z.literal('lend'),
   ...commandFields,
   incarnation: reserveSchema.shape.incarnation,
@@ -25,11 +25,12 @@ const command = z.strictObject({
     .optional(),
 });
 
-export type LendCommand = z.infer<typeof command>;
+export type LendCommand = z.infer<typeof commandSchema>;
 
 export interface LendResult extends Applied<'lend'> {
   /** The id of the new reserve, or null if nothing was lent. */
   readonly reserve: string | null;
+  /** The ticket numbers in the new reserve. */
   readonly lent: readonly Numbers[];
 }
 
@@ -37,7 +38,7 @@ export interface LendResult extends Applied<'lend'> {
 export const lend = {
   op: 'lend',
   notDone: 'changed',
-  command,
+  command: commandSchema,
   since: ({ wanted }: LendCommand) => (wanted === undefined ? RESERVES_VERSION : OFFLINE_VERSION),
   view: logView({
     command: (_: LendCommand) => ({}),

@@ -1,6 +1,6 @@
 import { kioskIdSchema } from '../ballot';
 import { CODE_LENGTH_MAX, MAX_CAPACITY } from '../constants';
-import { CLERK_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
+import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
 import { parseMoney, plainMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
@@ -21,7 +21,7 @@ export function parseRequestOptions(options: ReadonlyMap<string, string>): { id?
   const clerk = options.get('clerk');
   if (id !== undefined && !requestIdSchema.safeParse(id).success)
     throw new ParseError(`--id must be 1 to 64 of A-Z a-z 0-9 . _ : -, not ${quote(id)}`);
-  if (clerk !== undefined && clerk.length > CLERK_MAX) throw new ParseError(`--clerk takes at most ${CLERK_MAX} letters`);
+  if (clerk !== undefined && clerk.length > CLERK_LENGTH_MAX) throw new ParseError(`--clerk takes at most ${CLERK_LENGTH_MAX} letters`);
   return {
     ...(id === undefined ? {} : { id }),
     ...(timeout === undefined ? {} : { timeoutMs: parseInteger(timeout, '--timeout', 1, MAX_TIMEOUT_MS, ' milliseconds') }),
@@ -91,14 +91,14 @@ export function parseAmount(text: string, label: string, currency: string | null
   throw new ParseError(`${label} is an amount up to ${max}, for example ${example}, not ${quote(text)}`);
 }
 
-const PAYMENTS = ['cash', 'card', 'free'] as const;
+const SIMPLE_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
 
 /** Parses a payment method: `cash`, `card`, `free`, or a split payment such as `cash=10,card`. */
 export function parsePaymentKind(text: string, currency: string | null): Payment {
   const [, cashPart] = /^cash=(.*),card$/.exec(text) ?? [];
   if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', currency) };
-  const kind = PAYMENTS.find((candidate) => candidate === text);
-  if (kind === undefined) throw new ParseError(`a payment is ${PAYMENTS.join(', ')} or cash=MONEY,card, not ${quote(text)}`);
+  const kind = SIMPLE_PAYMENT_KINDS.find((candidate) => candidate === text);
+  if (kind === undefined) throw new ParseError(`a payment is ${SIMPLE_PAYMENT_KINDS.join(', ')} or cash=MONEY,card, not ${quote(text)}`);
   return { kind };
 }
 
@@ -121,7 +121,7 @@ export function splitFreeText(
 }
 
 /** Returns the only positional word. It throws a `ParseError` with `usage` if there is not exactly one. */
-export function singleArgument(positional: readonly string[], usage: string): string {
+export function requireOneArgument(positional: readonly string[], usage: string): string {
   const [word, ...extra] = positional;
   if (word === undefined) throw new ParseError(usage);
   if (extra.length > 0) throw new ParseError(`${usage}; what is ${quote(extra.join(' '))}?`);
@@ -129,7 +129,7 @@ export function singleArgument(positional: readonly string[], usage: string): st
 }
 
 export function parseTicketCode(positional: readonly string[], op: string): string {
-  const text = singleArgument(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
+  const text = requireOneArgument(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
   if (text.length > CODE_LENGTH_MAX) throw new ParseError(`a code has at most ${CODE_LENGTH_MAX} letters`);
   return text;
 }
@@ -145,8 +145,8 @@ export function titleCase(id: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-export function unexpectedWord(kind: string | undefined): string {
-  return kind === undefined ? '' : `, not ${quote(kind)}`;
+export function unexpectedWordText(word: string | undefined): string {
+  return word === undefined ? '' : `, not ${quote(word)}`;
 }
 
 export function parseWithoutArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {

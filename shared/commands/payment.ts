@@ -9,11 +9,11 @@ import { commandFields, requestFields } from './fields';
 import { ParseError, parsePaymentKind, parseRequestOptions, parseSaleId, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const fields = { op: z.literal('payment'), sale: saleIdSchema, payment: paymentSchema };
-const request = z.strictObject({ ...fields, ...requestFields });
-const command = z.strictObject({ ...fields, ...commandFields });
+const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const commandSchema = z.strictObject({ ...fields, ...commandFields });
 
-export type PaymentRequest = z.infer<typeof request>;
-export type PaymentCommand = z.infer<typeof command>;
+export type PaymentRequest = z.infer<typeof requestSchema>;
+export type PaymentCommand = z.infer<typeof commandSchema>;
 export interface PaymentResult extends Applied<'payment'> {
   readonly sale: string;
   readonly total: number;
@@ -25,9 +25,9 @@ export const payment = {
   op: 'payment',
   permission: 'void',
   notDone: 'changed',
-  request,
-  command,
-  help: [{ use: 'payment <sale> cash|card|cash=MONEY,card', does: 'correct how a sale was paid, until its shift is closed' }],
+  request: requestSchema,
+  command: commandSchema,
+  help: [{ usage: 'payment <sale> cash|card|cash=MONEY,card', description: 'correct how a sale was paid, until its shift is closed' }],
   parse(words, currency): PaymentRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [sale, kind, ...extra] = positional;

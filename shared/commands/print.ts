@@ -3,14 +3,14 @@ import { saleIdSchema } from '../domain/ids';
 import { copiesText } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, offlineFields, ownerFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
+import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
 
-const fields = { op: z.literal('print'), sale: saleIdSchema, ...paperFields };
-const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
-const command = z.strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields }).refine(...ticketsOrReceipt);
+const fields = { op: z.literal('print'), sale: saleIdSchema, ...printTargetFields };
+const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
+const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields }).refine(...ticketsOrReceipt);
 
-export type PrintRequest = z.infer<typeof request>;
-export type PrintCommand = z.infer<typeof command>;
+export type PrintRequest = z.infer<typeof requestSchema>;
+export type PrintCommand = z.infer<typeof commandSchema>;
 export interface PrintResult extends Applied<'print'> {
   readonly sale: string;
   /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
@@ -27,8 +27,8 @@ export const print = {
   // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
   notDone: 'printed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
   view: logView({
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),

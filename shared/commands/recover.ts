@@ -5,7 +5,7 @@ import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
 import { ParseError, parseEventUpTo, parseNameId } from './parsing';
 
-const request = z.strictObject({
+const requestSchema = z.strictObject({
   op: z.literal('recover'),
   /** The site's id, which the operator must type to confirm the recovery. */
   site: nameIdSchema,
@@ -25,7 +25,7 @@ const request = z.strictObject({
 export const heldBackSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
 export type HeldBack = z.infer<typeof heldBackSchema>;
 
-export type RecoverRequest = z.infer<typeof request>;
+export type RecoverRequest = z.infer<typeof requestSchema>;
 export interface RecoverResponse {
   readonly ok: true;
   readonly op: 'recover';
@@ -38,11 +38,11 @@ export interface RecoverResponse {
 export const recover = {
   op: 'recover',
   permission: 'kiosks',
-  request,
+  request: requestSchema,
   help: [
     {
-      use: 'recover <site> event=N ... | nothing-since',
-      does: 'after a majority was lost for good: go on with this kiosk alone; N is the last ticket number that anybody has seen',
+      usage: 'recover <site> event=N ... | nothing-since',
+      description: 'after a majority was lost for good: go on with this kiosk alone; N is the last ticket number that anybody has seen',
     },
   ],
   parse([site, ...words]): RecoverRequest {

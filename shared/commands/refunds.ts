@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { type PaymentKind, plainMoney } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { parseNameId, singleArgument, splitOptions } from './parsing';
+import { parseNameId, requireOneArgument, splitOptions } from './parsing';
 
-const request = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
+const requestSchema = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
 
-export type RefundsRequest = z.infer<typeof request>;
+export type RefundsRequest = z.infer<typeof requestSchema>;
 
 /** The tickets of one sale that must be refunded because their event was cancelled. */
 export interface DueRefund {
@@ -35,13 +35,13 @@ export interface RefundsResponse {
 export const refunds = {
   op: 'refunds',
   permission: 'sell',
-  request,
-  help: [{ use: 'refunds [event]', does: 'what is left to refund of cancelled events; void refunds it' }],
+  request: requestSchema,
+  help: [{ usage: 'refunds [event]', description: 'what is left to refund of cancelled events; void refunds it' }],
   parse(words): RefundsRequest {
     const { positional } = splitOptions(words, []);
     return {
       op: 'refunds',
-      ...(positional.length === 0 ? {} : { event: parseNameId(singleArgument(positional, 'refunds takes one event'), 'event') }),
+      ...(positional.length === 0 ? {} : { event: parseNameId(requireOneArgument(positional, 'refunds takes one event'), 'event') }),
     };
   },
   formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
@@ -50,10 +50,10 @@ export const refunds = {
       (refund) =>
         `void ${refund.sale} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${plainMoney(refund.total, currency)} ${refund.payment}`,
     );
-    const omitted = sales - due.length;
+    const omittedCount = sales - due.length;
     return [
       ...lines,
-      ...(omitted > 0 ? [`and ${omitted} more`] : []),
+      ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
       `left to refund: ${sales} sales, ${tickets} tickets, ${plainMoney(total, currency)}; ${plainMoney(cash, currency)} of it in cash`,
     ].join('\n');
   },

@@ -3,9 +3,9 @@ import { type RequestId, saleIdSchema } from '../domain/ids';
 import { copiesText } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
-import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, singleArgument, splitOptions } from './parsing';
+import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
 
-const request = z.strictObject({
+const requestSchema = z.strictObject({
   op: z.literal('reprint'),
   sale: saleIdSchema,
   /** The default is all tickets of the sale. */
@@ -13,7 +13,7 @@ const request = z.strictObject({
   ...requestFields,
 });
 
-export type ReprintRequest = z.infer<typeof request>;
+export type ReprintRequest = z.infer<typeof requestSchema>;
 export interface ReprintResponse {
   readonly ok: true;
   readonly op: 'reprint';
@@ -26,11 +26,11 @@ export interface ReprintResponse {
 export const reprint = {
   op: 'reprint',
   permission: 'reprint',
-  request,
-  help: [{ use: 'reprint <sale> [--id ID] [--timeout MS]', does: 'print its tickets again, marked COPY n' }],
+  request: requestSchema,
+  help: [{ usage: 'reprint <sale> [--id ID] [--timeout MS]', description: 'print its tickets again, marked COPY n' }],
   parse(words): ReprintRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const sale = parseSaleId(singleArgument(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
+    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
     return { op: 'reprint', sale, ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, copies, requestId }: ReprintResponse) =>

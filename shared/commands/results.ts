@@ -1,6 +1,6 @@
 import type { Admission } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
-import type { Command, KnownLogged } from './index';
+import type { Command, KnownLoggedDefinition } from './index';
 
 /** Why a command was refused when it was applied. Every kiosk reaches the same result, and it is final except for `lent`. */
 export type AppliedReason =
@@ -40,7 +40,7 @@ export type AppliedReason =
 
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
 export type CommandResult =
-  | Parameters<KnownLogged['view']['result']>[0]
+  | Parameters<KnownLoggedDefinition['view']['result']>[0]
   | {
       readonly ok: false;
       readonly op: Command['op'];
@@ -48,6 +48,7 @@ export type CommandResult =
       readonly message: string;
       /** The message as a code and values, so that a window can translate it. */
       readonly said: LocalizedMessage;
+      /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
       readonly remaining?: number;
       /** For `lent`: the reserves that are being recalled. */
       readonly reserves?: readonly string[];

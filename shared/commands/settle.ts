@@ -11,7 +11,7 @@ import type { Applied, EntryDefinition } from './definition';
 import { logView } from './definition';
 import { commandFields } from './fields';
 
-const command = z.strictObject({
+const commandSchema = z.strictObject({
   op: z.literal('settle'),
   ...commandFields,
   reserve: reserveIdSchema,
@@ -21,7 +21,7 @@ const command = z.strictObject({
   last: z.boolean(),
 });
 
-export type SettleCommand = z.infer<typeof command>;
+export type SettleCommand = z.infer<typeof commandSchema>;
 
 /** A sale that was made offline from a reserve and has now been recorded in the log. */
 export interface ReportedSale {
@@ -40,6 +40,7 @@ export interface Report {
 }
 
 export interface SettleResult extends Applied<'settle'>, Report {
+  /** The unsold ticket numbers that returned to the pool. */
   readonly freed: readonly Numbers[];
 }
 
@@ -47,7 +48,7 @@ export interface SettleResult extends Applied<'settle'>, Report {
 export const settle = {
   op: 'settle',
   notDone: 'changed',
-  command,
+  command: commandSchema,
   since: () => RESERVES_VERSION,
   view: logView({
     command: ({ reserve }: SettleCommand) => ({ reserve }),

@@ -13,13 +13,13 @@ import {
   parseInteger,
   parseRequestOptions,
   REQUEST_OPTIONS,
-  singleArgument,
+  requireOneArgument,
   splitFreeText,
   splitOptions,
-  unexpectedWord,
+  unexpectedWordText,
 } from './parsing';
 
-const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
+const buildActionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   z.discriminatedUnion('kind', [
     /** `float` is the cash in the drawer at the start. */
     z.strictObject({ kind: z.literal('open'), float: centsSchema }),
@@ -33,13 +33,13 @@ const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
     }),
   ]);
 
-const op = z.literal('shift');
+const opSchema = z.literal('shift');
 /** If the action names no shift, it applies to the clerk's open shift at this kiosk. */
-const request = z.strictObject({ op, action: actionSchema(shiftNumberSchema.optional()), ...requestFields });
-const command = z.strictObject({ op, ...commandFields, ...offlineFields, action: actionSchema(shiftNumberSchema) });
+const requestSchema = z.strictObject({ op: opSchema, action: buildActionSchema(shiftNumberSchema.optional()), ...requestFields });
+const commandSchema = z.strictObject({ op: opSchema, ...commandFields, ...offlineFields, action: buildActionSchema(shiftNumberSchema) });
 
-export type ShiftRequest = z.infer<typeof request>;
-export type ShiftCommand = z.infer<typeof command>;
+export type ShiftRequest = z.infer<typeof requestSchema>;
+export type ShiftCommand = z.infer<typeof commandSchema>;
 export type ShiftAction = ShiftCommand['action'];
 export interface ShiftResult extends Applied<'shift'> {
   /** The shift's number. A shift that was opened offline has the number 0 until it has been reported to the log. */
@@ -56,12 +56,12 @@ export const shift = {
   permission: ({ action }: ShiftRequest, context) =>
     action.kind !== 'open' && action.shift !== undefined && action.shift !== context.shift ? 'clerks' : 'sell',
   notDone: 'changed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
-    { use: 'shift open <money> [--clerk NAME]', does: 'a drawer with so much cash in it' },
-    { use: 'shift close <money> [--shift N] [--clerk NAME]', does: 'the cash was counted: the Z report' },
-    { use: 'shift in|out <money> [--shift N] --reason TEXT', does: 'cash put into the drawer, or taken out' },
+    { usage: 'shift open <money> [--clerk NAME]', description: 'a drawer with so much cash in it' },
+    { usage: 'shift close <money> [--shift N] [--clerk NAME]', description: 'the cash was counted: the Z report' },
+    { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
   ],
   parse([kind, ...words], currency): ShiftRequest {
     const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
@@ -85,11 +85,11 @@ export const shift = {
         return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
       }
       default:
-        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${unexpectedWord(kind)}`);
+        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${unexpectedWordText(kind)}`);
     }
   },
   formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
-    `shift ${number || 'opened offline'}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : countedText(closed, currency)} (${requestId})`,
+    `shift ${number || 'opened offline'}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : drawerCountText(closed, currency)} (${requestId})`,
   view: logView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
@@ -98,12 +98,12 @@ export const shift = {
       if (action.kind === 'close') return `shift close ${action.shift}`;
       return `shift ${action.kind} ${plainMoney(action.cents, currency)} (${action.reason})`;
     },
-    resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : countedText(closed, currency)),
+    resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : drawerCountText(closed, currency)),
   }),
 } as const satisfies LoggedDefinition;
 
 function parseCash(positional: readonly string[], usage: string, currency: string | null): number {
-  return parseAmount(singleArgument(positional, usage), 'that', currency);
+  return parseAmount(requireOneArgument(positional, usage), 'that', currency);
 }
 
 function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: number } {
@@ -111,7 +111,7 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
   return number === undefined ? {} : { shift: parseInteger(number, '--shift', 1, 0xffff_ffff) };
 }
 
-function countedText({ z: report, expected, counted, difference }: DrawerCount, currency: string): string {
-  const [expectedText, countedAmount, differenceText] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
-  return `closed, Z report ${report}: ${expectedText} expected, ${countedAmount} counted, difference ${differenceText}`;
+function drawerCountText({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {
+  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
+  return `closed, Z report ${reportNumber}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

@@ -9,7 +9,7 @@ import { quote } from './typedText';
 
 export const SHOW_ENTRIES_MAX = 10_000;
 
-const request = z.strictObject({
+const requestSchema = z.strictObject({
   op: z.literal('show'),
   event: nameIdSchema.optional(),
   from: slotSchema.optional(),
@@ -18,11 +18,12 @@ const request = z.strictObject({
   confirm: z.literal(false).optional(),
 });
 
-export type ShowRequest = z.infer<typeof request>;
+export type ShowRequest = z.infer<typeof requestSchema>;
 
 export interface ShowSummary {
   readonly ok: true;
   readonly op: 'show';
+  /** True if a majority confirmed that the response is up to date. */
   readonly confirmed: boolean;
   /** If the response is unconfirmed, how long ago this kiosk was last known to be up to date. */
   readonly ageSeconds?: number;
@@ -44,8 +45,8 @@ export interface ShowSummary {
 export const show = {
   op: 'show',
   permission: 'kiosks',
-  request,
-  help: [{ use: 'show [event] [--from SLOT] [--last N]', does: 'the state, then the committed log' }],
+  request: requestSchema,
+  help: [{ usage: 'show [event] [--from SLOT] [--last N]', description: 'the state, then the committed log' }],
   parse(words): ShowRequest {
     const { positional, options } = splitOptions(words, ['from', 'last']);
     const [event, ...extra] = positional;
@@ -61,13 +62,13 @@ export const show = {
   },
   /** Formats only the first line. `showLines` adds the log entries. */
   formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowSummary): string {
-    const pools = events
+    const eventsText = events
       .map(
         (event) =>
           `${event.id}: ${event.remaining} of ${event.capacity} left${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}${event.inside === undefined ? '' : `, ${event.inside} inside`}`,
       )
       .join('; ');
     const freshness = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;
-    return `${pools || 'no events yet'} | members ${members.join(' ') || 'none'}, leader ${leader ?? 'none'}, applied ${applied}, ${freshness}`;
+    return `${eventsText || 'no events yet'} | members ${members.join(' ') || 'none'}, leader ${leader ?? 'none'}, applied ${applied}, ${freshness}`;
   },
 } as const satisfies Definition;

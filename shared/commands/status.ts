@@ -6,13 +6,13 @@ import type { Definition } from './definition';
 import { ParseError } from './parsing';
 import { quote } from './typedText';
 
-const request = z.strictObject({
+const requestSchema = z.strictObject({
   op: z.literal('status'),
   /** Makes the client poll the status repeatedly. The kiosk ignores this field. */
   watch: z.literal(true).optional(),
 });
 
-export type StatusRequest = z.infer<typeof request>;
+export type StatusRequest = z.infer<typeof requestSchema>;
 export interface StatusResponse {
   readonly ok: true;
   readonly op: 'status';
@@ -27,11 +27,13 @@ export interface StatusResponse {
   readonly committed: Slot;
   readonly members: readonly KioskId[];
   readonly connected: readonly KioskId[];
+  /** True if this kiosk can reach a majority of the members. */
   readonly majority: boolean;
   readonly pid: number;
   /** For example `node 20.20.2` or `electron 45.4.1`. */
   readonly runtime: string;
   readonly version: string;
+  /** Why this kiosk has failed; null if it has not. */
   readonly problem: string | null;
   /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly notSelling: string | null;
@@ -48,8 +50,10 @@ export interface StatusResponse {
 export const status = {
   op: 'status',
   permission: 'kiosks',
-  request,
-  help: [{ use: 'status [--watch]', does: 'this kiosk: role, leader, members, connections; --watch: again whenever that changes' }],
+  request: requestSchema,
+  help: [
+    { usage: 'status [--watch]', description: 'this kiosk: role, leader, members, connections; --watch: again whenever that changes' },
+  ],
   parse(words): StatusRequest {
     if (words.length === 1 && words[0] === '--watch') return { op: 'status', watch: true };
     if (words.length > 0) throw new ParseError(`status stands alone, or with --watch; what is ${quote(words.join(' '))}?`);
@@ -68,7 +72,8 @@ export const status = {
     lines.push(...reserves.map(reserveLine));
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
     if (reserve?.scans) lines.push(`scans not yet reported: ${reserve.scans}`);
-    for (const lost of response.lost) lines.push(`kiosk ${lost} has lost its data, and has no vote until: change readmit ${lost}`);
+    for (const lostKiosk of response.lost)
+      lines.push(`kiosk ${lostKiosk} has lost its data, and has no vote until: change readmit ${lostKiosk}`);
     for (const warning of response.warnings) lines.push(`warning: ${warning}`);
     return lines.join('\n');
   },

@@ -1,4 +1,4 @@
-const QUOTE_MAX = 60;
+const QUOTE_LENGTH_MAX = 60;
 /** A word longer than this is not treated as a misspelled command. */
 const TYPO_LENGTH_MAX = 20;
 const LONG_WORD_LENGTH = 6;
@@ -6,9 +6,9 @@ const LONG_WORD_LENGTH = 6;
 /** Quotes user input for a message. It truncates long text and replaces control characters. */
 export function quote(text: string): string {
   const sanitized = text.replace(/\p{Cc}/gu, '\uFFFD');
-  const characters = [...sanitized.slice(0, 2 * QUOTE_MAX)];
-  return characters.length > QUOTE_MAX || sanitized.length > 2 * QUOTE_MAX
-    ? `"${characters.slice(0, QUOTE_MAX).join('')}…"`
+  const characters = [...sanitized.slice(0, 2 * QUOTE_LENGTH_MAX)];
+  return characters.length > QUOTE_LENGTH_MAX || sanitized.length > 2 * QUOTE_LENGTH_MAX
+    ? `"${characters.slice(0, QUOTE_LENGTH_MAX).join('')}…"`
     : `"${sanitized}"`;
 }
 

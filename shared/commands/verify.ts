@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
-import { checkText } from './admit';
+import { idCheckText } from './admit';
 import type { Definition } from './definition';
 import { codeSchema } from './fields';
 import { parseGateOption, parseTicketCode, splitOptions } from './parsing';
 
-const request = z.strictObject({ op: z.literal('verify'), code: codeSchema, gate: nameIdSchema.optional() });
+const requestSchema = z.strictObject({ op: z.literal('verify'), code: codeSchema, gate: nameIdSchema.optional() });
 
-export type VerifyRequest = z.infer<typeof request>;
+export type VerifyRequest = z.infer<typeof requestSchema>;
 export interface VerifyResponse {
   readonly ok: true;
   readonly op: 'verify';
@@ -26,12 +26,12 @@ export interface VerifyResponse {
 export const verify = {
   op: 'verify',
   permission: 'clerk',
-  request,
-  help: [{ use: 'verify <code> [--event ID]', does: 'would it be let in? needs no network' }],
+  request: requestSchema,
+  help: [{ usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' }],
   parse(words): VerifyRequest {
     const { positional, options } = splitOptions(words, ['event']);
     return { op: 'verify', code: parseTicketCode(positional, 'verify'), ...parseGateOption(options) };
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
-    `good${checkText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,
+    `good${idCheckText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,
 } as const satisfies Definition;

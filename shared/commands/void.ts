@@ -34,7 +34,7 @@ const fields = {
   /** The refund in cents that the clerk was shown. If the actual amount differs, nothing is refunded. */
   expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
 };
-const request = z.strictObject({
+const requestSchema = z.strictObject({
   ...fields,
   ...requestFields,
   /** The tickets to refund; by default, all valid ones. The event may be omitted if only one ticket of the sale has that number. */
@@ -44,7 +44,7 @@ const request = z.strictObject({
     .max(MAX_TICKETS_PER_BUY)
     .optional(),
 });
-const command = z.strictObject({
+const commandSchema = z.strictObject({
   ...fields,
   ...commandFields,
   tickets: ticketsSchema.optional(),
@@ -52,8 +52,8 @@ const command = z.strictObject({
   shift: shiftNumberSchema.optional(),
 });
 
-export type VoidRequest = z.infer<typeof request>;
-export type VoidCommand = z.infer<typeof command>;
+export type VoidRequest = z.infer<typeof requestSchema>;
+export type VoidCommand = z.infer<typeof commandSchema>;
 export interface VoidResult extends Applied<'void'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
@@ -73,12 +73,12 @@ export const voidSale = {
   op: 'void',
   permission: ({ manager, undo }: VoidRequest) => (manager === true ? 'clerks' : undo === true ? 'sell' : 'void'),
   notDone: 'undone',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   help: [
     {
-      use: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--id ID] [--timeout MS] [--reason TEXT]',
-      does: 'refund a sale, for example 12.1, or some of its tickets; --manager: also used ones; TEXT takes the rest of the line',
+      usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--id ID] [--timeout MS] [--reason TEXT]',
+      description: 'refund a sale, for example 12.1, or some of its tickets; --manager: also used ones; TEXT takes the rest of the line',
     },
   ],
   parse(words): VoidRequest {

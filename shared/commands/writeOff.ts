@@ -18,14 +18,15 @@ const fields = {
     z.literal('stolen'),
   ]),
 };
-const request = z.strictObject({ ...fields, ...requestFields });
-const command = z.strictObject({ ...fields, ...commandFields });
+const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const commandSchema = z.strictObject({ ...fields, ...commandFields });
 
-export type WriteOffRequest = z.infer<typeof request>;
-export type WriteOffCommand = z.infer<typeof command>;
+export type WriteOffRequest = z.infer<typeof requestSchema>;
+export type WriteOffCommand = z.infer<typeof commandSchema>;
 
 export interface WriteOffResult extends Applied<'write-off'> {
   readonly reserve: string;
+  /** The unsold ticket numbers that returned to the pool. */
   readonly freed: readonly Numbers[];
   /** The ticket numbers that stay withheld from sale, because they may have been sold. */
   readonly heldBack: readonly Numbers[];
@@ -36,15 +37,15 @@ export const writeOff = {
   op: 'write-off',
   permission: 'kiosks',
   notDone: 'changed',
-  request,
-  command,
+  request: requestSchema,
+  command: commandSchema,
   since: () => RESERVES_VERSION,
   help: [
     {
-      use: 'write-off <reserve> event=N ...',
-      does: 'only if its kiosk can never sell again: free the numbers above N, the last one it sold (0: none)',
+      usage: 'write-off <reserve> event=N ...',
+      description: 'only if its kiosk can never sell again: free the numbers above N, the last one it sold (0: none)',
     },
-    { use: 'write-off <reserve> stolen', does: 'free nothing, and refuse its unreported tickets at the gates' },
+    { usage: 'write-off <reserve> stolen', description: 'free nothing, and refuse its unreported tickets at the gates' },
   ],
   parse(words): WriteOffRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);

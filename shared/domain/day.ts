@@ -3,7 +3,7 @@ const MS_PER_DAY = 86_400_000;
 /** A cache of formatters by time zone, because they are slow to create. */
 const formatters = new Map<string, Intl.DateTimeFormat>();
 
-function zoneFormat(timeZone: string): Intl.DateTimeFormat {
+function formatterFor(timeZone: string): Intl.DateTimeFormat {
   const cached = formatters.get(timeZone);
   if (cached !== undefined) return cached;
   const formatter = new Intl.DateTimeFormat('en-US', {
@@ -22,18 +22,18 @@ function zoneFormat(timeZone: string): Intl.DateTimeFormat {
 
 /** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
 export function wallClock(at: number, timeZone: string): number {
-  const parts = zoneFormat(timeZone).formatToParts(at);
-  const part = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
-  return Date.UTC(part('year'), part('month') - 1, part('day'), part('hour'), part('minute'), part('second'));
+  const parts = formatterFor(timeZone).formatToParts(at);
+  const readPart = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
+  return Date.UTC(readPart('year'), readPart('month') - 1, readPart('day'), readPart('hour'), readPart('minute'), readPart('second'));
 }
 
 /** The inverse of `wallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
-function wallTimeToEpoch(wall: number, timeZone: string): number {
-  const guess = (at: number) => wall - (wallClock(at, timeZone) - at);
+function wallTimeToEpoch(wallTime: number, timeZone: string): number {
+  const refineGuess = (at: number) => wallTime - (wallClock(at, timeZone) - at);
   // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.
-  const first = guess(wall);
-  const second = guess(first);
-  return wallClock(second, timeZone) === wall ? second : Math.max(first, second);
+  const firstGuess = refineGuess(wallTime);
+  const secondGuess = refineGuess(firstGuess);
+  return wallClock(secondGuess, timeZone) === wallTime ? secondGuess : Math.max(firstGuess, secondGuess);
 }
 
 /** A calendar day, from midnight (inclusive) to the next midnight (exclusive), in ms since 1970. */
@@ -78,10 +78,10 @@ export function nextTimeOfDay(time: string, now: number, timeZone: string): stri
 }
 
 /** Converts the value of a `datetime-local` input to ISO 8601, with the offset that the time zone has then. */
-export function fromDateTimeInput(local: string, timeZone: string): string {
-  const wall = Date.parse(`${local}:00Z`);
-  const at = wallTimeToEpoch(wall, timeZone);
-  const minutes = Math.round((wall - at) / 60_000);
+export function fromDateTimeInput(localTime: string, timeZone: string): string {
+  const wallTime = Date.parse(`${localTime}:00Z`);
+  const at = wallTimeToEpoch(wallTime, timeZone);
+  const offsetMinutes = Math.round((wallTime - at) / 60_000);
   const pad = (n: number) => String(Math.floor(n)).padStart(2, '0');
-  return `${local}:00${minutes < 0 ? '-' : '+'}${pad(Math.abs(minutes) / 60)}:${pad(Math.abs(minutes) % 60)}`;
+  return `${localTime}:00${offsetMinutes < 0 ? '-' : '+'}${pad(Math.abs(offsetMinutes) / 60)}:${pad(Math.abs(offsetMinutes) % 60)}`;
 }

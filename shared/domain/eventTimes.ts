@@ -45,19 +45,19 @@ export function isOver(event: EventTimes, now: number): boolean {
 
 /** Returns the phase of an event at `now`, which is in ms since 1970. */
 export function eventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): Phase {
-  const doors = doorsOpenTime(event) ?? Number.POSITIVE_INFINITY;
+  const doorsOpenAt = doorsOpenTime(event) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
   if (isOver(event, now)) return 'over';
-  if (now >= doors + DOORS_OPEN_BEFORE_MS) return 'started';
-  if (now >= doors) return 'doors_open';
+  if (now >= doorsOpenAt + DOORS_OPEN_BEFORE_MS) return 'started';
+  if (now >= doorsOpenAt) return 'doors_open';
   return event.open ? 'on_sale' : 'upcoming';
 }
 
 /** Sorts events for display at `now` (ms since 1970): upcoming ones by date, then undated ones, then past ones with the latest first. */
 export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
-  const group = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
-  const start = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
-  return [...events].sort((a, b) => group(a) - group(b) || (group(a) === 2 ? start(b) - start(a) : start(a) - start(b)));
+  const rankOf = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
+  const startOf = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
+  return [...events].sort((a, b) => rankOf(a) - rankOf(b) || (rankOf(a) === 2 ? startOf(b) - startOf(a) : startOf(a) - startOf(b)));
 }
 
 /** What a gate admits: the event with this id, or all events of a day. */
@@ -68,7 +68,7 @@ export type Gate = string | Day;
  * and is still running. An event without a start time takes place every day until it ends. `now` is in ms since 1970.
  */
 export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
-  const doors = doorsOpenTime(event);
-  if (doors === null) return !isOver(event, now);
-  return doors < to && (Date.parse(event.starts!) >= from || !isOver(event, now));
+  const doorsOpenAt = doorsOpenTime(event);
+  if (doorsOpenAt === null) return !isOver(event, now);
+  return doorsOpenAt < to && (Date.parse(event.starts!) >= from || !isOver(event, now));
 }

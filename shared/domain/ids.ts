@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { REQUEST_ID } from '../constants';
 
-export const CLERK_MAX = 64;
+export const CLERK_LENGTH_MAX = 64;
 
 export const requestIdSchema = z.string().regex(REQUEST_ID, 'must be 1 to 64 of A-Z a-z 0-9 . _ : -');
 export type RequestId = string;
 
-export const clerkSchema = z.string().min(1).max(CLERK_MAX);
+export const clerkSchema = z.string().min(1).max(CLERK_LENGTH_MAX);
 
 /** The id of a sale, such as 12.1: the log slot of its `buy` command, and the command's position in that slot's batch. */
 export const saleIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,15}$/, 'must be a sale as it was answered, for example 12.1');

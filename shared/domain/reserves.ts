@@ -9,7 +9,7 @@ import { categorySchema, nameIdSchema } from './site';
 /** The maximum number of sales reported in one `settle` command. It keeps the log entry small enough for a slow network. */
 export const REPORTED_MAX = 25;
 
-const numberSchema = z.int().min(1).max(MAX_CAPACITY);
+const ticketNumberSchema = z.int().min(1).max(MAX_CAPACITY);
 
 /** A reserve: ticket numbers lent to one incarnation of a kiosk, which can sell them while offline. See docs/reserves.md. */
 export const reserveSchema = z.strictObject({
@@ -26,11 +26,11 @@ export const reserveSchema = z.strictObject({
     z.strictObject({
       event: nameIdSchema,
       /** The lowest number that was lent. */
-      first: numberSchema,
+      first: ticketNumberSchema,
       /** The numbers that are not reported as sold, ascending. */
-      tickets: z.array(numberSchema),
+      tickets: z.array(ticketNumberSchema),
       /** Numbers that may have been recalled and sold in a part of the log that was lost in a recovery. They are never freed. */
-      unsure: z.array(numberSchema),
+      unsure: z.array(ticketNumberSchema),
     }),
   ),
 });
@@ -64,7 +64,7 @@ export const reserveSaleSchema = z.strictObject({
         event: nameIdSchema,
         category: nameIdSchema,
         price: categorySchema.shape.price,
-        tickets: z.array(numberSchema).min(1).max(MAX_TICKETS_PER_BUY),
+        tickets: z.array(ticketNumberSchema).min(1).max(MAX_TICKETS_PER_BUY),
       }),
     )
     .min(1)
@@ -88,7 +88,7 @@ const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan:
 
 /** A conflict or change that was found when an offline sale or scan was reported. `describeNote` turns it into a message. */
 const noteSchema = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: numberSchema }),
+  z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: ticketNumberSchema }),
   /** The same request also made the sale `other`. For `replaced`, that sale was this kiosk's abandoned attempt and is now cancelled. */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),

@@ -3,6 +3,7 @@ import type { KioskId, Slot } from '../ballot';
 export interface SoldItem {
   readonly event: string;
   readonly category: string;
+  /** The number of tickets. */
   readonly n: number;
   readonly tickets: readonly number[];
 }

@@ -1,8 +1,8 @@
-const MINUTE = 60;
-const HOUR = 60 * MINUTE;
+const MINUTE_SECONDS = 60;
+const HOUR_SECONDS = 60 * MINUTE_SECONDS;
 
 /** Formats a duration, rounded down to seconds, minutes or hours. The units are the same in all languages. */
 export function formatAge(seconds: number): string {
-  if (seconds < 2 * MINUTE) return `${seconds} s`;
-  return seconds < 2 * HOUR ? `${Math.floor(seconds / MINUTE)} min` : `${Math.floor(seconds / HOUR)} h`;
+  if (seconds < 2 * MINUTE_SECONDS) return `${seconds} s`;
+  return seconds < 2 * HOUR_SECONDS ? `${Math.floor(seconds / MINUTE_SECONDS)} min` : `${Math.floor(seconds / HOUR_SECONDS)} h`;
 }

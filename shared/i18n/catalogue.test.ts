@@ -12,12 +12,14 @@ import { localized, type MessageCode, toEnglish } from './messages';
 type Leaf = string | ((...values: never[]) => string);
 
 /** Returns every text in a catalogue, keyed by its path, for example `sell.left`. */
-function leaves(node: unknown, prefix = ''): Map<string, Leaf> {
+function flattenTexts(node: unknown, prefix = ''): Map<string, Leaf> {
   if (typeof node === 'string' || typeof node === 'function') return new Map([[prefix, node as Leaf]]);
-  return new Map(Object.entries(node as object).flatMap(([key, child]) => [...leaves(child, prefix === '' ? key : `${prefix}.${key}`)]));
+  return new Map(
+    Object.entries(node as object).flatMap(([key, child]) => [...flattenTexts(child, prefix === '' ? key : `${prefix}.${key}`)]),
+  );
 }
 
-const english = leaves(CATALOGUES.en);
+const englishTexts = flattenTexts(CATALOGUES.en);
 
 /** Texts whose parameters are not plain numbers or strings. They are tested with real values below. */
 const STRUCTURED_KEYS = new Set([
@@ -53,15 +55,15 @@ const CODES_WITH_DETAIL = [
 ].map(([, code]) => code as MessageCode);
 
 describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s', (language) => {
-  const texts = leaves(CATALOGUES[language]);
+  const texts = flattenTexts(CATALOGUES[language]);
 
   it('have the same keys as in English, and no empty texts', () => {
-    expect([...texts.keys()].sort()).toEqual([...english.keys()].sort());
+    expect([...texts.keys()].sort()).toEqual([...englishTexts.keys()].sort());
     for (const [key, text] of texts) if (typeof text === 'string') expect(text.trim(), key).not.toBe('');
   });
 
   it('show the same values as in English', () => {
-    for (const [key, text] of english) {
+    for (const [key, text] of englishTexts) {
       if (typeof text !== 'function' || STRUCTURED_KEYS.has(key)) continue;
       const translation = texts.get(key) as typeof text;
       expect(translation.length, key).toBe(text.length);
@@ -79,20 +81,20 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
     const untranslated = [...texts].filter(([key, text]) => {
       if (!key.startsWith('errors.') || STRUCTURED_KEYS.has(key) || typeof text !== 'function') return false;
       const render = (template: Leaf) => (template as (...values: unknown[]) => string)(...markers);
-      return render(text) === render(english.get(key)!);
+      return render(text) === render(englishTexts.get(key)!);
     });
     expect(untranslated.map(([key]) => key)).toEqual([]);
   });
 
   it('translate every message of the kiosk with all its values', () => {
     const { formatMessage } = CATALOGUES[language];
-    const why: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
+    const notSelling: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
     for (const [message, fragments] of [
       [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
       [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
       [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
       [localized('not_enough_but_lent', 'Gala', 4, [2, 3], 10), ['Gala', '4', '2, 3', '10']],
-      [localized('unable', 'sold', why, 2), ['1', '3']],
+      [localized('unable', 'sold', notSelling, 2), ['1', '3']],
       [localized('unable', 'changed', { kind: 'removed', slot: 12 }, 2), ['2', '12']],
       [localized('unable', 'let_in', null, 2), []],
       [localized('unable', 'undone', { kind: 'problem', said: localized('too_old', 9) }, 2), ['9']],
@@ -139,21 +141,21 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
 
   it('are translated if they have words', () => {
     const untranslated = [...texts].filter(
-      ([key, text]) => typeof text === 'string' && text === english.get(key) && /[a-z]{4,}/.test(text),
+      ([key, text]) => typeof text === 'string' && text === englishTexts.get(key) && /[a-z]{4,}/.test(text),
     );
     // Skip the locale, the name of the system theme, and words that are the same in both languages.
-    const allowed = /^(locale|theme\.system|.*\.(kiosk|tickets?|status)$)/;
-    expect(untranslated.map(([key]) => key).filter((key) => !allowed.test(key))).toEqual([]);
+    const exemptKeyPattern = /^(locale|theme\.system|.*\.(kiosk|tickets?|status)$)/;
+    expect(untranslated.map(([key]) => key).filter((key) => !exemptKeyPattern.test(key))).toEqual([]);
   });
 });
 
 function findHardCodedTexts(source: string): readonly string[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '');
   const attributes = [...code.matchAll(/\b(?:aria-label|title|placeholder|alt|label|text)="([^"]*[A-Za-z]{2}[^"]*)"/g)];
-  const words = `([^<>{}()=;:]*[A-Za-z]{2,}[^<>{}()=;:]*)`;
-  const children = [...code.matchAll(new RegExp(`(?<!=)>${words}(?=</|\\{)|\\}${words}(?=</)`, 'g'))];
+  const textPattern = `([^<>{}()=;:]*[A-Za-z]{2,}[^<>{}()=;:]*)`;
+  const children = [...code.matchAll(new RegExp(`(?<!=)>${textPattern}(?=</|\\{)|\\}${textPattern}(?=</)`, 'g'))];
   return [...attributes, ...children]
-    .map(([, text, after]) => (text ?? after ?? '').trim())
+    .map(([, text, trailingText]) => (text ?? trailingText ?? '').trim())
     .filter((text) => text !== '' && !/^&\w+;$/.test(text));
 }
 
@@ -215,11 +217,11 @@ describe('main', () => {
     'signing',
   ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
-  const operatorFiles =
+  const operatorFilePattern =
     /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
   const files = folders.flatMap((folder) =>
     readdirSync(folder)
-      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !operatorFiles.test(name))
+      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !operatorFilePattern.test(name))
       .map((name) => path.join(folder, name)),
   );
 
@@ -249,11 +251,11 @@ describe('main', () => {
 
   it('only quotes other texts in these messages', () => {
     const callPattern = new RegExp(`\\b(?:localized|messageFields|appError)\\(\\s*'(${CODES_WITH_DETAIL.join('|')})'`, 'g');
-    const main = path.resolve(import.meta.dirname, '../../main');
-    const matches = readdirSync(main, { recursive: true, encoding: 'utf8' })
+    const mainFolder = path.resolve(import.meta.dirname, '../../main');
+    const matches = readdirSync(mainFolder, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
       .flatMap((name) =>
-        [...readFileSync(path.join(main, name), 'utf8').matchAll(callPattern)].map(([, code]) => `${withSlashes(name)}: ${code}`),
+        [...readFileSync(path.join(mainFolder, name), 'utf8').matchAll(callPattern)].map(([, code]) => `${withSlashes(name)}: ${code}`),
       );
     expect(matches.sort()).toEqual([
       'printing/cups.ts: spooler_silent',
@@ -268,12 +270,12 @@ describe('main', () => {
 
   it('only stops a running kiosk with messages from the list', () => {
     // Only these files may throw plain-text errors. They do so only at start-up, when the kiosk refuses to start or skips damaged data.
-    const storage = path.resolve(import.meta.dirname, '../../main/storage');
-    const matches = readdirSync(storage).filter(
+    const storageFolder = path.resolve(import.meta.dirname, '../../main/storage');
+    const matches = readdirSync(storageFolder).filter(
       (name) =>
         name.endsWith('.ts') &&
         !name.endsWith('.test.ts') &&
-        /new StorageError\(\s*'\w+',\s*['`]/.test(readFileSync(path.join(storage, name), 'utf8')),
+        /new StorageError\(\s*'\w+',\s*['`]/.test(readFileSync(path.join(storageFolder, name), 'utf8')),
     );
     expect(matches).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
   });

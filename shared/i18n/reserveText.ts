@@ -6,7 +6,7 @@ import { ticketRanges } from './ticketText';
 
 /** Converts a note to a message. Scan times are formatted in `timeZone`. */
 export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
-  const time = ({ at }: { at: number }) => new Date(at).toLocaleTimeString('en-GB', { timeZone });
+  const formatTime = ({ at }: { at: number }) => new Date(at).toLocaleTimeString('en-GB', { timeZone });
   switch (note.kind) {
     case 'sold_twice':
       return localized('note_sold_twice', note.number, note.event, note.sale, note.other);
@@ -30,10 +30,19 @@ export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
       return localized('note_clerk_disabled', note.sale);
     case 'admitted_twice': {
       const [first, second] = note.scan.at < note.otherScan.at ? [note.scan, note.otherScan] : [note.otherScan, note.scan];
-      return localized('note_admitted_twice', note.number, note.event, note.sale, first.kiosk, time(first), second.kiosk, time(second));
+      return localized(
+        'note_admitted_twice',
+        note.number,
+        note.event,
+        note.sale,
+        first.kiosk,
+        formatTime(first),
+        second.kiosk,
+        formatTime(second),
+      );
     }
     case 'admitted_invalid':
-      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, time(note.scan));
+      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, formatTime(note.scan));
     case 'event_lost':
       return localized('note_event_lost', note.sale, note.event);
   }

@@ -19,6 +19,6 @@ export function formatTickets(tickets: readonly number[]): string {
 
 /** Says how many of the claimed tickets are originals and how many are copies. */
 export function copiesText(copies: readonly number[]): string {
-  const reprints = copies.filter((copy) => copy > 0).length;
-  return reprints === 0 ? 'originals' : `${copies.length - reprints} originals, ${reprints} copies`;
+  const reprintCount = copies.filter((copy) => copy > 0).length;
+  return reprintCount === 0 ? 'originals' : `${copies.length - reprintCount} originals, ${reprintCount} copies`;
 }

@@ -27,14 +27,14 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], e
   const refusedIds = listRefused('sold_out', 'not_enough');
   for (const buy of buys) checkBuy(buy, model, refusedIds, findings);
   checkRequests(buys, model, findings);
-  const originals = checkPrints(listAttempts(history, 'print'), replay, findings);
+  const originalCount = checkPrints(listAttempts(history, 'print'), replay, findings);
   checkShows(listAttempts(history, 'show'), entries, replay, findings);
-  const firstSales = checkCuts(history, findings);
+  const firstSaleDelaysMs = checkCuts(history, findings);
   const { sold } = model.events.get(id)!;
   if (sold.size !== capacity) findings.add('unsold', `${sold.size} of ${capacity} tickets are sold at the end`);
   const recallIds = listRefused('lent');
-  const recalls = buys.filter(({ call }) => recallIds.has(call.requestId)).map(({ start, end }) => end - start);
-  if (recalls.length === 0) findings.add('no-recall', 'no buy recalled a reserve');
+  const recallsMs = buys.filter(({ call }) => recallIds.has(call.requestId)).map(({ start, end }) => end - start);
+  if (recallsMs.length === 0) findings.add('no-recall', 'no buy recalled a reserve');
 
   const kiosks = [...new Set(dumps.map(({ kiosk }) => kiosk))].sort();
   const liveSales = [...model.sales.values()].filter(({ status }) => status === 'live');
@@ -43,11 +43,11 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], e
     ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, soldOffline(history, kiosk, 0).length])),
     replaced: model.sales.size - liveSales.length,
     soldElsewhereToo: liveSales.length - new Set(liveSales.map(({ requestId }) => requestId)).size,
-    originals,
-    firstSaleMinMs: Math.min(...firstSales),
-    firstSaleMaxMs: Math.max(...firstSales),
-    recalls: recalls.length,
-    recallMaxMs: Math.max(0, ...recalls),
+    originals: originalCount,
+    firstSaleMinMs: Math.min(...firstSaleDelaysMs),
+    firstSaleMaxMs: Math.max(...firstSaleDelaysMs),
+    recalls: recallsMs.length,
+    recallMaxMs: Math.max(0, ...recallsMs),
   };
   return { violations: findings.violations, figures };
 }
@@ -114,9 +114,9 @@ function checkCuts(history: readonly HistoryLine[], findings: Findings<ReserveCo
   const cuts = history.filter((line) => line.type === 'isolation');
   return cuts.flatMap(({ kiosks, start, end }) =>
     kiosks.map((kiosk) => {
-      const first = Math.min(end, ...soldOffline(history, kiosk, start));
-      if (first === end) findings.add('idle-offline', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
-      return first - start;
+      const firstSaleAt = Math.min(end, ...soldOffline(history, kiosk, start));
+      if (firstSaleAt === end) findings.add('idle-offline', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
+      return firstSaleAt - start;
     }),
   );
 }

@@ -21,10 +21,10 @@ const OTHER_KIOSK_CHANCE = 0.3;
 const LOST_RESPONSE_CHANCE = 0.08;
 const PRINT_CHANCE = 0.8;
 const REPRINT_CHANCE = 0.3;
-const RECENT_SALES = 15;
+const RECENT_SALE_COUNT = 15;
 
 export class Client {
-  private counter = 0;
+  private idCounter = 0;
   private readonly sales: BuyResponse[] = [];
 
   constructor(
@@ -43,7 +43,7 @@ export class Client {
         sales.push(outcome.answer);
         if (random.chance(PRINT_CHANCE)) await this.sendWithRetries(kiosk, this.printCall(outcome.answer));
         if (random.chance(REPRINT_CHANCE))
-          await this.sendWithRetries(this.pickKiosk(), this.printCall(random.pick(sales.slice(-RECENT_SALES))));
+          await this.sendWithRetries(this.pickKiosk(), this.printCall(random.pick(sales.slice(-RECENT_SALE_COUNT))));
       }
       await pause(random.int(...THINK_MS));
     }
@@ -80,7 +80,7 @@ export class Client {
   }
 
   private newId(): string {
-    this.counter += 1;
-    return `${this.name}:${this.counter}`;
+    this.idCounter += 1;
+    return `${this.name}:${this.idCounter}`;
   }
 }

@@ -9,7 +9,7 @@ const TRANSIENT_REASONS = ['no_majority', 'timeout', 'unreachable', 'faulty'];
 
 /** Checks offline admission: two tickets are scanned at a gate that is cut off, and the second is also scanned at another gate. */
 export class GateCheck {
-  private scans = 0;
+  private scanCount = 0;
 
   private constructor(
     private readonly site: TestSite,
@@ -60,8 +60,8 @@ export class GateCheck {
 
   /** Scans a ticket until the kiosk decides. Throws if the verdict is not the expected one. */
   private async expect(kiosk: KioskId, code: string, verdict: string): Promise<void> {
-    this.scans += 1;
-    const request = { op: 'admit', code, gate: RESERVE_EVENT.event, id: `scan-${this.sale}-${this.scans}` } as const;
+    this.scanCount += 1;
+    const request = { op: 'admit', code, gate: RESERVE_EVENT.event, id: `scan-${this.sale}-${this.scanCount}` } as const;
     await until(this.site, `kiosk ${kiosk} decides ${request.id}`, async () => {
       const response = await this.site.connections.ask(kiosk, request);
       const actual = response.ok ? 'admitted' : response.reason;

@@ -14,7 +14,7 @@ import { GateCheck } from './gates';
 
 const CLIENTS_PER_KIOSK = 2;
 /** The range for how many sales a kiosk must make in a cut, and again after a restart. Over 25 in all take two log entries to report. */
-const SALES = [3, 20] as const;
+const SALE_COUNT_RANGE = [3, 20] as const;
 const KILL_CHANCE = 0.5;
 const DRAIN_CHANCE = 0.3;
 const DRAIN_MS = 300;
@@ -24,9 +24,9 @@ const EXTRA_FAULTS_MS = 3_000;
 /** After a cut, the links return for this long and fail again, up to twice. The shortest times interrupt a refill or a report. */
 const FLAP_MS = [50, 700] as const;
 /** The tickets left for the last phase of the sell-out: few enough for one buy, but enough for a reserve at every kiosk. */
-const LAST_TICKETS = 90;
+const LAST_TICKET_COUNT = 90;
 /** How many recent slots are searched for a recall. Selling all the reserves takes fewer slots than this. */
-const LAST_SLOTS = 100;
+const RECENT_SLOT_COUNT = 100;
 
 interface Round {
   /** The kiosks to cut off. Each is isolated from all others. */
@@ -41,17 +41,17 @@ interface Round {
 
 /** Cuts off every kiosk in turn, then all at once, and sells the event out. Each step waits for a condition, so load only delays it. */
 export function reservesScenario(random: Random, kiosks: readonly KioskId[], capabilities: Capabilities): Scenario {
-  const first = random.int(0, kiosks.length - 1);
-  const singleCuts = [...kiosks.slice(first), ...kiosks.slice(0, first)].map((kiosk) => [kiosk]);
+  const firstIndex = random.int(0, kiosks.length - 1);
+  const singleCuts = [...kiosks.slice(firstIndex), ...kiosks.slice(0, firstIndex)].map((kiosk) => [kiosk]);
   // Random isolations are left out: the checker expects a sale during each, and they may be too short. Splits still cover short cuts.
-  const otherFaults = () => drawPlan(random, kiosks, capabilities, EXTRA_FAULTS_MS).filter(({ fault }) => fault.kind !== 'isolate');
+  const drawExtraFaults = () => drawPlan(random, kiosks, capabilities, EXTRA_FAULTS_MS).filter(({ fault }) => fault.kind !== 'isolate');
   const rounds = [...singleCuts, kiosks].map((cut) => ({
     cut,
     killed: cut.filter(() => random.chance(KILL_CHANCE)),
-    sales: random.int(...SALES),
+    sales: random.int(...SALE_COUNT_RANGE),
     drained: random.chance(DRAIN_CHANCE),
     flaps: Array.from({ length: random.int(0, 2) }, () => random.int(...FLAP_MS)),
-    afterwards: random.chance(EXTRA_FAULTS_CHANCE) ? otherFaults() : [],
+    afterwards: random.chance(EXTRA_FAULTS_CHANCE) ? drawExtraFaults() : [],
   }));
   return {
     plan: rounds.flatMap(({ cut, killed, sales, drained, flaps, afterwards }) => [
@@ -129,7 +129,7 @@ function drain(site: TestSite, kiosk: KioskId): Promise<void> {
 
 async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void> {
   await waitForReserves(site, site.kiosks.all, RESERVE_EVENT.keep);
-  let surplus = (await showAll(site)) - LAST_TICKETS;
+  let surplus = (await showAll(site)) - LAST_TICKET_COUNT;
   await Promise.all(
     clients.map(async (client) => {
       while (surplus > 0) {
@@ -142,17 +142,17 @@ async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void
   // Wait until every kiosk holds a reserve again, unless there was a recall: after one, no more tickets are lent to reserves.
   if (!(await wasRecalled(site))) await waitForReserves(site, site.kiosks.all, 1);
   // Force a recall: every client asks for more tickets than are left outside the reserves. Smaller buys might never need one.
-  const nearlyAll = (await showAll(site)) - (site.kiosks.all.length - 1);
+  const recallQuantity = (await showAll(site)) - (site.kiosks.all.length - 1);
   await Promise.all(
     clients.map(async (client) => {
-      await client.buy(nearlyAll);
+      await client.buy(recallQuantity);
       while (await client.buy(1));
     }),
   );
 }
 
 async function wasRecalled({ kiosks, connections }: TestSite): Promise<boolean> {
-  const response = await connections.ask(kiosks.all[0]!, { op: 'show', last: LAST_SLOTS });
+  const response = await connections.ask(kiosks.all[0]!, { op: 'show', last: RECENT_SLOT_COUNT });
   return (
     response.ok &&
     response.op === 'show' &&

@@ -26,17 +26,17 @@ export function isLinearizable<T>(reads: readonly Read<T>[], writes: readonly Wr
     })),
   ];
   const deadEnds = new Set<string>();
-  const search = (done: ReadonlySet<Operation>, written: number): boolean => {
-    if (done.size === operations.length) return true;
-    const key = operations.map((operation) => (done.has(operation) ? 1 : 0)).join('');
+  const search = (linearized: ReadonlySet<Operation>, writeCount: number): boolean => {
+    if (linearized.size === operations.length) return true;
+    const key = operations.map((operation) => (linearized.has(operation) ? 1 : 0)).join('');
     if (deadEnds.has(key)) return false;
-    const pending = operations.filter((operation) => !done.has(operation));
+    const pending = operations.filter((operation) => !linearized.has(operation));
     const firstEnd = Math.min(...pending.map(({ end }) => end));
     for (const operation of pending) {
       const { start, position, holds } = operation;
-      const fits = position === null ? holds(written) : position === written + 1;
+      const fits = position === null ? holds(writeCount) : position === writeCount + 1;
       if (start > firstEnd || !fits) continue;
-      if (search(new Set(done).add(operation), position ?? written)) return true;
+      if (search(new Set(linearized).add(operation), position ?? writeCount)) return true;
     }
     deadEnds.add(key);
     return false;

@@ -3,7 +3,9 @@ import { OPERATOR_COMMANDS, runCli } from '../program';
 
 export interface CliRun {
   readonly status: number;
+  /** The captured standard output. */
   readonly out: string;
+  /** The captured standard error. */
   readonly error: string;
 }
 

@@ -7,18 +7,18 @@ import { ENGINE_RULES } from '../rules';
 /** Creates a `PendingRequests` with a fake engine that the test controls, and a `start` function that makes a client's request. */
 export function makeRequests({ soldOffline = false } = {}) {
   const fakeEngine = { now: 0, proposed: [] as string[], withdrawn: [] as string[], known: new Map<string, CommandResult>() };
-  const clients: ((outcome: Outcome) => void)[] = [];
+  const resolvers: ((outcome: Outcome) => void)[] = [];
   const requests = new PendingRequests(
     {
       rules: ENGINE_RULES,
       now: () => fakeEngine.now,
       submit: (input) =>
         input.type === 'propose' ? fakeEngine.proposed.push(input.command.requestId) : fakeEngine.withdrawn.push(input.requestId),
-      emit: (effect) => effect.type === 'response' && clients[effect.handle]!(effect.outcome),
+      emit: (effect) => effect.type === 'response' && resolvers[effect.handle]!(effect.outcome),
     },
     { findResult: ({ requestId }) => fakeEngine.known.get(requestId) ?? null, wasServedOffline: () => soldOffline },
   );
   const start = (command: Command, timeoutMs: number) =>
-    new Promise<Outcome>((resolve) => requests.start({ type: 'request', handle: clients.push(resolve) - 1, command, timeoutMs }));
+    new Promise<Outcome>((resolve) => requests.start({ type: 'request', handle: resolvers.push(resolve) - 1, command, timeoutMs }));
   return { fakeEngine, requests, start };
 }

@@ -20,13 +20,13 @@ const FOLDER = path.join(import.meta.dirname, 'releases');
 const PROGRAM = path.join(FOLDER, 'cli.js.br');
 /** The program of a release that predates cli.js. It contains only the kiosk, and takes no subcommand. */
 const KIOSK_PROGRAM = path.join(FOLDER, 'kiosk.js.br');
-const DATA_NAME = /^data-(.+)\.json\.br$/;
+const DATA_FILE_PATTERN = /^data-(.+)\.json\.br$/;
 const MARKER = 'journal.exists';
 const KIOSKS = [1, 2, 3];
 
 /** Versions of the releases, newest first. */
 export const RELEASES = readdirSync(FOLDER)
-  .flatMap((name) => DATA_NAME.exec(name)?.[1] ?? [])
+  .flatMap((name) => DATA_FILE_PATTERN.exec(name)?.[1] ?? [])
   .sort(new Intl.Collator('en', { numeric: true }).compare)
   .reverse();
 
@@ -46,12 +46,13 @@ interface ReleaseData {
   readonly uid: string;
   /** The public key that verifies the release's tickets. */
   readonly key: string;
+  /** The responses that the release gave for these data. */
   readonly said: RecordedResponses;
   /** The contents of all data files as Latin-1 strings, keyed by their paths relative to the site's folder. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-export async function keep(site: Site, program: string, said: RecordedResponses): Promise<void> {
+export async function keep(site: Site, program: string, responses: RecordedResponses): Promise<void> {
   const files: Record<string, string> = {};
   for (const kiosk of KIOSKS) {
     for (const entry of await readdir(site.data(kiosk), { recursive: true, withFileTypes: true })) {
@@ -60,7 +61,7 @@ export async function keep(site: Site, program: string, said: RecordedResponses)
     }
   }
   const { uid } = await site.readSite();
-  const release: ReleaseData = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said, files };
+  const release: ReleaseData = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said: responses, files };
   await writeFile(PROGRAM, brotliCompressSync(await readFile(program)));
   await rm(KIOSK_PROGRAM, { force: true });
   await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(release)));
@@ -90,7 +91,7 @@ export async function keptData(folder: string, version = RELEASES[0]!): Promise<
 /** Rewrites a folder's marker and deletes its high-water marks, so that the store does not reject the folder as a copy. */
 async function rewriteMarker(file: string, owner: { readonly incarnation: string }): Promise<void> {
   const anchor = await ensureAnchor(file);
-  await writeDurably(file, (made) => JSON.stringify({ ...owner, made, anchor }));
+  await writeDurably(file, (createdAt) => JSON.stringify({ ...owner, made: createdAt, anchor }));
   for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(highWaterMarkFolder(), name), { force: true });
 }
 
@@ -101,7 +102,7 @@ export async function keptSite(): Promise<{ readonly site: Site; readonly said: 
   await site.editSite((file) => ({ ...file, uid }));
   await writeAuthority(site.siteFolder, await createAuthority('test', uid));
   await renewSite({ folder: site.siteFolder, kiosk: null, days: null });
-  const keys = ticketPublicFile(site.siteFolder);
-  await writeFile(keys, `${await readFile(keys, 'utf8')}${key}`);
+  const publicKeysFile = ticketPublicFile(site.siteFolder);
+  await writeFile(publicKeysFile, `${await readFile(publicKeysFile, 'utf8')}${key}`);
   return { site, said };
 }

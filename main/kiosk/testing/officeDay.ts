@@ -12,17 +12,17 @@ type HoldResponse = ResponseTo<HoldResult>;
 
 /**
  * Simulates a day at the box office that uses every logged command except `change`. All of them must succeed.
- * @param name the name of the day. It is part of every id, so that one site can run several days
+ * @param dayName the name of the day. It is part of every id, so that one site can run several days
  */
-export async function officeDay(site: Site, kiosk: number, name: string): Promise<void> {
-  const ann = `ann-${name}`;
-  const gala = `gala-${name}`;
-  const cancelledEvent = `rained-${name}`;
-  let count = 0;
+export async function officeDay(site: Site, kiosk: number, dayName: string): Promise<void> {
+  const ann = `ann-${dayName}`;
+  const gala = `gala-${dayName}`;
+  const cancelledEvent = `rained-${dayName}`;
+  let requestCount = 0;
 
   function send<A extends OkResponse>(baseRequest: Request): Promise<A> {
-    count += 1;
-    const request = changesState(baseRequest.op) ? { id: `${name}-${count}`, clerk: ann, ...baseRequest } : baseRequest;
+    requestCount += 1;
+    const request = changesState(baseRequest.op) ? { id: `${dayName}-${requestCount}`, clerk: ann, ...baseRequest } : baseRequest;
     return site.askUntilOk<A>(kiosk, request as Request);
   }
   function run<A extends OkResponse>(line: string): Promise<A> {
@@ -40,8 +40,10 @@ export async function officeDay(site: Site, kiosk: number, name: string): Promis
   await run(`clerk disable ${ann}`);
   await run(`clerk enable ${ann}`);
 
-  const times = '--starts 2090-11-28T19:00:00-08:00 --ends 2090-11-28T22:00:00-08:00 --sales-end 2090-11-28T20:00:00-08:00';
-  await run(`event create ${gala} --capacity 30 --price adult=30,child=10,guest=0 --quota child=5 ${times} --reentry yes --name Gala`);
+  const timeOptions = '--starts 2090-11-28T19:00:00-08:00 --ends 2090-11-28T22:00:00-08:00 --sales-end 2090-11-28T20:00:00-08:00';
+  await run(
+    `event create ${gala} --capacity 30 --price adult=30,child=10,guest=0 --quota child=5 ${timeOptions} --reentry yes --name Gala`,
+  );
   await run(`event change ${gala} --capacity 40 --price adult=32.50 --quota child=6 --ends none --name Gala night`);
   await run(`event change ${gala} --starts 2090-11-28T19:30:00-08:00 --sales-end none --reentry yes`);
   await run(`event close ${gala}`);
@@ -85,7 +87,7 @@ export async function officeDay(site: Site, kiosk: number, name: string): Promis
   await send({ op: 'void', sale: matchSale.sale, undo: true });
   const mistakenSale = await buy(`2 ${gala}`);
   await run(`cancel ${mistakenSale.requestId}`);
-  await run(`cancel never-${name}`);
+  await run(`cancel never-${dayName}`);
   await run(`event cancel ${cancelledEvent}`);
   await run(`void ${mixedSale.sale} --ticket ${cancelledEvent}/1`);
 

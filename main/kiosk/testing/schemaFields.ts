@@ -14,9 +14,9 @@ export function fieldsOf(schema: z.core.$ZodType, path: string): readonly string
     case 'nullable':
       return fieldsOf(def.innerType, path);
     case 'enum':
-      return Object.values(def.entries).map((word) => `${path}=${word}`);
+      return Object.values(def.entries).map((value) => `${path}=${value}`);
     case 'literal':
-      return def.values.map((word) => `${path}=${String(word)}`);
+      return def.values.map((value) => `${path}=${String(value)}`);
     default:
       return [];
   }

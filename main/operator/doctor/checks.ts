@@ -13,6 +13,7 @@ export interface Check {
   readonly name: string;
   /** `warning` means that the checked item works but needs attention. `bad` means that it does not work or will soon fail. */
   readonly state: 'good' | 'warning' | 'bad';
+  /** What the check found, as a message for the operator. */
   readonly what: string;
   readonly remedy: string | null;
 }
@@ -58,12 +59,12 @@ export async function checkCertificate(
   now: number,
 ): Promise<readonly Check[]> {
   const renewalAdvice = renewal(kiosk);
-  const expires = readExpiry(bundle);
-  const date = new Date(expires).toISOString().slice(0, 10);
+  const expiresAt = readExpiry(bundle);
+  const date = new Date(expiresAt).toISOString().slice(0, 10);
   const checks: Check[] = [];
   if (site.revoked?.includes(readSerial(bundle.cert)) === true)
     checks.push(bad('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renewalAdvice}`));
-  else if (expires - now < EXPIRY_WARNING_MS)
+  else if (expiresAt - now < EXPIRY_WARNING_MS)
     checks.push(warning('certificate', `it ends on ${date}, and no kiosk links with it after that`, renewalAdvice));
   else checks.push(good('certificate', `good until ${date}`));
   for (const name of [BUNDLE_FILES.key, TICKET_KEY_FILE]) {
@@ -124,27 +125,27 @@ export async function checkLedger(data: string, uid: string): Promise<Check | nu
 
 export async function checkSpace(data: string): Promise<Check> {
   const { bavail, bsize } = await statfs(await findExistingFolder(data));
-  const free = bavail * bsize;
-  const what = `${Math.round(free / MIB)} MiB free`;
+  const freeBytes = bavail * bsize;
+  const what = `${Math.round(freeBytes / MIB)} MiB free`;
   const remedy = 'free some space on the disk of the data folder, or move the folder to a larger one while the kiosk is stopped';
-  if (free < SPACE_BAD_BYTES) return bad('disk space', what, remedy);
-  return free < SPACE_WARNING_BYTES ? warning('disk space', what, remedy) : good('disk space', what);
+  if (freeBytes < SPACE_BAD_BYTES) return bad('disk space', what, remedy);
+  return freeBytes < SPACE_WARNING_BYTES ? warning('disk space', what, remedy) : good('disk space', what);
 }
 
 /** Measures the latency of small synced writes, like those that store a Paxos vote, on the disk of the data folder. */
 export async function checkSpeed(data: string): Promise<Check> {
   const folder = await findExistingFolder(data);
-  const probe = path.join(folder, `.doctor-${process.pid}`);
-  const times: number[] = [];
+  const probeFile = path.join(folder, `.doctor-${process.pid}`);
+  const durationsMs: number[] = [];
   try {
-    const handle = await open(probe, 'wx', 0o600);
+    const handle = await open(probeFile, 'wx', 0o600);
     try {
       const bytes = Buffer.alloc(PROBE_BYTES, 1);
       for (let count = 0; count < PROBE_COUNT; count += 1) {
         const startedAt = performance.now();
         await handle.write(bytes);
         await handle.datasync();
-        times.push(performance.now() - startedAt);
+        durationsMs.push(performance.now() - startedAt);
       }
     } finally {
       await handle.close();
@@ -156,15 +157,15 @@ export async function checkSpeed(data: string): Promise<Check> {
       'see to the disk: is it full, read-only or failing? Its errors are in the system log',
     );
   } finally {
-    await rm(probe, { force: true });
+    await rm(probeFile, { force: true });
   }
-  times.sort((a, b) => a - b);
-  const median = times[PROBE_COUNT >> 1]!;
-  const what = `a durable write takes ${median.toFixed(1)} ms, at worst ${times.at(-1)!.toFixed(0)} ms`;
+  durationsMs.sort((a, b) => a - b);
+  const medianMs = durationsMs[PROBE_COUNT >> 1]!;
+  const what = `a durable write takes ${medianMs.toFixed(1)} ms, at worst ${durationsMs.at(-1)!.toFixed(0)} ms`;
   const remedy =
     'use an SSD for the data folder, and nothing else that writes a lot; a disk that has become slow may be failing: look at its SMART figures';
-  if (median > SYNC_BAD_MS) return bad('disk speed', what, remedy);
-  return median > SYNC_WARNING_MS ? warning('disk speed', what, remedy) : good('disk speed', what);
+  if (medianMs > SYNC_BAD_MS) return bad('disk speed', what, remedy);
+  return medianMs > SYNC_WARNING_MS ? warning('disk speed', what, remedy) : good('disk speed', what);
 }
 
 async function findExistingFolder(folder: string): Promise<string> {

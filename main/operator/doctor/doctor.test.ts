@@ -105,7 +105,7 @@ describe('the doctor', () => {
       what: expect.stringContaining('answers kiosk-2'),
       remedy: expect.stringContaining('change address 3'),
     });
-    await closers.splice(0).reduce((before, close) => before.then(() => void close()), Promise.resolve());
+    await closers.splice(0).reduce((previous, close) => previous.then(() => void close()), Promise.resolve());
     expect(await findCheck('kiosk 2')).toMatchObject({
       state: 'warning',
       what: expect.stringContaining('nothing listens'),
@@ -132,9 +132,9 @@ describe('the doctor', () => {
       what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
     });
     const authority = unwrap(await readAuthority(folder, site));
-    const expired = await createKioskCertificate(authority, 1, '127.0.0.1', -1);
-    await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expired.key);
-    await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.crt'), expired.cert);
+    const expiredPair = await createKioskCertificate(authority, 1, '127.0.0.1', -1);
+    await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expiredPair.key);
+    await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.crt'), expiredPair.cert);
     expect(await findCheck('certificate')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('set the clock, or renew them'),

@@ -25,9 +25,9 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   checks.push(checkStatus(status, kiosk, siteFile));
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
   const linkedKiosks = status?.connected ?? [];
-  const address = await checkAddress(site.value, self.value);
+  const addressCheck = await checkAddress(site.value, self.value);
   // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
-  checks.push(address.state === 'bad' && linkedKiosks.length > 0 ? { ...address, state: 'warning' } : address);
+  checks.push(addressCheck.state === 'bad' && linkedKiosks.length > 0 ? { ...addressCheck, state: 'warning' } : addressCheck);
   if (bundle.ok) {
     const peers = site.value.kiosks.filter(({ id }) => id !== kiosk);
     const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, bundle.value)));

@@ -33,9 +33,9 @@ export async function checkFonts(
   const letters = collectLetters(site);
   const availability = await Promise.all(letters.map(isAvailable));
   if (availability.includes(null)) return [];
-  const missing = letters.filter((_, index) => availability[index] === false);
-  if (missing.length === 0) return [good('fonts', 'they have every letter of the site file')];
-  const examples = `${missing.slice(0, EXAMPLES_MAX).join(' ')}${missing.length > EXAMPLES_MAX ? ' ...' : ''}`;
+  const missingLetters = letters.filter((_, index) => availability[index] === false);
+  if (missingLetters.length === 0) return [good('fonts', 'they have every letter of the site file')];
+  const examples = `${missingLetters.slice(0, EXAMPLES_MAX).join(' ')}${missingLetters.length > EXAMPLES_MAX ? ' ...' : ''}`;
   return [
     warning(
       'fonts',

@@ -56,27 +56,27 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
 }
 
 /** Checks that the port is free or, if the kiosk is running, that the kiosk itself is listening on it. */
-export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle | null, running: boolean): Promise<Check> {
+export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle | null, isRunning: boolean): Promise<Check> {
   const name = 'port';
   const { port } = self;
   const host = listenHost(site, self);
-  if (running && bundle !== null) {
+  if (isRunning && bundle !== null) {
     const result = await probe({ ...self, host: host ?? LOCAL_HOST }, bundle);
     if (result.kind === 'response' && result.commonName === certificateName(self.id)) return good(name, `${port} is this kiosk's`);
   }
-  const code = await new Promise<string | null>((resolve) => {
+  const errorCode = await new Promise<string | null>((resolve) => {
     const server = net.createServer();
     server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? 'unknown'));
     server.listen(port, host, () => server.close(() => resolve(null)));
   });
-  if (code === null) return good(name, `${port} is free`);
-  if (code === 'EADDRINUSE')
+  if (errorCode === null) return good(name, `${port} is free`);
+  if (errorCode === 'EADDRINUSE')
     return bad(
       name,
       `${port} is in use by another program`,
       'end that program, or give this kiosk another port in its site file; the others learn of it',
     );
-  return bad(name, `${port} can't be listened on (${code})`, 'choose a port from 1024 on in the site file');
+  return bad(name, `${port} can't be listened on (${errorCode})`, 'choose a port from 1024 on in the site file');
 }
 
 /** Checks that the kiosk's host in the site file resolves to this machine. Only peers depend on it: the kiosk listens on all addresses. */
@@ -155,15 +155,15 @@ function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
   return bad(name, `${address} does not answer (${code})`, remedy);
 }
 
-function checkClock(kiosk: number, date: number, localTime: number): Check {
+function checkClock(kiosk: number, peerTime: number, localTime: number): Check {
   const name = `clock of kiosk ${kiosk}`;
-  if (Number.isNaN(date)) return warning(name, 'it does not tell its time', `update kiosk ${kiosk}`);
+  if (Number.isNaN(peerTime)) return warning(name, 'it does not tell its time', `update kiosk ${kiosk}`);
   // The Date header is truncated to whole seconds, so add half a second.
-  const skew = Math.abs(date + MS_PER_SECOND / 2 - localTime) / MS_PER_SECOND;
-  const what = skew < 1 ? 'agrees with this one' : `${skew.toFixed(0)} s apart from this one`;
+  const skewSeconds = Math.abs(peerTime + MS_PER_SECOND / 2 - localTime) / MS_PER_SECOND;
+  const what = skewSeconds < 1 ? 'agrees with this one' : `${skewSeconds.toFixed(0)} s apart from this one`;
   const remedy = 'set both clocks by the network (NTP): on Debian, apt install systemd-timesyncd';
-  if (skew > SKEW_BAD_S) return bad(name, what, remedy);
-  return skew > SKEW_WARNING_S ? warning(name, what, remedy) : good(name, what);
+  if (skewSeconds > SKEW_BAD_S) return bad(name, what, remedy);
+  return skewSeconds > SKEW_WARNING_S ? warning(name, what, remedy) : good(name, what);
 }
 
 type ProbeResult =
@@ -171,7 +171,7 @@ type ProbeResult =
 
 /** Makes one HTTPS request to a kiosk, and returns the name in its certificate and its time, in ms since 1970. */
 function probe({ host, port }: KioskSpec, bundle: Bundle): Promise<ProbeResult> {
-  const abort = new AbortController();
+  const controller = new AbortController();
   const result = new Promise<ProbeResult>((resolve) => {
     let commonName = 'nobody';
     const request = https.get(
@@ -181,7 +181,7 @@ function probe({ host, port }: KioskSpec, bundle: Bundle): Promise<ProbeResult> 
         path: '/',
         ...bundle,
         agent: false,
-        signal: abort.signal,
+        signal: controller.signal,
         checkServerIdentity: (_host, certificate) => {
           commonName = String(certificate.subject?.CN);
           return undefined;
@@ -195,7 +195,7 @@ function probe({ host, port }: KioskSpec, bundle: Bundle): Promise<ProbeResult> 
     request.on('error', (error: NodeJS.ErrnoException) => resolve({ kind: 'error', code: error.code ?? error.message }));
   });
   return withTimeout(result, PEER_TIMEOUT_MS, host).catch(() => {
-    abort.abort();
+    controller.abort();
     return { kind: 'error', code: 'no answer' };
   });
 }

@@ -31,7 +31,7 @@ const BOOTSTRAP: Bootstrap = {
   ],
 };
 
-function command(slot: number, fields: Record<string, unknown>): Command {
+function createCommand(slot: number, fields: Record<string, unknown>): Command {
   return {
     requestId: `r-${slot}-${String(fields.op)}`,
     kiosk: 1,
@@ -46,18 +46,21 @@ function command(slot: number, fields: Record<string, unknown>): Command {
 function valueAt(slot: number): Value {
   if (slot === 1) return BOOTSTRAP;
   if (slot % 10 === 0) return { kind: 'no-op' };
-  if (slot % 7 === 0) return { kind: 'batch', at: 0, commands: [command(slot, { op: 'void', sale: `${slot - 2}.1` })] };
+  if (slot % 7 === 0) return { kind: 'batch', at: 0, commands: [createCommand(slot, { op: 'void', sale: `${slot - 2}.1` })] };
   return {
     kind: 'batch',
     at: 0,
-    commands: [command(slot, { op: 'buy', items: [{ event: 'match', category: slot % 2 === 0 ? 'adult' : 'child', n: 2 }] })],
+    commands: [createCommand(slot, { op: 'buy', items: [{ event: 'match', category: slot % 2 === 0 ? 'adult' : 'child', n: 2 }] })],
   };
 }
 
-export function makeHistory(last: number, valueOfSlot = valueAt): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
+export function makeHistory(
+  lastSlot: number,
+  valueOfSlot = valueAt,
+): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
   const tickets = new Tickets();
   const entries: AppliedEntry[] = [];
-  for (let slot = 1; slot <= last; slot += 1) {
+  for (let slot = 1; slot <= lastSlot; slot += 1) {
     const value = valueOfSlot(slot);
     const results = tickets.apply(slot, value);
     entries.push({
@@ -80,9 +83,9 @@ export async function writeDataFolder(folder: string, entries: readonly AppliedE
 
 /**
  * Writes the data folder of a kiosk that has made `count` offline sales of one ticket from reserve 2.1, and has printed the last one twice.
- * @returns its history, which has the first `reported` of these sales
+ * @returns its history, which has the first `reportedCount` of these sales
  */
-export async function writeOfflineFolder(folder: string, count: number, reported: number): Promise<readonly AppliedEntry[]> {
+export async function writeOfflineFolder(folder: string, count: number, reportedCount: number): Promise<readonly AppliedEntry[]> {
   const { incarnation } = BOOTSTRAP.members[0]!;
   const sales = Array.from(
     { length: count },
@@ -100,11 +103,11 @@ export async function writeOfflineFolder(folder: string, count: number, reported
       marks: { claims: [0], confirmed: [false], receipts: 0 },
     }),
   );
-  const { entries } = makeHistory(2 + reported, (slot) => {
+  const { entries } = makeHistory(2 + reportedCount, (slot) => {
     if (slot === 1) return { ...BOOTSTRAP, version: RESERVES_VERSION, events: [{ ...BOOTSTRAP.events[0]!, keep: 40 }] };
     const fields =
       slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
-    return { kind: 'batch', at: START_TIME, commands: [command(slot, { ...fields, incarnation })] };
+    return { kind: 'batch', at: START_TIME, commands: [createCommand(slot, { ...fields, incarnation })] };
   });
   const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
   await store.archive.append(entries);

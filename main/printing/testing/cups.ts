@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-const execute = promisify(execFile);
+const execFileAsync = promisify(execFile);
 const CUPSD = '/usr/sbin/cupsd';
 const START_TIMEOUT_MS = 30_000;
 const POLL_MS = 20;
@@ -20,10 +20,13 @@ const TOOLS = [CUPSD, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbari
  */
 export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half';
 
+/** Returns why the tests that need CUPS must be skipped on this machine, or null if they can run. */
 export function missingTools(): string | null {
   if (process.platform !== 'linux') return 'a private CUPS is only set up on Linux';
-  const missing = TOOLS.filter((file) => !existsSync(file));
-  return missing.length === 0 ? null : `not installed here: ${missing.join(', ')} (on Debian: cups-daemon, poppler-utils, zbar-tools)`;
+  const missingFiles = TOOLS.filter((file) => !existsSync(file));
+  return missingFiles.length === 0
+    ? null
+    : `not installed here: ${missingFiles.join(', ')} (on Debian: cups-daemon, poppler-utils, zbar-tools)`;
 }
 
 /** A CUPS server for tests, with two printers. They write their pages to a folder, and fail as `mode` tells them to. */
@@ -60,9 +63,9 @@ export class PrivateCups {
   async kill(): Promise<void> {
     const child = this.child!;
     if (child.exitCode === null && child.signalCode === null) {
-      const ended = once(child, 'exit');
+      const exitEvent = once(child, 'exit');
       child.kill('SIGKILL');
-      await ended;
+      await exitEvent;
     }
     // The backend processes outlive the daemon, so they must be killed separately.
     for (const name of await readdir('/proc')) {
@@ -85,6 +88,7 @@ export class PrivateCups {
     await rm(this.folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 50 });
   }
 
+  /** Sets what the simulated printers do with the next page. */
   async mode(mode: PrinterMode): Promise<void> {
     const file = path.join(this.folder, 'mode');
     await writeFile(`${file}.new`, mode);
@@ -94,17 +98,17 @@ export class PrivateCups {
 
   /** Returns the paths of the fully printed pages, oldest first. Each file name ends with the name of its job. */
   async pages(): Promise<readonly string[]> {
-    const out = path.join(this.folder, 'out');
-    const names = (await readdir(out)).filter((name) => name.endsWith('.pdf'));
-    return names.sort().map((name) => path.join(out, name));
+    const outputFolder = path.join(this.folder, 'out');
+    const names = (await readdir(outputFolder)).filter((name) => name.endsWith('.pdf'));
+    return names.sort().map((name) => path.join(outputFolder, name));
   }
 
   async enable(printer: string): Promise<void> {
-    await execute('cupsenable', [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
+    await execFileAsync('cupsenable', [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
 
   async remove(printer: string): Promise<void> {
-    await execute('lpadmin', ['-x', printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
+    await execFileAsync('lpadmin', ['-x', printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
 
   log(): Promise<string> {

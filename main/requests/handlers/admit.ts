@@ -80,10 +80,10 @@ function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<Ticke
       return { ...refusal, message };
     }
     case 'wrong_event': {
-      const starts = tickets.events().find(({ id }) => id === event)?.starts;
-      return starts === undefined
+      const startTime = tickets.events().find(({ id }) => id === event)?.starts;
+      return startTime === undefined
         ? refusal
-        : { ...refusal, message: `${refusal.message} (it begins on ${formatTime(Date.parse(starts))})` };
+        : { ...refusal, message: `${refusal.message} (it begins on ${formatTime(Date.parse(startTime))})` };
     }
     case 'already_void':
     case 'cancelled': {

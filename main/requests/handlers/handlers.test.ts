@@ -65,9 +65,9 @@ it.each([
   ['a long log of large batches', 28, undefined],
   ['the same, of one event', 28, 'match'],
   ['no-ops', 0, undefined],
-])('`show` answers a long log in pages: %s', async (_, sales, event) => {
+])('`show` answers a long log in pages: %s', async (_, salesPerSlot, event) => {
   const LAST_SLOT = 2_000;
-  const entry = (slot: number): LogEntryView => ({ slot, commands: Array(sales).fill({}) }) as unknown as LogEntryView;
+  const entry = (slot: number): LogEntryView => ({ slot, commands: Array(salesPerSlot).fill({}) }) as unknown as LogEntryView;
   let largestRange = 0;
   const range = async (from: number, to: number) => {
     largestRange = Math.max(largestRange, to - from + 1);
@@ -86,15 +86,15 @@ it.each([
     history: { last: LAST_SLOT, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
   } as unknown as HandlerDeps;
   const slots: number[] = [];
-  let responses = 0;
-  for (let from: number | undefined = 1; from !== undefined; responses += 1) {
+  let responseCount = 0;
+  for (let from: number | undefined = 1; from !== undefined; responseCount += 1) {
     const response = await show({ op: 'show', from, last: LAST_SLOT, confirm: false, ...(event === undefined ? {} : { event }) }, deps);
     expect(response.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
     slots.push(...response.log.map(({ slot }) => slot));
     from = response.nextSlot;
   }
   expect(slots).toEqual(Array.from({ length: LAST_SLOT }, (_unused, index) => index + 1));
-  expect(responses).toBe(sales === 0 ? 1 : 11);
+  expect(responseCount).toBe(salesPerSlot === 0 ? 1 : 11);
   expect(largestRange).toBe(64);
   // A request for fewer slots stops early and returns `nextSlot`, unless it has reached the end of the log.
   for (const [from, last, nextSlot] of [

@@ -7,7 +7,7 @@ import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 import { explainNotSent, explainOutcome, type HandlerDeps, type Outbox, refusalFactory } from './submitter';
 
-const PROGRESS_MS = 100;
+const PROGRESS_INTERVAL_MS = 100;
 
 /** Executes membership requests (add, remove, readmit, move, change the leader) and reports their progress. */
 export class Membership {
@@ -71,14 +71,14 @@ export class Membership {
     const refuse = refusalFactory(op, requestId);
     this.deps.links.learnAddress(command);
     let lastStep = '';
-    const tick = () => {
+    const reportProgress = () => {
       const progress = this.progress(op, command);
       const step = `${progress.progress} ${progress.percent}`;
       if (step !== lastStep) onProgress(progress);
       lastStep = step;
     };
-    const progressTimer = setInterval(tick, PROGRESS_MS);
-    tick();
+    const progressTimer = setInterval(reportProgress, PROGRESS_INTERVAL_MS);
+    reportProgress();
     const outcome = await this.deps.driver.request(command, timeoutMs);
     clearInterval(progressTimer);
     if (outcome.kind !== 'applied') {
@@ -108,8 +108,8 @@ export class Membership {
     const { kiosk } = command.change;
     const base = { ok: true as const, op, requestId: command.requestId, kiosk };
     const replica = this.deps.driver.view();
-    const chosenAt = this.deps.engine.requests.chosenAt(command);
-    if (chosenAt !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenAt, ALPHA) };
+    const chosenSlot = this.deps.engine.requests.chosenAt(command);
+    if (chosenSlot !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenSlot, ALPHA) };
     if (command.change.kind === 'remove') return this.removalProgress(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
     const peer = replica.peers.find((other) => other.kiosk === kiosk);

@@ -8,7 +8,7 @@ import { SaleMatcher, type Tickets, unknownEvent } from '../../tickets';
 
 const LISTED_SALES_MAX = 100;
 /** The number of rows scanned before yielding to the event loop. */
-const SLICE_ROWS = 2_000;
+const ROWS_PER_TURN = 2_000;
 
 const lastResponse = new LastResult<Promise<Response>>();
 
@@ -20,17 +20,17 @@ export async function refunds({ event }: RefundsRequest, tickets: Tickets): Prom
     return { ok: false, op: 'refunds', reason: 'unknown_event', ...unknownEvent(event, eventIds) };
   const cancelledEvents = events.filter((candidate) => candidate.cancelled === true && (event === undefined || candidate.id === event));
   // The cache key. Sales for other events don't change it.
-  const inputs = [cancelledEvents, tickets.reversals.count, tickets.sales.corrections];
-  return lastResponse.get(tickets, inputs, () => findDue(cancelledEvents, tickets));
+  const cacheKey = [cancelledEvents, tickets.reversals.count, tickets.sales.corrections];
+  return lastResponse.get(tickets, cacheKey, () => findDueRefunds(cancelledEvents, tickets));
 }
 
-async function findDue(cancelledEvents: readonly { readonly id: string }[], tickets: Tickets): Promise<Response> {
+async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[], tickets: Tickets): Promise<Response> {
   const due: DueRefund[] = [];
   const balances = new Map<string, { readonly payment: Paid; readonly saleValue: number; due: number }>();
   for (const { id } of cancelledEvents) {
     const matcher = new SaleMatcher({ status: 'live', event: tickets.eventIndex(id) });
     for (let next: number | null = tickets.sales.count; next !== null; await setImmediate()) {
-      const page = tickets.sales.search(matcher, next, SLICE_ROWS, SLICE_ROWS);
+      const page = tickets.sales.search(matcher, next, ROWS_PER_TURN, ROWS_PER_TURN);
       for (const row of page.sales) {
         const sale = tickets.view(row);
         const items = sale.items.filter((item) => item.event === id && item.price > 0);
@@ -38,8 +38,8 @@ async function findDue(cancelledEvents: readonly { readonly id: string }[], tick
         const numbers = validItems.flatMap((item) => item.tickets);
         const total = validItems.reduce((sum, item) => sum + item.price * item.tickets.length, 0);
         if (numbers.length === 0) continue;
-        const used = items.some(({ states }) => states.includes('used'));
-        due.push({ sale: sale.sale, event: id, tickets: numbers, used, total, payment: sale.payment.kind });
+        const hasUsedTickets = items.some(({ states }) => states.includes('used'));
+        due.push({ sale: sale.sale, event: id, tickets: numbers, used: hasUsedTickets, total, payment: sale.payment.kind });
         const saleValue = sale.items.reduce((sum, { price, states }) => sum + price * states.filter((state) => state !== 'void').length, 0);
         const previousDue = balances.get(sale.sale)?.due ?? 0;
         balances.set(sale.sale, { payment: sale.payment, saleValue, due: previousDue + total });

@@ -46,11 +46,11 @@ export async function importLedger(
   if (contents === null || !(header === undefined ? ledger.unreported().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
 
-  const commands = (ops: readonly string[]) => ledger.unreportedCommands().filter((command) => ops.includes(command.op));
+  const unreportedCommands = (ops: readonly string[]) => ledger.unreportedCommands().filter((command) => ops.includes(command.op));
   const steps = [
-    () => commands(['shift']),
+    () => unreportedCommands(['shift']),
     () => ledger.unreported().map((sale) => ({ op, ...submitter.base({ clerk }, approver), sale: ledger.standalone(sale) })),
-    () => commands(['print', 'confirm', 'admit']),
+    () => unreportedCommands(['print', 'confirm', 'admit']),
   ];
   const reports: Report[] = [];
   for (const step of steps) {

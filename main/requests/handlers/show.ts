@@ -18,8 +18,8 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
   const replica = deps.driver.view();
   const tickets = deps.engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
-  const { last } = history;
-  const from = Math.max(1, history.firstSlot, request.from ?? last - limit + 1);
+  const { last: lastSlot } = history;
+  const from = Math.max(1, history.firstSlot, request.from ?? lastSlot - limit + 1);
   const events = sortByDate(tickets.events(), deps.engine.siteTime).filter(
     (event) => request.event === undefined || event.id === request.event,
   );
@@ -35,21 +35,23 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(alarms.length === 0 ? {} : { alarms }),
   };
-  // Stop at `last`, so that the page matches `state` even if more entries are applied while it is being read.
-  const end = Math.min(to, last);
+  // Stop at `lastSlot`, so that the page matches `state` even if more entries are applied while it is being read.
+  const end = Math.min(to, lastSlot);
   const log: LogEntryView[] = [];
-  let next = from;
-  for (let commands = 0; next <= end && commands < SHOW_COMMANDS_MAX; next += SLOTS_PER_READ) {
-    const until = Math.min(end, next + SLOTS_PER_READ - 1);
-    const entries = await (request.event === undefined ? history.range(next, until) : history.ofEvent(request.event, next, until));
+  let chunkStart = from;
+  for (let commandCount = 0; chunkStart <= end && commandCount < SHOW_COMMANDS_MAX; chunkStart += SLOTS_PER_READ) {
+    const chunkEnd = Math.min(end, chunkStart + SLOTS_PER_READ - 1);
+    const entries = await (request.event === undefined
+      ? history.range(chunkStart, chunkEnd)
+      : history.ofEvent(request.event, chunkStart, chunkEnd));
     for (const entry of entries) {
       log.push(entry);
-      commands += entry.commands.length;
+      commandCount += entry.commands.length;
     }
     // Yield to the event loop, because 10,000 slots can hold hundreds of thousands of sales.
-    if (until < end) await new Promise(setImmediate);
+    if (chunkEnd < end) await new Promise(setImmediate);
   }
-  const nextSlot = Math.min(next, end + 1);
+  const nextSlot = Math.min(chunkStart, end + 1);
   return {
     ok: true,
     op: 'show',
@@ -58,6 +60,6 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
     state,
     log,
     firstSlot: history.firstSlot,
-    ...(nextSlot <= last ? { nextSlot } : {}),
+    ...(nextSlot <= lastSlot ? { nextSlot } : {}),
   };
 }

@@ -40,7 +40,7 @@ export interface Outbox {
 /** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */
 export class Submitter {
   private readonly processId = randomBytes(PROCESS_ID_BYTES).toString('hex');
-  private counter = 0;
+  private requestCount = 0;
 
   constructor(
     private readonly deps: HandlerDeps,
@@ -48,8 +48,8 @@ export class Submitter {
   ) {}
 
   newId(): string {
-    this.counter += 1;
-    return `k${this.deps.self.id}-${this.processId}:${this.counter}`;
+    this.requestCount += 1;
+    return `k${this.deps.self.id}-${this.processId}:${this.requestCount}`;
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
@@ -65,6 +65,7 @@ export class Submitter {
     };
   }
 
+  /** Returns a command's `shift` field: the clerk's open shift at this kiosk, or nothing if there is none. */
   shiftField(clerk: string): { shift?: number } {
     const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
     return openShift === null ? {} : { shift: openShift.shift };

@@ -5,6 +5,7 @@ import type { KioskRoutes } from '../routes';
 
 export interface RouteCase<A> {
   readonly validArgument: A;
+  /** The names of the fields that the argument may omit. */
   readonly optional?: readonly string[];
   /** Set if the route's schema accepts any short string. */
   readonly anyText?: true;

@@ -8,14 +8,14 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     const site = openSite(seed);
     site.isolate(3);
     for (let sale = 0; sale < 5; sale += 1) awaitResult(site, site.buy(1, 2));
-    const before = site.checker.length;
+    const lengthBefore = site.checker.length;
     site.crash(1);
     site.heal();
     // Kiosk 3 has seen none of this. It must not propose a new value in a slot that kiosk 2 has applied.
     const request = site.buy(3, 1);
     expect(awaitResult(site, request)).toMatchObject({ ok: true });
     awaitConvergence(site);
-    expect(site.checker.length).toBeGreaterThan(before);
+    expect(site.checker.length).toBeGreaterThan(lengthBefore);
     expect(site.sold(3)).toBe(11);
   });
 
@@ -136,9 +136,9 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     site.run(7_000);
     awaitResult(site, site.buy(1, 1));
     awaitConvergence(site);
-    const acknowledged = sales.filter(({ result }) => result?.ok).length;
-    expect(site.sold(1)).toBeGreaterThan(acknowledged);
-    expect(acknowledged).toBeGreaterThan(30);
+    const acknowledgedCount = sales.filter(({ result }) => result?.ok).length;
+    expect(site.sold(1)).toBeGreaterThan(acknowledgedCount);
+    expect(acknowledgedCount).toBeGreaterThan(30);
   });
 });
 
@@ -160,29 +160,29 @@ describe('choosing values, much later', () => {
         awaitConvergence(site);
       }
     }
-    const later = site.checker.length + 10_000;
-    while (site.checker.length < later) {
+    const targetLength = site.checker.length + 10_000;
+    while (site.checker.length < targetLength) {
       for (let sale = 0; sale < ALPHA; sale += 1) site.buy(site.leader() ?? 1, 1);
       site.run(15);
     }
     awaitConvergence(site);
     site.run(500);
-    const all = [1, 2, 3, 4];
+    const kiosks = [1, 2, 3, 4];
     const readState = () =>
-      all.map((kiosk) => {
+      kiosks.map((kiosk) => {
         const { role, ballot, leader, members } = site.view(kiosk);
-        const promises = site.kiosk(kiosk).disk.records.filter(({ t }) => t === 'promise').length;
-        return { role, ballot, leader, members, promises, events: site.kiosk(kiosk).tickets.events() };
+        const promiseCount = site.kiosk(kiosk).disk.records.filter(({ t }) => t === 'promise').length;
+        return { role, ballot, leader, members, promises: promiseCount, events: site.kiosk(kiosk).tickets.events() };
       });
-    const before = readState();
+    const stateBefore = readState();
     const { length } = site.checker;
     expect(site.replayMessages()).toBeGreaterThan(5_000);
-    expect(readState()).toEqual(before);
+    expect(readState()).toEqual(stateBefore);
     expect(site.checker.length).toBe(length);
     // The replayed requests may enter the log again, but only as duplicates, which have no effect.
     site.run(1_000);
     awaitConvergence(site);
-    expect(readState()).toEqual(before);
+    expect(readState()).toEqual(stateBefore);
     expect(awaitResult(site, site.buy(1, 1), 100)).toMatchObject({ ok: true });
   });
 });

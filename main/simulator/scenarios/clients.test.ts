@@ -10,14 +10,14 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     // The followers accept the sale, and the leader crashes before it answers.
     site.run(4);
     site.crash(leader);
-    const repeat = site.retry(follower, sale);
-    const third = site.retry(otherFollower, sale);
-    const first = awaitResult(site, repeat);
-    expect(first).toMatchObject({ ok: true });
-    expect(awaitResult(site, third)).toEqual(first);
+    const firstRetry = site.retry(follower, sale);
+    const secondRetry = site.retry(otherFollower, sale);
+    const firstResult = awaitResult(site, firstRetry);
+    expect(firstResult).toMatchObject({ ok: true });
+    expect(awaitResult(site, secondRetry)).toEqual(firstResult);
     site.start(leader);
     site.run(2_000);
-    expect(awaitResult(site, site.retry(leader, sale))).toEqual(first);
+    expect(awaitResult(site, site.retry(leader, sale))).toEqual(firstResult);
     awaitConvergence(site);
     expect(site.sold(follower)).toBe(3);
   });
@@ -56,10 +56,10 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     site.pause(leader, 10_000);
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
     awaitResult(site, site.buy(other, 1));
-    const stale = site.read(leader);
+    const staleRead = site.read(leader);
     site.run(10_000);
     // The old leader runs again. The checker has compared every confirmed read with all sales answered before it.
-    expect(site.until(() => stale.confirmed, 5_000)).toBe(true);
+    expect(site.until(() => staleRead.confirmed, 5_000)).toBe(true);
     awaitConvergence(site);
   });
 });

@@ -16,8 +16,8 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     });
     site.kiosk(skewedKiosk).clockOff = hours * HOUR_MS;
     expect(site.until(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
-    const sold = awaitResult(site, site.buy(skewedKiosk, 1));
-    expect(sold).toMatchObject({ ok: true });
+    const result = awaitResult(site, site.buy(skewedKiosk, 1));
+    expect(result).toMatchObject({ ok: true });
     awaitConvergence(site);
     expect(siteHours(site)).toBe(0);
   });

@@ -97,11 +97,11 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
   });
 
   it('a recovered kiosk decides alone, also with a pending change, and never links with an older generation', () => {
-    for (const changing of [false, true]) {
+    for (const hasPendingChange of [false, true]) {
       const site = openSite(seed, { kiosks: 4 });
       awaitResult(site, site.buy(1, 2));
       awaitConvergence(site);
-      if (changing) {
+      if (hasPendingChange) {
         site.change(3, 'add', 4);
         site.run(4 + seed);
         awaitConvergence(site);

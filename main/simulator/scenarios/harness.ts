@@ -26,9 +26,11 @@ export function awaitConvergence(site: Site, withinMs = 10_000): void {
   ).toBe(true);
 }
 
-export function addKiosks(site: Site, at: number, kiosks: readonly number[]): void {
+export function addKiosks(site: Site, viaKiosk: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
-    expect(awaitResult(site, site.change(at, 'add', kiosk))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(at).inForce && site.view(at).members.some((member) => member.kiosk === kiosk), 10_000)).toBe(true);
+    expect(awaitResult(site, site.change(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });
+    expect(
+      site.until(() => site.view(viaKiosk).inForce && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk), 10_000),
+    ).toBe(true);
   }
 }

@@ -6,10 +6,10 @@ import { awaitResult, openSite } from './harness';
 
 const reserves = (site: Site) => site.kiosk(1).tickets.reserves;
 
-function openSiteWithEvents(initialMembers: number, events: number, capacity: number, keep: number): Site {
+function openSiteWithEvents(initialMembers: number, eventCount: number, capacity: number, keep: number): Site {
   const site = openSite(1, { initialMembers, capacity, keep });
   checkIdle(site);
-  for (let index = 1; index < events; index += 1) createEvent(site, 1, `event${index}`, capacity, keep);
+  for (let index = 1; index < eventCount; index += 1) createEvent(site, 1, `event${index}`, capacity, keep);
   checkIdle(site);
   return site;
 }
@@ -20,8 +20,8 @@ describe('an idle site writes nothing', () => {
     [5, 40, 300, 500],
     [5, 40, 14, 3],
     [9, 3, 100, 10],
-  ])('with %i kiosks and %i events of %i tickets, keep %i', (kiosks, events, capacity, keep) => {
-    const site = openSiteWithEvents(kiosks, events, capacity, keep);
+  ])('with %i kiosks and %i events of %i tickets, keep %i', (kiosks, eventCount, capacity, keep) => {
+    const site = openSiteWithEvents(kiosks, eventCount, capacity, keep);
     expect(reserves(site).open.length).toBeGreaterThanOrEqual(3);
     const { length } = site.checker;
     site.crash(2);
@@ -55,8 +55,8 @@ describe('an idle site writes nothing', () => {
 
 it('a sale does not make the kiosks renew full reserves', () => {
   const site = openSiteWithEvents(3, 12, 1_500, 100);
-  const before = site.checker.reserves.commands.length;
+  const countBefore = site.checker.reserves.commands.length;
   for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy(1, 10));
   checkIdle(site);
-  expect(site.checker.reserves.commands).toHaveLength(before);
+  expect(site.checker.reserves.commands).toHaveLength(countBefore);
 });

@@ -48,8 +48,8 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     site.run(1_000);
     const leader = site.leader()!;
     site.crash(leader);
-    const at = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    const sale = site.buy(at, 1);
+    const follower = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
+    const sale = site.buy(follower, 1);
     expect(awaitResult(site, sale, 150)).toMatchObject({ ok: true });
   });
 
@@ -62,28 +62,28 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
       site.run(100);
     }
     expect(site.until(() => site.leader() !== null && site.leader() !== slowKiosk, 5_000)).toBe(true);
-    const next = site.leader()!;
-    for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy(next, 1), 1_000)).toMatchObject({ ok: true });
+    const newLeader = site.leader()!;
+    for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy(newLeader, 1), 1_000)).toMatchObject({ ok: true });
     site.run(3_000);
-    expect(site.leader()).toBe(next);
+    expect(site.leader()).toBe(newLeader);
   });
 
   it('S32: a removed leader hands over, and no sale waits for an election', () => {
     const site = openSite(seed, { kiosks: 4 });
     addKiosks(site, 1, [4]);
     const leader = site.leader()!;
-    const at = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
-    const removal = site.change(at, 'remove', leader);
+    const follower = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
+    const removal = site.change(follower, 'remove', leader);
     let longestWaitMs = 0;
     for (let sale = 0; sale < 40; sale += 1) {
       const startedAt = site.now;
-      expect(awaitResult(site, site.buy(at, 1), 2_000)).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(follower, 1), 2_000)).toMatchObject({ ok: true });
       longestWaitMs = Math.max(longestWaitMs, site.now - startedAt);
     }
     expect(awaitResult(site, removal)).toMatchObject({ ok: true });
     expect(longestWaitMs).toBeLessThan(400);
     expect(site.until(() => site.view(leader).role === 'removed', 5_000)).toBe(true);
-    expect(site.view(leader).removedFrom).toBe(site.view(at).inForceFrom);
+    expect(site.view(leader).removedFrom).toBe(site.view(follower).inForceFrom);
   });
 
   it('change address moves a member, and its vote still counts', () => {
@@ -115,12 +115,12 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   it('priority decides between kiosks that could take over, and never replaces a leader that serves', () => {
     const site = openSite(seed, { initialMembers: 5, priorities: new Map([[4, 9]]) });
     site.run(2_000);
-    const first = site.leader()!;
+    const firstLeader = site.leader()!;
     site.run(3_000);
-    expect(site.leader()).toBe(first);
-    if (first !== 4) {
-      site.crash(first);
-      expect(site.until(() => site.leader() !== null && site.leader() !== first, 5_000)).toBe(true);
+    expect(site.leader()).toBe(firstLeader);
+    if (firstLeader !== 4) {
+      site.crash(firstLeader);
+      expect(site.until(() => site.leader() !== null && site.leader() !== firstLeader, 5_000)).toBe(true);
       expect(site.leader()).toBe(4);
     }
   });

@@ -18,21 +18,21 @@ export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Par
   site.run(5_000);
   site.isolate(3, true);
   site.run(3_000);
-  const first = sell();
+  const firstSale = sell();
   const oldLength = kiosk.disk.ledger.length;
-  awaitResult(site, site.print(3, first.sale, [first.number]));
+  awaitResult(site, site.print(3, firstSale.sale, [firstSale.number]));
   const highest = sell().number;
 
   site.crash(3);
   kiosk.loseCounter(ledger === 'old' ? oldLength : kiosk.disk.ledger.length);
   site.start(3);
-  const third = site.buy(3, 1);
+  const thirdRequest = site.buy(3, 1);
   site.run(3_000);
-  awaitResult(site, site.print(3, first.sale, [first.number]));
+  awaitResult(site, site.print(3, firstSale.sale, [firstSale.number]));
 
   site.crash(2);
   site.heal();
-  awaitResult(site, third);
+  awaitResult(site, thirdRequest);
   site.run(5_000);
   return { site, highest };
 }

@@ -85,11 +85,11 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const site = openSite(seed, { kiosks: 4 });
     site.crash(4);
     site.run(1_000);
-    const added = site.change(2, 'add', 4);
+    const addRequest = site.change(2, 'add', 4);
     for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1), 2_000);
-    expect(added.result).toBeNull();
+    expect(addRequest.result).toBeNull();
     site.start(4);
-    expect(awaitResult(site, added)).toMatchObject({ ok: true });
+    expect(awaitResult(site, addRequest)).toMatchObject({ ok: true });
   });
 
   it('S33: a new kiosk that crashes at any moment never delays sales', () => {
@@ -98,12 +98,12 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
       site.isolate(4);
       for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));
       site.heal();
-      const added = site.change(2, 'add', 4);
+      const addRequest = site.change(2, 'add', 4);
       site.run(3 + 9 * moment);
       site.crash(4);
       for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy((sale % 3) + 1, 1), 1_500)).toMatchObject({ ok: true });
       site.start(4);
-      expect(awaitResult(site, added)).toMatchObject({ ok: true });
+      expect(awaitResult(site, addRequest)).toMatchObject({ ok: true });
       awaitConvergence(site);
     }
   });
@@ -112,10 +112,10 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const site = openSite(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
     const sales: ClientRequest[] = [];
     const sellDuring = (change: ClientRequest) => {
-      const selling = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
+      const sell = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
       expect(
         site.until(() => {
-          selling();
+          sell();
           return change.result !== null && site.view(3).inForce;
         }, 30_000),
       ).toBe(true);
@@ -138,10 +138,10 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     addKiosks(site, 1, [4]);
     const leader = site.leader()!;
     const offlineKiosk = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
-    const at = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== offlineKiosk)!;
+    const follower = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== offlineKiosk)!;
     site.crash(offlineKiosk);
-    awaitResult(site, site.change(at, 'remove', offlineKiosk));
-    expect(site.until(() => site.view(at).inForce, 10_000)).toBe(true);
+    awaitResult(site, site.change(follower, 'remove', offlineKiosk));
+    expect(site.until(() => site.view(follower).inForce, 10_000)).toBe(true);
     site.start(offlineKiosk);
     expect(site.until(() => site.view(offlineKiosk).role === 'removed', 5_000)).toBe(true);
     expect(site.leader()).toBe(leader);
@@ -155,11 +155,11 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
 
   it('S18: a repeated change whose id was refused changes nothing', () => {
     const site = openSite(seed, { kiosks: 4 });
-    const refused = awaitResult(site, site.change(1, 'remove', 4, 'once'));
-    expect(refused).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    const refusal = awaitResult(site, site.change(1, 'remove', 4, 'once'));
+    expect(refusal).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
     addKiosks(site, 1, [4]);
     awaitConvergence(site);
-    expect(awaitResult(site, site.change(2, 'remove', 4, 'once'))).toEqual(refused);
+    expect(awaitResult(site, site.change(2, 'remove', 4, 'once'))).toEqual(refusal);
     awaitResult(site, site.buy(1, 1, 'bought'));
     awaitResult(site, site.change(3, 'remove', 4, 'bought'));
     awaitConvergence(site);

@@ -5,8 +5,8 @@ import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 describe.each(SEEDS)('the box office, seed %i', (seed) => {
   it('admits one person with a ticket that two doors scan at once, also if the leader dies meanwhile', () => {
     const site = openSite(seed);
-    const sold = awaitResult(site, site.buy(1, 1));
-    const sale = sold.ok && sold.op === 'buy' ? sold.sale : '';
+    const buyResult = awaitResult(site, site.buy(1, 1));
+    const sale = buyResult.ok && buyResult.op === 'buy' ? buyResult.sale : '';
     awaitConvergence(site);
     const leader = site.leader()!;
     const others = [1, 2, 3].filter((kiosk) => kiosk !== leader);
@@ -31,14 +31,14 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     });
     const items = [{ event: 'demo', category: 'adult', n: 2 }];
     const sales = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
-    const closing = site.submit(2, { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
-    const late = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
-    const results = [...sales, ...late].map((request) => awaitResult(site, request));
-    const counted = results.filter(({ ok }) => ok).length;
+    const closeRequest = site.submit(2, { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
+    const lateSales = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
+    const results = [...sales, ...lateSales].map((request) => awaitResult(site, request));
+    const saleCount = results.filter(({ ok }) => ok).length;
     for (const result of results) if (!result.ok) expect(result.reason).toBe('no_shift');
-    expect(awaitResult(site, closing)).toMatchObject({ ok: true, closed: { z: 1, expected: 1_000 + counted * 2_405 } });
+    expect(awaitResult(site, closeRequest)).toMatchObject({ ok: true, closed: { z: 1, expected: 1_000 + saleCount * 2_405 } });
     awaitConvergence(site);
-    expect(site.sold(1)).toBe(2 * counted);
+    expect(site.sold(1)).toBe(2 * saleCount);
   });
 
   it('is complete in the snapshot for a kiosk that was away', () => {

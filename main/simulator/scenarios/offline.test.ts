@@ -16,8 +16,8 @@ function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   awaitResult(site, site.buy(1));
   site.run(1_000);
   const print = (id: number, number = 1) => awaitResult(site, site.print(id, sale, [number]), 1_000);
-  const scan = (id: number, number = 1, action: 'in' | 'undo' = 'in', name = sale) =>
-    awaitResult(site, site.submit(id, { op: 'admit', action, sale: name, event: 'demo', number, gate: 'demo' }), 1_000);
+  const scan = (id: number, number = 1, action: 'in' | 'undo' = 'in', saleId = sale) =>
+    awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), 1_000);
   return { site, sale, print, scan };
 }
 
@@ -58,10 +58,10 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
 
     const other = sellThree(seed);
     other.site.isolate(3);
-    const cancel = other.site.cancel(3, 'sold');
+    const cancelRequest = other.site.cancel(3, 'sold');
     expect(other.print(3)).toMatchObject({ reason: 'cancelled' });
     reconnect(other.site);
-    expect(cancel.result).toMatchObject({ ok: true, sale: other.sale });
+    expect(cancelRequest.result).toMatchObject({ ok: true, sale: other.sale });
   });
 
   it('admits a ticket once, also one that was sold after the cut, and lists the conflicts with other gates', () => {
@@ -70,8 +70,8 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     expect([scan(3), scan(3, 2), scan(3, 3)]).toMatchObject([{ offline: true }, { ok: true }, { ok: true }]);
     restart(site, 3);
     expect(scan(3)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
-    const later = awaitResult(site, site.buy(1));
-    expect(scan(3, 5, 'in', 'sale' in later ? later.sale! : '')).toMatchObject({ ok: true, unreported: true });
+    const laterSale = awaitResult(site, site.buy(1));
+    expect(scan(3, 5, 'in', 'sale' in laterSale ? laterSale.sale! : '')).toMatchObject({ ok: true, unreported: true });
     expect(scan(1, 2)).toMatchObject({ ok: true });
     awaitResult(site, site.void(1, sale, { tickets: [{ event: 'demo', number: 3 }] }));
     reconnect(site);
@@ -93,8 +93,8 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
   it('opens a shift, and all its sales count in that drawer', () => {
     const { site } = sellThree(seed, { keep: 10 });
     restart(site, 3);
-    const open = () => awaitResult(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 1_000 } }));
-    expect([open(), open()]).toMatchObject([{ ok: true, shift: 0 }, { reason: 'not_allowed' }]);
+    const openShift = () => awaitResult(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 1_000 } }));
+    expect([openShift(), openShift()]).toMatchObject([{ ok: true, shift: 0 }, { reason: 'not_allowed' }]);
     awaitResult(site, site.buy(3));
     restart(site, 3);
     expect(site.kiosk(3).engine!.findOpenShift('ann')).toMatchObject({ float: 1_000 });

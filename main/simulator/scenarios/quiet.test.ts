@@ -4,10 +4,10 @@ import { awaitResult, openSite, SEEDS } from './harness';
 
 /** Runs the site for ten seconds, and returns the number of messages sent. */
 function countMessages(site: Site): number {
-  const sum = () => [...site.messageCounts.values()].reduce((all, count) => all + count, 0);
-  const before = sum();
+  const sum = () => [...site.messageCounts.values()].reduce((total, count) => total + count, 0);
+  const countBefore = sum();
   site.run(10_000);
-  return sum() - before;
+  return sum() - countBefore;
 }
 
 function openIdleSite(seed: number): Site {
@@ -35,14 +35,14 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
   });
 
   it('replaces a silent leader within about two seconds, and as fast as usual once somebody uses a kiosk', () => {
-    for (const touched of [false, true]) {
+    for (const hasActivity of [false, true]) {
       const site = openIdleSite(seed);
       const leader = site.leader()!;
       const other = leader === 1 ? 2 : 1;
-      if (touched) site.kiosk(other).input({ type: 'activity' });
+      if (hasActivity) site.kiosk(other).input({ type: 'activity' });
       site.run(100);
       site.pause(leader, 30_000);
-      expect(site.until(() => ![null, leader].includes(site.view(other).leader), touched ? 700 : 3_000)).toBe(true);
+      expect(site.until(() => ![null, leader].includes(site.view(other).leader), hasActivity ? 700 : 3_000)).toBe(true);
     }
   });
 });

@@ -4,7 +4,7 @@ import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, openSite } from './harness';
 
-const reserves = (site: Site, at = 1) => site.kiosk(at).tickets.reserves;
+const reserves = (site: Site, id = 1) => site.kiosk(id).tickets.reserves;
 const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
 
 function waitUntil(site: Site, condition: () => boolean): void {
@@ -57,7 +57,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     }
     for (const id of [1, 2, 3]) {
       site.start(id);
-      for (let left = 59; left >= 0; left -= 1) expect(sell(site, id)).toMatchObject({ unreported: true, remaining: left });
+      for (let remaining = 59; remaining >= 0; remaining -= 1) expect(sell(site, id)).toMatchObject({ unreported: true, remaining });
     }
     for (const id of [1, 2, 3]) reconnect(site, id);
     expect(escrowView(site, 2)).toMatchObject({ reported: { sales: 60, notes: [] }, left: [{ n: 60 }] });
@@ -83,10 +83,10 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     site.crash(3);
     site.isolate(3, true);
     site.start(3);
-    const repeat = site.buy(3, 2, 'x');
+    const retry = site.buy(3, 2, 'x');
     sell(site, 3);
     reconnect(site, 3);
-    expect(awaitResult(site, repeat)).toMatchObject({ sale });
+    expect(awaitResult(site, retry)).toMatchObject({ sale });
     expect(site.sold(1)).toBe(3);
   });
 
@@ -111,12 +111,12 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
 
   it('end in the ledger when nothing is to be kept, and begin again', () => {
     const site = openSiteWithReserves(seed);
-    for (const [keep, last] of [
+    for (const [keep, lastRecordType] of [
       [0, 'ended'],
       [5, 'begun'],
     ] as const) {
       site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', keep } });
-      waitUntil(site, () => site.kiosk(3).recorded.at(-1)?.t === last && (escrowView(site, 3).left[0]?.n ?? 0) === keep);
+      waitUntil(site, () => site.kiosk(3).recorded.at(-1)?.t === lastRecordType && (escrowView(site, 3).left[0]?.n ?? 0) === keep);
     }
   });
 
@@ -132,11 +132,11 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const site = openSiteWithReserves(seed);
     cutOff(site, 3);
     site.cancel(3, 'x');
-    const cancelled = site.buy(3, 1, 'x');
+    const cancelledBuy = site.buy(3, 1, 'x');
     sell(site, 3, 1, 'y');
     expect(awaitResult(site, site.cancel(3, 'y'))).toMatchObject({ ok: false, said: { code: 'sold_alone' } });
     reconnect(site, 3);
-    expect(cancelled.result).toMatchObject({ reason: 'cancelled' });
+    expect(cancelledBuy.result).toMatchObject({ reason: 'cancelled' });
   });
 
   it('are reported before their shift is closed at the same kiosk', () => {
@@ -144,9 +144,9 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     awaitResult(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 0 } }));
     cutOff(site, 3);
     awaitResult(site, site.submit(3, { op: 'buy', items: [{ event: 'demo', category: 'adult', n: 1 }], shift: 1 }));
-    const close = site.submit(3, { op: 'shift', action: { kind: 'close', shift: 1, counted: 1_205 } });
+    const closeRequest = site.submit(3, { op: 'shift', action: { kind: 'close', shift: 1, counted: 1_205 } });
     site.heal();
-    expect(awaitResult(site, close)).toMatchObject({ closed: { difference: 0 } });
+    expect(awaitResult(site, closeRequest)).toMatchObject({ closed: { difference: 0 } });
   });
 
   it("keep the site's time at a kiosk whose clock is wrong", () => {

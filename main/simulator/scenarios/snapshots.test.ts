@@ -35,15 +35,15 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   it('S18: a snapshot contains the table of requests', () => {
     const site = openSite(seed, FREQUENT_SNAPSHOTS);
     const sale = site.buy(1, 2, 'first');
-    const first = awaitResult(site, sale);
+    const firstResult = awaitResult(site, sale);
     site.isolate(3);
-    for (let more = 0; more < 30; more += 1) awaitResult(site, site.buy(1, 1));
+    for (let index = 0; index < 30; index += 1) awaitResult(site, site.buy(1, 1));
     site.heal();
     awaitConvergence(site);
     site.crash(3);
     site.start(3);
     site.crash(1);
-    expect(awaitResult(site, site.retry(3, sale))).toEqual(first);
+    expect(awaitResult(site, site.retry(3, sale))).toEqual(firstResult);
     expect(site.sold(3)).toBe(32);
   });
 

@@ -9,10 +9,10 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect(sale.result).toBeNull();
     for (const kiosk of [1, 2]) site.crash(kiosk);
     site.start(1);
-    const later = site.buy(1);
+    const laterSale = site.buy(1);
     site.run(3_000);
     expect(site.kiosk(1).engine!.fences.reason?.code).toBe('states_differ');
-    expect(later).toMatchObject({ result: null, failure: 'no_majority' });
+    expect(laterSale).toMatchObject({ result: null, failure: 'no_majority' });
   });
 
   it('holds back an old majority that returns after a recovery', () => {
@@ -26,10 +26,10 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     for (const kiosk of [1, 2]) site.start(kiosk);
     // Until they have heard from kiosk 3, kiosks 1 and 2 can't know of the recovery.
     site.run(1_000);
-    const old = site.buy(1);
+    const oldGenerationSale = site.buy(1);
     // Run for longer than a kiosk remembers a single handshake, to show that the old majority stays blocked.
     site.run(20_000);
-    expect(old).toMatchObject({ result: null, failure: 'no_majority' });
+    expect(oldGenerationSale).toMatchObject({ result: null, failure: 'no_majority' });
     expect([1, 2, 3].map((kiosk) => site.kiosk(kiosk).engine!.problem?.code)).toEqual(['older_generation', 'older_generation', undefined]);
     expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
   });

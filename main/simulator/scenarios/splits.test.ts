@@ -4,7 +4,7 @@ import { type ClientRequest, Site } from '../site';
 import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 /** All ways to divide n kiosks into two groups. */
-function splits(n: number): { left: number[]; right: number[] }[] {
+function listSplits(n: number): { left: number[]; right: number[] }[] {
   return Array.from({ length: 2 ** n - 2 }, (_, index) => {
     const mask = index + 1;
     const ids = Array.from({ length: n }, (_unused, bit) => bit + 1);
@@ -12,9 +12,9 @@ function splits(n: number): { left: number[]; right: number[] }[] {
   });
 }
 
-function expectNoSales(site: Site, group: readonly number[], sold: readonly ClientRequest[]): void {
+function expectNoSales(site: Site, group: readonly number[], requests: readonly ClientRequest[]): void {
   // Requests at a minority get no answer during the split.
-  for (const request of sold) if (group.includes(request.command.kiosk)) expect(request.result).toBeNull();
+  for (const request of requests) if (group.includes(request.command.kiosk)) expect(request.result).toBeNull();
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }
 
@@ -22,35 +22,35 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
   const half = n / 2;
 
   it('in both directions: a majority sells, a minority does not, and nothing is lost when it heals', () => {
-    for (const [index, { left, right }] of splits(n).entries()) {
+    for (const [index, { left, right }] of listSplits(n).entries()) {
       const site = openSite(index + 1, { initialMembers: n });
       site.split(left, right, index % 2 === 0);
       site.run(1_000);
-      const request = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
+      const requests = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
       site.run(1_500);
       const [minorityGroup, majorityGroup] = left.length < half ? [left, right] : [right, left];
-      for (const sale of request) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
+      for (const sale of requests) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
       site.run(1_500);
-      expectNoSales(site, minorityGroup, request);
+      expectNoSales(site, minorityGroup, requests);
       site.heal();
-      for (const sale of request) awaitResult(site, sale);
+      for (const sale of requests) awaitResult(site, sale);
       awaitConvergence(site);
       expect(site.sold(1)).toBe(n);
     }
   });
 
   it('in one direction: a majority sells, nothing is sold twice, and every request is sold once it heals', () => {
-    for (const [index, { left, right }] of splits(n).entries()) {
+    for (const [index, { left, right }] of listSplits(n).entries()) {
       const site = openSite(index + 1, { initialMembers: n });
       for (const from of left) for (const to of right) site.cutOneWay(from, to);
       site.run(1_000);
-      const request = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
+      const requests = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
       site.run(1_500);
       const majorityGroup = left.length < half ? right : left;
-      for (const sale of request) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
+      for (const sale of requests) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
       site.run(1_500);
       site.heal();
-      for (const sale of request) awaitResult(site, sale);
+      for (const sale of requests) awaitResult(site, sale);
       awaitConvergence(site);
       expect(site.sold(1)).toBe(n);
     }

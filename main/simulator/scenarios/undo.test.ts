@@ -24,7 +24,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const site = openSite(seed);
     const leader = site.leader()!;
     const kiosk = [1, 2, 3].find((id) => id !== leader)!;
-    const at = [1, 2, 3].find((id) => id !== leader && id !== kiosk)!;
+    const otherFollower = [1, 2, 3].find((id) => id !== leader && id !== kiosk)!;
     // The kiosk is cut off right after this buy, so it does not learn whether the sale went through.
     const unknownSale = site.buy(kiosk, 2, 'ghost');
     site.run(1);
@@ -38,9 +38,9 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toContain('given-up');
     site.heal();
     expect(site.until(() => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000)).toBe(true);
-    expect(awaitResult(site, site.retry(at, unknownSale))).toMatchObject({ ok: false, reason: 'cancelled' });
+    expect(awaitResult(site, site.retry(otherFollower, unknownSale))).toMatchObject({ ok: false, reason: 'cancelled' });
     awaitConvergence(site);
-    expect(site.sold(at)).toBe(0);
+    expect(site.sold(otherFollower)).toBe(0);
   });
 
   it('S19: a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
@@ -70,11 +70,11 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const lostClaim = site.print(1, sale.sale, [1, 2], 'claim');
     site.run(6);
     site.crash(1);
-    const repeat = awaitResult(site, site.print(2, sale.sale, [1, 2]));
-    expect(repeat).toMatchObject({ ok: true, op: 'print' });
-    const first = awaitResult(site, site.retry(3, lostClaim));
+    const secondResult = awaitResult(site, site.print(2, sale.sale, [1, 2]));
+    expect(secondResult).toMatchObject({ ok: true, op: 'print' });
+    const firstResult = awaitResult(site, site.retry(3, lostClaim));
     // One of the two print requests gets the originals of both tickets, and the other gets copy 1 of each.
-    const copies = [first, repeat].map((result) => (result.ok && result.op === 'print' ? result.copies.join() : ''));
+    const copies = [firstResult, secondResult].map((result) => (result.ok && result.op === 'print' ? result.copies.join() : ''));
     expect(copies.sort()).toEqual(['0,0', '1,1']);
     expect(awaitResult(site, site.cancel(2, 'sale'))).toMatchObject({ ok: false, reason: 'printed' });
     expect(awaitResult(site, site.void(3, sale.sale))).toMatchObject({ ok: true, total: 2_406 });
@@ -90,8 +90,8 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     const site = openSite(seed, { capacity: 3 });
     const sale = site.buy(1, 3, 'raced');
     site.run(seed % 5);
-    const cancelled = site.cancel(2, 'raced');
-    expect(awaitResult(site, cancelled)).toMatchObject({ ok: true });
+    const cancelRequest = site.cancel(2, 'raced');
+    expect(awaitResult(site, cancelRequest)).toMatchObject({ ok: true });
     awaitResult(site, sale);
     expect(awaitResult(site, site.buy(3, 3))).toMatchObject({ ok: true });
     awaitConvergence(site);

@@ -27,10 +27,10 @@ class File {
 
   /** Makes `bytes`, the contents at the start of the sync, durable. */
   sync(bytes: Buffer): void {
-    const at = this.unsynced.indexOf(bytes);
-    if (at === -1) return;
+    const index = this.unsynced.indexOf(bytes);
+    if (index === -1) return;
     this.synced = bytes;
-    this.unsynced.splice(0, at + 1);
+    this.unsynced.splice(0, index + 1);
   }
 
   /** Keeps a random prefix of the unsynced writes. The last of them may be cut short, or have zeros in place of its last sectors. */
@@ -50,16 +50,16 @@ class File {
 
 class Folder {
   names = new Map<string, File | Folder>();
-  private readonly synced = new Map<string, DirectoryChange>();
+  private readonly syncedChanges = new Map<string, DirectoryChange>();
 
   constructor(readonly inode: number) {}
 
   sync(change: DirectoryChange): void {
-    if ((this.synced.get(change.name)?.number ?? 0) < change.number) this.synced.set(change.name, change);
+    if ((this.syncedChanges.get(change.name)?.number ?? 0) < change.number) this.syncedChanges.set(change.name, change);
   }
 
   losePower(random: Random): void {
-    this.names = new Map([...this.synced.values()].flatMap(({ name, node }) => (node === null ? [] : [[name, node]])));
+    this.names = new Map([...this.syncedChanges.values()].flatMap(({ name, node }) => (node === null ? [] : [[name, node]])));
     for (const node of this.names.values()) node.losePower(random);
   }
 }
@@ -88,12 +88,12 @@ export class Disk {
   private readonly root = new Folder(1);
   private lastNumber = 1;
   /** The directory changes that are not synced yet. The two changes of a rename form one atomic group. */
-  private changes: (readonly DirectoryChange[])[] = [];
-  private readonly open = new Map<number, OpenFile>();
+  private unsyncedChanges: (readonly DirectoryChange[])[] = [];
+  private readonly openFiles = new Map<number, OpenFile>();
   /** A trace of all modifying calls, for the message of a failed test. */
   readonly calls: string[] = [];
   private fault: { readonly kind: Fault; calls: number; readonly pattern: string; readonly onFault: () => void } | null = null;
-  private process = 1;
+  private processId = 1;
   /** Whether the process was killed. Its calls then never return. */
   private isKilled = false;
 
@@ -113,25 +113,26 @@ export class Disk {
     await new Promise(setImmediate);
     this.calls.push(`  power ${power}`);
     if (power === 'cut') this.losePower();
-    this.open.clear();
+    this.openFiles.clear();
     this.fault = null;
-    this.process += 1;
+    this.processId += 1;
     this.isKilled = false;
   }
 
   private losePower(): void {
     const survivalChance = this.random.pick([0, 0.5, 1]);
-    for (const changes of this.changes) if (this.random.chance(survivalChance)) for (const change of changes) change.folder.sync(change);
-    this.changes = [];
+    for (const changes of this.unsyncedChanges)
+      if (this.random.chance(survivalChance)) for (const change of changes) change.folder.sync(change);
+    this.unsyncedChanges = [];
     this.root.losePower(this.random);
   }
 
   /** Runs a call after a random delay, like Node's thread pool, so that concurrent calls complete in any order. */
   async call<T>(work: () => T): Promise<T> {
-    const { process } = this;
+    const { processId } = this;
     for (let turns = this.random.int(0, 3); turns > 0; turns -= 1) await null;
     if (this.random.chance(0.05)) await new Promise(setImmediate);
-    if (this.isKilled || process !== this.process) return new Promise(() => {});
+    if (this.isKilled || processId !== this.processId) return new Promise(() => {});
     const result = work();
     return this.isKilled ? new Promise(() => {}) : result;
   }
@@ -175,7 +176,7 @@ export class Disk {
     const changes = entries.map(([file, node]) => {
       return { number, folder: this.get(path.dirname(file)) as Folder, name: path.basename(file), node };
     });
-    this.changes.push(changes);
+    this.unsyncedChanges.push(changes);
     for (const { folder, name, node } of changes) {
       if (node === null) folder.names.delete(name);
       else folder.names.set(name, node);
@@ -193,7 +194,7 @@ export class Disk {
   }
 
   stat(file: string | number): fs.Stats {
-    const node = typeof file === 'number' ? this.at(file).node : this.get(file);
+    const node = typeof file === 'number' ? this.getOpenFile(file).node : this.get(file);
     const size = node instanceof File ? node.bytes.length : 0;
     return { ino: node.inode, size, birthtimeNs: BigInt(node.inode), isDirectory: () => node instanceof Folder } as unknown as fs.Stats;
   }
@@ -216,7 +217,7 @@ export class Disk {
   }
 
   openFile(file: string, flags: string | number): number {
-    const openFlags = typeof flags === 'number' ? flags : FLAGS[flags]!;
+    const openFlags = typeof flags === 'number' ? flags : OPEN_FLAGS[flags]!;
     let node = this.find(file);
     if (node === undefined) {
       if ((openFlags & fs.constants.O_CREAT) === 0) throw systemError('ENOENT');
@@ -224,43 +225,43 @@ export class Disk {
       this.link([file, node]);
     } else if (node instanceof File && (openFlags & fs.constants.O_TRUNC) !== 0 && this.mayModify('empty', file)) node.set(EMPTY);
     const descriptor = FIRST_DESCRIPTOR + this.nextNumber();
-    this.open.set(descriptor, { file, node, appends: (openFlags & fs.constants.O_APPEND) !== 0 });
+    this.openFiles.set(descriptor, { file, node, appends: (openFlags & fs.constants.O_APPEND) !== 0 });
     return descriptor;
   }
 
   close(descriptor: number): void {
-    this.open.delete(descriptor);
+    this.openFiles.delete(descriptor);
   }
 
   /** Returns the number of bytes written. A write that extends the file is sometimes short. */
   write(descriptor: number, bytes: Buffer, position: number | null): number {
-    const { file, node, appends } = this.at(descriptor);
-    const before = (node as File).bytes;
-    const at = appends || position === null ? before.length : position;
+    const { file, node, appends } = this.getOpenFile(descriptor);
+    const oldBytes = (node as File).bytes;
+    const offset = appends || position === null ? oldBytes.length : position;
     const writePrefix = (length: number) => {
-      (node as File).set(Buffer.concat([before.subarray(0, at), bytes.subarray(0, length), before.subarray(at + length)]));
+      (node as File).set(Buffer.concat([oldBytes.subarray(0, offset), bytes.subarray(0, length), oldBytes.subarray(offset + length)]));
       return length;
     };
     try {
-      if (!this.mayModify('write', file, at, bytes.length)) return bytes.length;
+      if (!this.mayModify('write', file, offset, bytes.length)) return bytes.length;
     } catch (error) {
       writePrefix(this.random.int(0, bytes.length - 1));
       throw error;
     }
-    const grows = at + bytes.length > before.length;
+    const grows = offset + bytes.length > oldBytes.length;
     return writePrefix(grows && this.random.chance(0.05) ? this.random.int(1, bytes.length) : bytes.length);
   }
 
   truncate(file: string | number, length: number): void {
-    const opened = typeof file === 'number' ? this.at(file) : { file, node: this.get(file) };
-    const node = opened.node as File;
-    if (this.mayModify('truncate', opened.file, length)) node.set(node.bytes.subarray(0, length));
+    const target = typeof file === 'number' ? this.getOpenFile(file) : { file, node: this.get(file) };
+    const node = target.node as File;
+    if (this.mayModify('truncate', target.file, length)) node.set(node.bytes.subarray(0, length));
   }
 
   async sync(descriptor: number): Promise<void> {
-    const { file, node } = this.at(descriptor);
-    const written = node instanceof File ? node.bytes : EMPTY;
-    const folderChanges = this.changes.filter((changes) => changes.some(({ folder }) => folder === node));
+    const { file, node } = this.getOpenFile(descriptor);
+    const bytesAtStart = node instanceof File ? node.bytes : EMPTY;
+    const folderChanges = this.unsyncedChanges.filter((changes) => changes.some(({ folder }) => folder === node));
     await this.call(() => {
       try {
         if (!this.mayModify('sync', file)) return;
@@ -269,20 +270,20 @@ export class Disk {
         if (node instanceof File) node.unsynced = [];
         throw error;
       }
-      if (node instanceof File) node.sync(written);
+      if (node instanceof File) node.sync(bytesAtStart);
       for (const change of folderChanges.flat()) change.folder.sync(change);
-      this.changes = this.changes.filter((changes) => !folderChanges.includes(changes));
+      this.unsyncedChanges = this.unsyncedChanges.filter((changes) => !folderChanges.includes(changes));
     });
   }
 
-  readAt(descriptor: number, into: Buffer, position: number): number {
-    return (this.at(descriptor).node as File).bytes.copy(into, 0, position);
+  readAt(descriptor: number, buffer: Buffer, position: number): number {
+    return (this.getOpenFile(descriptor).node as File).bytes.copy(buffer, 0, position);
   }
 
-  private at(descriptor: number): OpenFile {
-    const open = this.open.get(descriptor);
-    if (open === undefined) throw systemError('EBADF');
-    return open;
+  private getOpenFile(descriptor: number): OpenFile {
+    const openFile = this.openFiles.get(descriptor);
+    if (openFile === undefined) throw systemError('EBADF');
+    return openFile;
   }
 
   private nextNumber(): number {
@@ -291,7 +292,7 @@ export class Disk {
   }
 }
 
-const FLAGS: Readonly<Record<string, number>> = {
+const OPEN_FLAGS: Readonly<Record<string, number>> = {
   r: fs.constants.O_RDONLY,
   'r+': fs.constants.O_RDWR,
   w: fs.constants.O_WRONLY | fs.constants.O_CREAT | fs.constants.O_TRUNC,
@@ -305,8 +306,8 @@ function systemError(code: string): NodeJS.ErrnoException {
 
 let disk: Disk;
 
-export function mount(next: Disk): void {
-  disk = next;
+export function mount(newDisk: Disk): void {
+  disk = newDisk;
 }
 
 function createHandle(descriptor: number): object {
@@ -324,8 +325,8 @@ function createHandle(descriptor: number): object {
     datasync: () => disk.sync(fd),
     stat: () => call(() => disk.stat(fd)),
     truncate: (length: number) => call(() => disk.truncate(fd, length)),
-    read: (into: Buffer, offset: number, length: number, position: number) =>
-      call(() => ({ bytesRead: disk.readAt(fd, into.subarray(offset, offset + length), position) })),
+    read: (buffer: Buffer, offset: number, length: number, position: number) =>
+      call(() => ({ bytesRead: disk.readAt(fd, buffer.subarray(offset, offset + length), position) })),
     write: (bytes: Buffer, offset: number, length: number, position: number | null) =>
       call(() => ({ bytesWritten: disk.write(fd, bytes.subarray(offset, offset + length), position) })),
     writeFile: (data: string | Uint8Array) => call(() => writeAll(fd, Buffer.from(data as Uint8Array))),
@@ -333,7 +334,7 @@ function createHandle(descriptor: number): object {
 }
 
 function writeAll(descriptor: number, bytes: Buffer): void {
-  for (let at = 0; at < bytes.length; ) at += disk.write(descriptor, bytes.subarray(at), null);
+  for (let offset = 0; offset < bytes.length; ) offset += disk.write(descriptor, bytes.subarray(offset), null);
 }
 
 async function writeFile(flags: string, file: string, data: string | Uint8Array): Promise<void> {

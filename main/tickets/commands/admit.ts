@@ -23,6 +23,7 @@ interface FoundTicket<L = LastAdmission> {
   readonly reversalRefusal: Refused | null;
   /** The fields that the response to the gate includes. */
   readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
+  /** The last admission with this ticket; null for none. */
   readonly last: L | null;
 }
 
@@ -58,13 +59,17 @@ export const admit: CommandHandler<AdmitCommand> = {
 /**
  * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is admitted on its
  * signature alone.
- * @param earlier the scans of this ticket that the applied log does not have, oldest first
+ * @param earlierScans the scans of this ticket that the applied log does not have, oldest first
  */
-export function checkAtGate(state: State, scan: Scan, earlier: readonly AdmitCommand[]): AdmitResult | Refused {
+export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
   const { action, sale, event, number } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
   const lookup = isNewer ? unreportedTicket(state, event, number) : findTicket(state, scan);
-  const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: earlier.reduce(afterScan, lookup.last) } : lookup, scan);
+  const ticket = checkScan<KnownAdmission>(
+    state,
+    lookup.ok ? { ...lookup, last: earlierScans.reduce(afterScan, lookup.last) } : lookup,
+    scan,
+  );
   if (!ticket.ok) return ticket;
   return { ok: true, op: 'admit', action, sale, event, number, ...ticket.details, inside: ticket.pool.inside, slot: state.applied };
 }
@@ -165,9 +170,9 @@ function refusalAtGate(state: State, ticket: FoundTicket<KnownAdmission>, { even
   const isRightGate = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
   if (!isRightGate) return { ...refused('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
   if (last?.presence === 'out' && spec.reentry === true) return null;
-  const first = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
-  if (first === undefined) return null;
-  return { ...refused('admit', 'already_used', messageFields('used_before', number, event, first.kiosk)), first };
+  const firstAdmission = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
+  if (firstAdmission === undefined) return null;
+  return { ...refused('admit', 'already_used', messageFields('used_before', number, event, firstAdmission.kiosk)), first: firstAdmission };
 }
 
 /** If a number was sold twice, returns the admission of whichever valid ticket with that number was used. Only one person may enter. */

@@ -82,8 +82,8 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
   for (const { event, category, n } of command.items) {
     const pool = inventory.get(event);
     if (pool === undefined) return refused('buy', 'unknown_event', unknownEvent(event, inventory.ids));
-    const closed = notOnSale('buy', pool);
-    if (closed !== null) return closed;
+    const closedRefusal = notOnSale('buy', pool);
+    if (closedRefusal !== null) return closedRefusal;
     const categoryIndex = pool.indexOf(category);
     if (categoryIndex === -1) return refused('buy', 'unknown_category', unknownCategory(pool, category));
     const { price } = pool.spec.categories[categoryIndex]!;
@@ -106,8 +106,8 @@ export function pay(op: Command['op'], payment: Payment | undefined, total: numb
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
   if (kind === 'free' && total > 0) return refused(op, 'not_paid', messageFields('not_free', total, currency));
   if (payment?.kind === 'split') {
-    const fits = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
-    return fits
+    const isValidSplit = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
+    return isValidSplit
       ? computePaid(kind, payment.cash, total, currency)
       : refused(op, 'not_paid', messageFields('part_unfit', total, payment.cash, currency));
   }

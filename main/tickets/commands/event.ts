@@ -85,24 +85,24 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
   const categoryIds = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
   if (categoryIds.size > MAX_CATEGORIES)
     return refused('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
-  const forSale = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
+  const categoriesById = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
   for (const { category: id, price } of prices ?? []) {
-    const category = forSale.get(id);
+    const category = categoriesById.get(id);
     if (category === undefined) return refused('event', 'unknown_category', unknownCategory(pool, id));
-    forSale.set(id, { ...category, price });
+    categoriesById.set(id, { ...category, price });
   }
   for (const { category: id, quota } of quotas ?? []) {
-    const category = forSale.get(id);
+    const category = categoriesById.get(id);
     if (category === undefined) return refused('event', 'unknown_category', unknownCategory(pool, id));
     const { quota: _, ...rest } = category;
-    forSale.set(id, quota === null ? rest : { ...rest, quota });
+    categoriesById.set(id, quota === null ? rest : { ...rest, quota });
   }
   if (name !== undefined) pool.rename(name);
   if (times.length > 0) pool.schedule(Object.fromEntries(times), now);
   if (action.reentry !== undefined) pool.allowReentry(action.reentry);
   if (action.keep !== undefined) pool.setKeep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
-  if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.setCategories([...forSale.values()]);
+  if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.setCategories([...categoriesById.values()]);
   return null;
 }
 

@@ -17,10 +17,10 @@ export const hold: CommandHandler<HoldCommand> = {
     if (action.kind === 'release') {
       const match = inventory.hold(action.hold);
       if (match === null) return unknownHold('hold', action.hold);
-      const { pool, hold: released } = match;
-      pool.holds.take(released);
+      const { pool, hold: releasedHold } = match;
+      pool.holds.take(releasedHold);
       inventory.updateDeadline();
-      const { id, n, until } = released;
+      const { id, n, until } = releasedHold;
       return { ok: true, op: 'hold', hold: id, event: pool.spec.id, n, until, remaining: pool.remaining, slot };
     }
     const { event, n, until } = action;

@@ -22,18 +22,18 @@ export function checkAvailability(state: State, { op, without = [] }: Recalling,
   if (n <= available) return null;
   const { id, name } = pool.spec;
   const unreachable = findReservesWith(state, [pool]).filter((reserve) => without.includes(reserve.id));
-  const blocked = unreachable.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
-  const remaining = available + pool.lent - blocked;
+  const blockedCount = unreachable.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
+  const remaining = available + pool.lent - blockedCount;
   if (n <= remaining) return null;
   const kiosks = [...new Set(unreachable.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   if (remaining === 0) {
-    const message = blocked === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, blocked);
+    const message = blockedCount === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, blockedCount);
     return { ...refused(op, 'sold_out', message), remaining };
   }
   const message =
-    blocked === 0
+    blockedCount === 0
       ? messageFields('not_enough', name, remaining, n)
-      : messageFields('not_enough_but_lent', name, remaining, kiosks, blocked);
+      : messageFields('not_enough_but_lent', name, remaining, kiosks, blockedCount);
   return { ...refused(op, 'not_enough', message), remaining };
 }
 

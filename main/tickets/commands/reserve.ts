@@ -63,7 +63,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
 };
 
 /** The kinds of notes that raise an alarm for the manager. */
-const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
+const ALARM_KINDS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
 
 /** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. It is idempotent. */
 export const settle: CommandHandler<SettleCommand> = {
@@ -104,7 +104,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   // Until a sale is reported, gates record its admissions by ticket number. Collect those keys, so the admissions can be moved to the sale.
   // Skip a number that was written off and lent again, because its admission belongs to another kiosk's ticket.
   const reserve = reserves.get(reserveOfSale(offlineSale.sale));
-  const keys = offlineSale.items.flatMap(({ event, tickets }) =>
+  const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
   );
   const recordedId = sales.recordedId(offlineSale);
@@ -125,13 +125,13 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const sale = sales.addReported({ ...offlineSale, name: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
   const total = totalPrice(sale);
 
-  for (const [ticketIndex, key] of keys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
+  for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
   if (shift !== null) {
     const takings = computeTakings(sale.payment, total, state.locality!.currency);
     shifts.countReported(shift, { kind: sale.payment.kind, tickets: countTickets(sale), takings });
   }
   notes.push(...describeChanges(state, sale));
-  for (const note of notes) if (ALARMS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
+  for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
   return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: soldItems(sale), total }], notes };
 }
 
@@ -145,16 +145,16 @@ function claimRequest(
 ): { requestId: string; notes: Note[] } {
   const { requestId, kiosk, clerk } = offlineSale;
   const altId = `reserve:${sale}:${offlineSale.secret}`;
-  const earlier = state.sales.findByRequest(requestId);
-  if (earlier === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? altId : requestId, notes: [] };
-  if (earlier.status === 'never' || earlier.status === 'cancelled')
+  const earlierSale = state.sales.findByRequest(requestId);
+  if (earlierSale === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? altId : requestId, notes: [] };
+  if (earlierSale.status === 'never' || earlierSale.status === 'cancelled')
     return { requestId: altId, notes: [{ kind: 'request_cancelled', sale }] };
-  const other = saleId(earlier);
+  const other = saleId(earlierSale);
   // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If that first attempt was applied
   // too, it is cancelled here, because a separate `cancel` command could expire.
   const wasGivenUp =
-    offlineSale.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(offlineSale));
-  const incarnation = state.findOwner(earlier) ?? undefined;
+    offlineSale.gaveUp && earlierSale.kiosk === kiosk && earlierSale.name === undefined && sameItems(earlierSale, askedItems(offlineSale));
+  const incarnation = state.findOwner(earlierSale) ?? undefined;
   const command = { op: 'cancel', target: requestId, requestId: altId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
   if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
   return { requestId: altId, notes: [{ kind: 'repeated', sale, other }] };
@@ -181,8 +181,8 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
 function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): Note[] {
   const { items, shift } = record;
   const sale = saleId(record);
-  const cancelled = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
-  const notes = [...cancelled].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
+  const cancelledEvents = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
+  const notes = [...cancelledEvents].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
     notes.push({ kind: 'price_changed', sale });
   if (shift !== null && !shifts.isOpen(shift)) notes.push({ kind: 'shift_closed', sale });

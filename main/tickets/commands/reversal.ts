@@ -23,12 +23,12 @@ export const cancel: CommandHandler<CancelCommand> = {
   apply(state, command, slot, index) {
     const { sales, requests, locality } = state;
     const { requestId, target, kiosk, clerk, at } = command;
-    const succeed = (cancelled: Sale | null): CommandResult => ({
+    const succeed = (cancelledSale: Sale | null): CommandResult => ({
       ok: true,
       op: 'cancel',
       target,
-      sale: cancelled === null ? null : saleId(cancelled),
-      items: cancelled === null ? [] : soldItems(cancelled),
+      sale: cancelledSale === null ? null : saleId(cancelledSale),
+      items: cancelledSale === null ? [] : soldItems(cancelledSale),
       slot,
     });
     if (target === requestId) return notCancellable(target);

@@ -92,7 +92,7 @@ export class Model {
   /** The first slot in which the members may change again. */
   private changesFrom = 0;
   /** The smallest coin, in cents. */
-  private coin = 1;
+  private coinCents = 1;
   /** The log's time, in ms since 1970. */
   private now = 0;
   private position: Position = { slot: 0, index: 0 };
@@ -112,7 +112,7 @@ export class Model {
       this.changesFrom = value.kind === 'configuration' ? slot + ALPHA : slot;
     }
     if (value.kind === 'founding') {
-      this.coin = value.locality.currency === 'CHF' ? 5 : 1;
+      this.coinCents = value.locality.currency === 'CHF' ? 5 : 1;
       for (const event of value.events) this.events.set(event.id, new ModelEvent(event));
     }
     if (value.kind === 'batch' || value.kind === 'recovery') {
@@ -237,8 +237,12 @@ export class Model {
     }
     const id = this.newId();
     const owner = command.own && this.members.get(kiosk);
-    const sold = items.map((item) => ({ ...item, price: this.category(item).price, tickets: this.event(item).sell(item.n, id) }));
-    const sale = this.addSale({ id, requestId, kiosk, offline: false, owner, shift, payment }, sold, this.remaining(this.event(items[0]!)));
+    const soldItems = items.map((item) => ({ ...item, price: this.category(item).price, tickets: this.event(item).sell(item.n, id) }));
+    const sale = this.addSale(
+      { id, requestId, kiosk, offline: false, owner, shift, payment },
+      soldItems,
+      this.remaining(this.event(items[0]!)),
+    );
     this.requests.set(requestId, { fingerprint: fingerprint(command), results: sale.results, sale });
     return sale.results[0]!.result;
   }
@@ -299,27 +303,27 @@ export class Model {
     return this.succeed({ target, sale: id, items: toItems(tickets) });
   }
 
-  private refund({ sale: id, tickets: requested, manager, shift }: CommandOf<'void'>): Expected {
+  private refund({ sale: id, tickets: requestedTickets, manager, shift }: CommandOf<'void'>): Expected {
     const sale = this.sales.get(id);
     if (sale?.status !== 'live') return refuseNotLive(sale);
-    if (requested?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
-    const valid = sale.tickets.filter(({ returned }) => !returned);
-    const matched = requested?.map((ticket) => findTicket(sale, ticket));
-    const tickets = matched === undefined ? valid : sale.tickets.filter((ticket) => matched.includes(ticket));
+    if (requestedTickets?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
+    const validTickets = sale.tickets.filter(({ returned }) => !returned);
+    const matchedTickets = requestedTickets?.map((ticket) => findTicket(sale, ticket));
+    const tickets = matchedTickets === undefined ? validTickets : sale.tickets.filter((ticket) => matchedTickets.includes(ticket));
     if (tickets.some(({ returned }) => returned)) return refuse('already_void');
-    const used = tickets.filter((ticket) => this.isUsed(id, ticket));
-    if (used.length > 0 && !manager) return refuse('already_used');
+    const usedTickets = tickets.filter((ticket) => this.isUsed(id, ticket));
+    if (usedTickets.length > 0 && !manager) return refuse('already_used');
     if (shift !== undefined && !this.shifts.get(shift)?.open) return refuse('no_shift');
     // The card part of a split payment is refunded first.
     const total = totalPrice(tickets);
-    const cash = this.cashPart(sale.payment, totalPrice(valid)) - this.cashPart(sale.payment, totalPrice(valid) - total);
+    const cash = this.cashPart(sale.payment, totalPrice(validTickets)) - this.cashPart(sale.payment, totalPrice(validTickets) - total);
     if (!this.addCash(shift, -cash)) return refuse('not_allowed');
     this.takeBack(sale, tickets);
-    if (tickets.length === valid.length) {
+    if (tickets.length === validTickets.length) {
       sale.status = 'void';
       this.updateResult(sale, { voided: true });
     }
-    return this.succeed({ sale: id, items: toItems(tickets), used: toItems(used), total, refund: { cash } });
+    return this.succeed({ sale: id, items: toItems(tickets), used: toItems(usedTickets), total, refund: { cash } });
   }
 
   /** Invalidates tickets and frees their numbers. The number of a used ticket is not sold again. */
@@ -369,9 +373,9 @@ export class Model {
   private reportScan(command: CommandOf<'admit'>): Expected {
     const { action, kiosk, sale, event, number, at } = command;
     const ticket = `${sale} ${event} ${number}`;
-    const conflict = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
-    if (action === 'undo' && conflict !== -1 && this.admissions.get(ticket)?.kiosk !== kiosk) {
-      this.conflicts.splice(conflict, 1);
+    const conflictIndex = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
+    if (action === 'undo' && conflictIndex !== -1 && this.admissions.get(ticket)?.kiosk !== kiosk) {
+      this.conflicts.splice(conflictIndex, 1);
       return refuse('not_inside');
     }
     const result = this.admit(command, at);
@@ -415,11 +419,11 @@ export class Model {
     const event = this.events.get(action.event);
     if (event === undefined) return refuse('unknown_event');
     const { capacity = event.capacity } = action.kind === 'change' ? action : {};
-    const missing = event.capacity - capacity - event.available();
+    const shortfall = event.capacity - capacity - event.available();
     // Before version 3, the capacity was also the highest ticket number.
-    const isOld = this.version < OFFLINE_VERSION;
-    if (isOld && capacity < Math.max(...event.sold.keys(), ...event.lent.keys())) return refuse('not_allowed');
-    if (missing > 0) return refuse(isOld || missing > this.countLent(event, without) ? 'not_allowed' : 'lent');
+    const isLegacyVersion = this.version < OFFLINE_VERSION;
+    if (isLegacyVersion && capacity < Math.max(...event.sold.keys(), ...event.lent.keys())) return refuse('not_allowed');
+    if (shortfall > 0) return refuse(isLegacyVersion || shortfall > this.countLent(event, without) ? 'not_allowed' : 'lent');
     const reason = event.manage(action, this.now);
     return reason === null ? this.succeed({ event: action.event }) : refuse(reason);
   }
@@ -440,18 +444,18 @@ export class Model {
   }
 
   private manageShift({ action, kiosk, clerk }: CommandOf<'shift'>): Expected {
-    const all = [...this.shifts.values()];
+    const shifts = [...this.shifts.values()];
     if (action.kind === 'open') {
       const owner = `${kiosk} ${clerk}`;
-      if (all.some((shift) => shift.open && shift.owner === owner)) return refuse('not_allowed');
-      this.shifts.set(all.length + 1, { owner, open: true, cash: action.float });
-      return this.succeed({ shift: all.length + 1, expected: action.float });
+      if (shifts.some((shift) => shift.open && shift.owner === owner)) return refuse('not_allowed');
+      this.shifts.set(shifts.length + 1, { owner, open: true, cash: action.float });
+      return this.succeed({ shift: shifts.length + 1, expected: action.float });
     }
     const shift = this.shifts.get(action.shift);
     if (!shift?.open) return refuse('no_shift');
     if (action.kind === 'close') shift.open = false;
     else if (!this.addCash(action.shift, action.kind === 'in' ? action.cents : -action.cents)) return refuse('not_allowed');
-    const closed = shift.open ? undefined : { z: all.filter(({ open }) => !open).length };
+    const closed = shift.open ? undefined : { z: shifts.filter(({ open }) => !open).length };
     return this.succeed({ shift: action.shift, expected: shift.cash, closed });
   }
 
@@ -484,8 +488,8 @@ export class Model {
    * @param incarnation the kiosk incarnation that reports the sales; null for an import
    */
   private report(submitted: readonly ReserveSale[], { sales, notes }: Report, incarnation: string | null): void {
-    for (const logged of sales) {
-      const { sale: id, requestId, kiosk, clerk, items, payment, marks, ...rest } = submitted.find(({ sale }) => sale === logged.sale)!;
+    for (const loggedSale of sales) {
+      const { sale: id, requestId, kiosk, clerk, items, payment, marks, ...rest } = submitted.find(({ sale }) => sale === loggedSale.sale)!;
       demand(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
       for (const ticket of listTickets(items)) {
         const { lent, sold } = this.event(ticket);
@@ -495,12 +499,12 @@ export class Model {
         sold.set(ticket.number, id);
       }
       // The kiosk may have sent the request before it went offline. If that attempt made a sale, the offline sale can replace it.
-      const earlier = this.requests.get(requestId);
+      const earlierRequest = this.requests.get(requestId);
       const note = notes.find(({ kind, sale }) => kind === 'replaced' && sale === id);
       if (note?.kind === 'replaced') {
-        const isOwn = earlier?.sale?.id === note.other && earlier.sale.kiosk === kiosk && !earlier.sale.offline;
+        const isOwn = earlierRequest?.sale?.id === note.other && earlierRequest.sale.kiosk === kiosk && !earlierRequest.sale.offline;
         demand(
-          isOwn && this.cancel({ requestId: '', target: requestId, incarnation: earlier.sale?.owner }).ok,
+          isOwn && this.cancel({ requestId: '', target: requestId, incarnation: earlierRequest.sale?.owner }).ok,
           'replaced',
           `sale ${id} must not replace sale ${note.other}`,
         );
@@ -510,10 +514,14 @@ export class Model {
       // The tickets count as printed if their print claims will not be reported.
       const minClaims = incarnation === null || (rest.own && owner === undefined) ? 1 : 0;
       const sale = this.addSale({ id, requestId, kiosk, offline: true, owner, shift, payment }, items, rest.remaining);
-      demand(matches(logged, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }), 'reported once', `sale ${id} has changed`);
+      demand(
+        matches(loggedSale, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }),
+        'reported once',
+        `sale ${id} has changed`,
+      );
       for (const [index, ticket] of sale.tickets.entries()) ticket.claims = Math.max(minClaims, marks.claims[index] ?? 0);
       sale.receipt.claims = marks.receipts;
-      const isIdFree = earlier === undefined || (earlier.fingerprint !== null && !earlier.results[0]!.result.ok);
+      const isIdFree = earlierRequest === undefined || (earlierRequest.fingerprint !== null && !earlierRequest.results[0]!.result.ok);
       if (isIdFree || note !== undefined)
         this.requests.set(requestId, { fingerprint: fingerprintItems(toItems(sale.tickets)), results: sale.results, sale });
     }
@@ -525,7 +533,7 @@ export class Model {
     if (kind === 'free' && total > 0) return null;
     if (kind === 'card') return { kind, given: total, change: 0, rounding: 0 };
     if (payment?.kind === 'split')
-      return payment.cash < total && payment.cash % this.coin === 0 ? { kind, given: payment.cash, change: 0, rounding: 0 } : null;
+      return payment.cash < total && payment.cash % this.coinCents === 0 ? { kind, given: payment.cash, change: 0, rounding: 0 } : null;
     const due = this.round(total);
     const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
     return given < due ? null : { kind, given, change: given - due, rounding: due - total };
@@ -538,7 +546,7 @@ export class Model {
   }
 
   private round(cents: number): number {
-    return Math.round(cents / this.coin) * this.coin;
+    return Math.round(cents / this.coinCents) * this.coinCents;
   }
 
   /** Adds cents to the drawer of a shift, if it is open. Returns false, and changes nothing, if the drawer would be overdrawn. */
@@ -620,8 +628,8 @@ function totalPrice(tickets: readonly Ticket[]): number {
   return sum(tickets, ({ price }) => price);
 }
 
-function sum<T>(list: readonly T[], count: (element: T) => number): number {
-  return list.reduce((total, element) => total + count(element), 0);
+function sum<T>(list: readonly T[], amountOf: (element: T) => number): number {
+  return list.reduce((total, element) => total + amountOf(element), 0);
 }
 
 function refuse(reason: AppliedReason): Expected {

@@ -39,9 +39,9 @@ export class ModelEvent {
 
   /** The number of tickets that can be sold without recalling a reserve, to a customer who has `ownHold` tickets on hold. */
   available(ownHold = 0): number {
-    const free = this.capacity - this.sold.size - this.lent.size;
-    const held = [...this.holds.values()].reduce((sum, { n }) => sum + n, 0);
-    return Math.min(free, Math.max(0, free - held) + ownHold);
+    const freeCount = this.capacity - this.sold.size - this.lent.size;
+    const heldCount = [...this.holds.values()].reduce((sum, { n }) => sum + n, 0);
+    return Math.min(freeCount, Math.max(0, freeCount - heldCount) + ownHold);
   }
 
   isFree(number: number): boolean {

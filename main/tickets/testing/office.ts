@@ -24,6 +24,7 @@ export class Office {
     this.reserve = structuredClone(this.tickets.reserves.get(RESERVE)!);
   }
 
+  /** The current state of the only event, whose id is `match`. */
   get match() {
     return this.tickets.events()[0]!;
   }

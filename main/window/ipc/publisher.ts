@@ -4,7 +4,7 @@ import type { Router } from '../../requests/routes';
 
 /** Pushes updates to the page as JSON patches. It works for routes that take no argument, such as `view`. */
 export class Publisher {
-  private readonly published = new Map<unknown, object>();
+  private readonly lastResults = new Map<unknown, object>();
 
   constructor(
     private readonly router: Router,
@@ -15,14 +15,14 @@ export class Publisher {
   async publish(route: string): Promise<void> {
     const reply = await this.router(route, undefined);
     if (!reply.ok) return;
-    const previous = this.published.get(route);
+    const previous = this.lastResults.get(route);
     const result = structuredClone(reply.value as object);
-    this.published.set(route, result);
+    this.lastResults.set(route, result);
     this.send(route, previous === undefined ? { result } : { patch: compare(previous, result) });
   }
 
   /** Makes the next update of a route carry the full result rather than a patch, because the page may lack the previous result. */
   reset(route: unknown): void {
-    this.published.delete(route);
+    this.lastResults.delete(route);
   }
 }

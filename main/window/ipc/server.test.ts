@@ -19,13 +19,13 @@ function connect() {
 
 it('calls wait until their route is served, and keep their order', async () => {
   const { server, call } = connect();
-  const served: unknown[] = [];
-  const router = async (name: unknown) => ({ ok: true as const, value: served.push(name) });
+  const servedRoutes: unknown[] = [];
+  const router = async (name: unknown) => ({ ok: true as const, value: servedRoutes.push(name) });
   const calls = ['print', 'view', 'execute'].map(call);
   server.serve(router, ['view']);
   await setImmediate();
-  expect(served).toEqual(['view']);
+  expect(servedRoutes).toEqual(['view']);
   server.serve(router);
   await Promise.all(calls);
-  expect(served).toEqual(['view', 'print', 'execute']);
+  expect(servedRoutes).toEqual(['view', 'print', 'execute']);
 });

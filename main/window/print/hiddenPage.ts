@@ -22,11 +22,11 @@ export class HiddenPage {
   /**
    * Runs `work` after all earlier tasks, and resolves with its result. After any failure the page is destroyed, so that the failed task
    * can't go on using it, and the next task gets a new page.
-   * @param limitMs the timeout, which starts when `work` does
+   * @param timeoutMs the timeout, which starts when `work` does
    * @throws Error if the work fails or times out, or if the page crashes meanwhile
    */
-  use<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
-    const result = this.lastTask.then(() => this.run(work, limitMs));
+  use<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
+    const result = this.lastTask.then(() => this.run(work, timeoutMs));
     this.lastTask = result.catch(() => undefined);
     return result;
   }
@@ -36,7 +36,7 @@ export class HiddenPage {
     this.use(loadBlank, WARM_UP_TIMEOUT_MS).catch(() => undefined);
   }
 
-  private async run<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
+  private async run<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
     if (this.window?.isDestroyed() || this.window?.webContents.isCrashed()) this.discard();
     const webPreferences = { ...PAGE_PREFERENCES, javascript: false, offscreen: this.offscreen };
     this.window ??= new BrowserWindow({ show: false, ...(this.offscreen && { width: 1, height: 1 }), webPreferences });
@@ -49,7 +49,7 @@ export class HiddenPage {
       work(contents).then(resolve, (error) => setImmediate(reject, error));
     });
     try {
-      return await withTimeout(result, limitMs, 'the print page');
+      return await withTimeout(result, timeoutMs, 'the print page');
     } catch (error) {
       this.discard();
       throw error;

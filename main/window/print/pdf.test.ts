@@ -3,8 +3,8 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { HiddenPage } from './hiddenPage';
 import { createPdfPrinter, printWindowToPdf } from './pdf';
 
-const TICKET = { widthMm: 80, heightMm: 127 };
-const never = () => new Promise<never>(() => undefined);
+const TICKET_SIZE = { widthMm: 80, heightMm: 127 };
+const hang = () => new Promise<never>(() => undefined);
 /** What goes wrong with the next pages that are opened, in order. */
 const faults: ('hangs' | 'crashes' | 'does not load')[] = [];
 
@@ -16,24 +16,24 @@ afterEach(() => {
 class FakeContents extends EventEmitter {
   private readonly fault = faults.shift();
   private url = '';
-  private ending = false;
+  private isFinishingLoad = false;
   isCrashed = () => false;
   isLoadingMainFrame = () => false;
   getOSProcessId = () => 0;
   getURL = () => this.url;
   loadURL = async (url: string) => {
-    if (this.ending || this.fault === 'does not load') throw new Error('ERR_FAILED');
+    if (this.isFinishingLoad || this.fault === 'does not load') throw new Error('ERR_FAILED');
     await new Promise(setImmediate);
     this.url = url;
-    this.ending = true;
+    this.isFinishingLoad = true;
     setImmediate(() => {
-      this.ending = false;
+      this.isFinishingLoad = false;
     });
   };
   debugger = { isAttached: () => false, attach: () => undefined, sendCommand: async () => ({ frameTree: { frame: { id: 'main' } } }) };
   printToPDF = async () => {
     if (this.fault === 'crashes') this.emit('render-process-gone');
-    return this.fault === undefined ? 'a PDF' : never();
+    return this.fault === undefined ? 'a PDF' : hang();
   };
 }
 
@@ -49,7 +49,7 @@ it('prints a job that comes while the page is still starting', async () => {
   const page = new HiddenPage();
   const print = createPdfPrinter(page);
   page.warm();
-  expect(await print(['<svg></svg>'], TICKET)).toBe('a PDF');
+  expect(await print(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
 });
 
 it.each(['crashes', 'does not load'] as const)('prints in a new page at once if the first one %s', async (fault) => {
@@ -57,16 +57,16 @@ it.each(['crashes', 'does not load'] as const)('prints in a new page at once if 
   faults.push(fault);
   const page = new HiddenPage();
   page.warm();
-  expect(await createPdfPrinter(page)(['<svg></svg>'], TICKET)).toBe('a PDF');
+  expect(await createPdfPrinter(page)(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
 });
 
 it('gives up after two pages that hang, and prints the job that waited behind them', async () => {
   vi.useFakeTimers();
   faults.push('hangs', 'hangs');
   const print = createPdfPrinter();
-  const first = print(['<svg></svg>'], TICKET).catch((error: unknown) => error);
+  const first = print(['<svg></svg>'], TICKET_SIZE).catch((error: unknown) => error);
   await vi.advanceTimersByTimeAsync(10_000);
-  const second = print(['<svg></svg>'], TICKET);
+  const second = print(['<svg></svg>'], TICKET_SIZE);
   await vi.advanceTimersByTimeAsync(20_000);
   expect(await first).toMatchObject({ said: { code: 'pdf_failed' } });
   expect(await second).toBe('a PDF');
@@ -74,7 +74,7 @@ it('gives up after two pages that hang, and prints the job that waited behind th
 
 it("gives up on a PDF of the visible page, and restores the window's colour", async () => {
   vi.useFakeTimers();
-  const window = { getBackgroundColor: () => 'green', setBackgroundColor: vi.fn(), webContents: { printToPDF: never } };
+  const window = { getBackgroundColor: () => 'green', setBackgroundColor: vi.fn(), webContents: { printToPDF: hang } };
   const result = printWindowToPdf(window as never).catch((error: unknown) => error);
   await vi.advanceTimersByTimeAsync(15_000);
   expect(await result).toMatchObject({ said: { code: 'pdf_failed' } });

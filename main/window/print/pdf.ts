@@ -28,10 +28,10 @@ export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentP
         printBackground: true,
       });
     };
-    const limitMs = BASE_TIMEOUT_MS + TIMEOUT_PER_PAGE_MS * pages.length;
+    const timeoutMs = BASE_TIMEOUT_MS + TIMEOUT_PER_PAGE_MS * pages.length;
     return page
-      .use(render, limitMs)
-      .catch(() => page.use(render, RETRY_FACTOR * limitMs))
+      .use(render, timeoutMs)
+      .catch(() => page.use(render, RETRY_FACTOR * timeoutMs))
       .catch(throwPdfFailed);
   };
 }

@@ -3,8 +3,8 @@ import type { KioskView } from '../../../shared/api/service';
 import { type PrintingDeps, setupPrinting } from './printing';
 
 it('jobs that wait for a printer cost the kiosk no views, and follow it offline', async () => {
-  const online = { kiosk: { id: 1 }, connection: 'selling', reserve: null } as KioskView;
-  const view = vi.fn(() => online);
+  const onlineView = { kiosk: { id: 1 }, connection: 'selling', reserve: null } as KioskView;
+  const view = vi.fn(() => onlineView);
   const subscribe = vi.fn<(listener: (view: KioskView) => void) => void>();
   const printers = vi.fn(async () => []);
   const queue = setupPrinting({
@@ -21,7 +21,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
     await expect.poll(() => printers.mock.calls.length).toBeGreaterThan(1);
     expect(view).not.toHaveBeenCalled();
 
-    for (const [listener] of subscribe.mock.calls) listener({ ...online, reserve: { alone: true } as never });
+    for (const [listener] of subscribe.mock.calls) listener({ ...onlineView, reserve: { alone: true } as never });
     await expect.poll(() => queue.view().jobs.map(({ reason }) => reason)).toEqual(tickets.map(() => 'no_majority'));
   } finally {
     await queue.end();

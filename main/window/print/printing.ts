@@ -31,6 +31,7 @@ export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'lang
 
 export interface SystemPrinting {
   readonly spooler: Spooler;
+  /** Renders pages in the spooler's document format. */
   readonly document: DocumentPrinter;
 }
 

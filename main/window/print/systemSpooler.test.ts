@@ -5,12 +5,12 @@ import { pagesHtml } from './pageHtml';
 import { type PrintingPage, SystemSpooler } from './systemSpooler';
 
 /** How the fake `print` behaves: it calls back with these arguments, throws this error, or never calls back. */
-type Response = readonly [boolean, string] | Error | 'hangs';
+type PrintBehaviour = readonly [boolean, string] | Error | 'hangs';
 
 class FakePage implements PrintingPage {
   readonly loadedDocuments: string[] = [];
   readonly printCalls: WebContentsPrintOptions[] = [];
-  printResult: Response = [true, ''];
+  printResult: PrintBehaviour = [true, ''];
   /** With null, the page never finishes loading. */
   loadResult: Error | null | 'at once' = 'at once';
   printers: unknown[] | Error | 'hangs' = [];
@@ -36,11 +36,11 @@ class FakePage implements PrintingPage {
     },
   };
 
-  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T> {
+  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T> {
     const crashed = new Promise<never>((_resolve, reject) => {
       this.crash = () => reject(new Error('the print page crashed'));
     });
-    return withTimeout(Promise.race([work(this.contents as unknown as WebContents), crashed]), limitMs, 'the print page');
+    return withTimeout(Promise.race([work(this.contents as unknown as WebContents), crashed]), timeoutMs, 'the print page');
   }
 }
 
@@ -132,13 +132,13 @@ describe('printers of a system without CUPS', () => {
 
   it('have a new default within a minute after it was changed in Windows', async () => {
     page.printers = [{ name: 'Thermal_80' }, { name: 'Office' }];
-    const isDefault = async () => (await spooler.printers())!.find((printer) => printer.isDefault)?.name;
-    expect(await isDefault()).toBe('Office');
+    const defaultPrinterName = async () => (await spooler.printers())!.find((printer) => printer.isDefault)?.name;
+    expect(await defaultPrinterName()).toBe('Office');
     defaultPrinter = 'Thermal_80';
     now = 59_999;
-    expect(await isDefault()).toBe('Office');
+    expect(await defaultPrinterName()).toBe('Office');
     now += 5_000;
-    expect(await isDefault()).toBe('Thermal_80');
+    expect(await defaultPrinterName()).toBe('Thermal_80');
   });
 
   it('are listed by name without their state, and the list is cached', async () => {

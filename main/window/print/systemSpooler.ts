@@ -7,7 +7,7 @@ import { TimeoutError } from '../../timeout';
 import { documentUrl } from './pageHtml';
 
 export interface PrintingPage {
-  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T>;
+  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T>;
 }
 
 /** How long the list of printers is cached. Listing them is slow, because the system queries every printer on the network. */

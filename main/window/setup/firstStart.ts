@@ -25,7 +25,7 @@ import { PAGE_PREFERENCES } from '../security';
 import { findProvisioningFiles, MEDIA_TIMEOUT_MS, parseFoundFile } from './media';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
-const TEST_PAGE = { widthMm: 80, heightMm: 127 };
+const TEST_PAGE_SIZE = { widthMm: 80, heightMm: 127 };
 
 export interface FirstStart {
   readonly installation: Installation;
@@ -64,8 +64,8 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
  * The routes of the assistant's window. Anyone may call them, because this machine has no clerks yet. The only protection is the code that
  * unlocks the provisioning file.
  */
-function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (result: FirstStart) => void) {
-  const fileText = z.string().max(PROVISIONING_MAX_LENGTH);
+function assistantRoutes(window: BrowserWindow, site: SiteFile | null, onFinish: (result: FirstStart) => void) {
+  const fileTextSchema = z.string().max(PROVISIONING_MAX_LENGTH);
   const { spooler, document } = systemPrinting(createPdfPrinter(), new SystemSpooler(new HiddenPage(), new HiddenPage()));
   let openedFile: Provisioning | null = null;
   return {
@@ -78,7 +78,7 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
         printers: (await spooler.printers()) ?? [],
       }),
     ),
-    read: route('anyone', fileText, parseFoundFile),
+    read: route('anyone', fileTextSchema, parseFoundFile),
     choose: route('anyone', z.void(), async () => {
       const filters = [{ name: 'Quorum Kiosk', extensions: [PROVISIONING_EXTENSION.slice(1)] }];
       const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'], filters });
@@ -87,17 +87,26 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
       const text = await withTimeout(readFile(file, 'utf8'), MEDIA_TIMEOUT_MS, `reading ${file}`);
       return parseFoundFile(text.slice(0, PROVISIONING_MAX_LENGTH + 1));
     }),
-    open: route('anyone', z.strictObject({ text: fileText, code: z.string().max(200) }), async ({ text, code }): Promise<OpenedFile> => {
-      openedFile = null;
-      const provisioning = await openOwn(text, code, site);
-      if (!provisioning.ok) throw new AppError(provisioning.said);
-      const { site: openedSite, kiosk } = provisioning.value;
-      openedFile = provisioning.value;
-      return { site: openedSite.site, place: openedSite.place, kiosk, name: openedSite.kiosks.find(({ id }) => id === kiosk)?.name ?? '' };
-    }),
+    open: route(
+      'anyone',
+      z.strictObject({ text: fileTextSchema, code: z.string().max(200) }),
+      async ({ text, code }): Promise<OpenedFile> => {
+        openedFile = null;
+        const provisioning = await openOwn(text, code, site);
+        if (!provisioning.ok) throw new AppError(provisioning.said);
+        const { site: openedSite, kiosk } = provisioning.value;
+        openedFile = provisioning.value;
+        return {
+          site: openedSite.site,
+          place: openedSite.place,
+          kiosk,
+          name: openedSite.kiosks.find(({ id }) => id === kiosk)?.name ?? '',
+        };
+      },
+    ),
     testPrint: route('anyone', z.string().min(1).max(200), async (printer) => {
       if (openedFile === null) throw appError('file_first');
-      const page = await document([testPage(openedFile.kiosk, openedFile.site.site)], TEST_PAGE);
+      const page = await document([testPage(openedFile.kiosk, openedFile.site.site)], TEST_PAGE_SIZE);
       const result = await spooler.submit({
         name: `quorum-kiosk-test-${process.pid}-${Date.now()}`,
         printer,
@@ -110,7 +119,7 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
       if (openedFile === null) throw appError('file_first');
       const result = await install(openedFile, choices);
       if (!result.ok) throw new AppError(result.said);
-      done({ installation: result.value, printer });
+      onFinish({ installation: result.value, printer });
       // Close the window only after the response has been sent to the page.
       setImmediate(() => window.destroy());
     }),
@@ -122,7 +131,7 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
  * margins, and its QR code can be used to test a scanner.
  */
 function testPage(kiosk: KioskId, site: string): string {
-  const escaped = site.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
-  const code = renderSVG(`quorum-kiosk test ${site} kiosk ${kiosk}`).replace('<svg ', '<svg x="20" y="52" width="40" height="40" ');
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 80 127" font-family="sans-serif" text-anchor="middle"><rect x="3" y="3" width="74" height="121" fill="none" stroke="#000" stroke-width="0.6"/><text x="40" y="20" font-size="8" font-weight="bold">TEST</text><text x="40" y="32" font-size="5">${escaped}</text><text x="40" y="42" font-size="5">kiosk ${kiosk}</text>${code}<text x="40" y="108" font-size="4">The frame is whole: nothing is cut off.</text></svg>`;
+  const escapedSite = site.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const qrSvg = renderSVG(`quorum-kiosk test ${site} kiosk ${kiosk}`).replace('<svg ', '<svg x="20" y="52" width="40" height="40" ');
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 80 127" font-family="sans-serif" text-anchor="middle"><rect x="3" y="3" width="74" height="121" fill="none" stroke="#000" stroke-width="0.6"/><text x="40" y="20" font-size="8" font-weight="bold">TEST</text><text x="40" y="32" font-size="5">${escapedSite}</text><text x="40" y="42" font-size="5">kiosk ${kiosk}</text>${qrSvg}<text x="40" y="108" font-size="4">The frame is whole: nothing is cut off.</text></svg>`;
 }

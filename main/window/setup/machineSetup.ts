@@ -41,7 +41,7 @@ async function setUpMachine(argv: readonly string[], dataPath: string | null): P
   const result = await findInstallation(argv);
   if (result.ok) return result.value ?? askForInstallation(dataPath);
   // With `--provision` the user is at a terminal, so the error goes to stderr.
-  if (argv.some(isProvisioning)) exitWithError(result.message);
+  if (argv.some(isProvisionOption)) exitWithError(result.message);
   else await waitForSetUp(argv, result);
   return null;
 }
@@ -54,14 +54,14 @@ async function askForInstallation(dataPath: string | null): Promise<Installation
     return null;
   }
   const { installation, printer } = setup;
-  const data = dataPath ?? dataFolder(installation.site, installation.kiosk);
-  await new Records(printFolder(data), log)
+  const kioskFolder = dataPath ?? dataFolder(installation.site, installation.kiosk);
+  await new Records(printFolder(kioskFolder), log)
     .saveChoice({ printer, paper: 'ticket' })
     .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
   return installation;
 }
 
-function isProvisioning(argument: string): boolean {
+function isProvisionOption(argument: string): boolean {
   return argument.startsWith('--provision');
 }
 
@@ -83,7 +83,7 @@ async function findInstallation(argv: readonly string[]): Promise<Result<Install
   const existing = await readInstallation();
   if (!existing.ok) return existing;
   // `unattended.json` only sets up a new machine, but `--provision` also replaces an installation.
-  if (existing.value !== null && !argv.some(isProvisioning)) return existing;
+  if (existing.value !== null && !argv.some(isProvisionOption)) return existing;
   const unattended = await findUnattended(argv);
   if (!unattended.ok) return unattended;
   if (unattended.value === null) return { ok: true, value: null };

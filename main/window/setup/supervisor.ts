@@ -4,15 +4,16 @@ import { runCommand } from '../../childProcess';
 import { FATAL_STATUS } from '../../kiosk/failStop';
 import { writeDurably } from '../../storage/files';
 
+/** The name of the kiosk's systemd user unit. */
 export const UNIT = 'quorum-kiosk.service';
 const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
 /** This file exists if the last run ended with an internal error. systemd expands %t to the runtime folder and %N to the unit's name. */
 const FATAL_MARKER = '%t/%N.wrong';
 
 /** Delay before a crashed kiosk restarts. After an internal error it is longer, so that the kiosk does not keep disturbing the others. */
-const RESTART_S = 5;
-const FATAL_RESTART_S = 25;
-/** The timeout for a systemctl call. `systemctl start` gets `FATAL_RESTART_S` on top, because it may have to wait out that delay. */
+const RESTART_DELAY_S = 5;
+const FATAL_RESTART_DELAY_S = 25;
+/** The timeout for a systemctl call. `systemctl start` gets `FATAL_RESTART_DELAY_S` on top, because it may have to wait that long. */
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
@@ -46,9 +47,9 @@ ${variables.map(([name, value]) => `Environment=${quote(`${name}=${value}`)}`).j
 Restart=on-failure
 # This signal ends a kiosk that was told to stop and hangs.
 RestartPreventExitStatus=SIGALRM
-RestartSec=${RESTART_S}
+RestartSec=${RESTART_DELAY_S}
 ExecStopPost=/bin/sh -c 'test "$$EXIT_STATUS" != ${FATAL_STATUS} || touch "${FATAL_MARKER}"'
-ExecStartPre=/bin/sh -c 'if rm "${FATAL_MARKER}" 2>/dev/null; then sleep ${FATAL_RESTART_S}; fi'
+ExecStartPre=/bin/sh -c 'if rm "${FATAL_MARKER}" 2>/dev/null; then sleep ${FATAL_RESTART_DELAY_S}; fi'
 # The page's process may end before the kiosk has left, or run out of memory by itself.
 KillMode=mixed
 OOMPolicy=continue
@@ -82,7 +83,7 @@ export async function handOverToSystemd(): Promise<string | null> {
   try {
     await mkdir(folder, { recursive: true });
     await writeUnit(argv);
-    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_S * 1_000);
+    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
     if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument)))
       await writeUnit(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
     return null;

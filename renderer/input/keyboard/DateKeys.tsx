@@ -29,7 +29,7 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   const units = hasTime ? UNITS : UNITS.slice(0, 2);
   const write = (next: string) => writeField(field, hasTime ? next : next.split('T')[0]!);
   const texts = messages.keyboard;
-  const row = (sign: 1 | -1, name: string, icon: ReactNode) => (
+  const renderRow = (sign: 1 | -1, name: string, icon: ReactNode) => (
     <div>
       {units.map((unit) => (
         <Key key={unit} name={`${texts.units[unit]}: ${name}`} icon={icon} onPress={() => write(stepTime(localTime, unit, sign))} />
@@ -38,7 +38,7 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   );
   return (
     <>
-      {row(1, texts.later, <ChevronUp />)}
+      {renderRow(1, texts.later, <ChevronUp />)}
       <div className="keyboard-date">
         {units.map((unit) => (
           <strong key={unit}>
@@ -47,7 +47,7 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
           </strong>
         ))}
       </div>
-      {row(-1, texts.earlier, <ChevronDown />)}
+      {renderRow(-1, texts.earlier, <ChevronDown />)}
       <div>
         <Key name={messages.sales.periods.today} onPress={() => write(today + (time ?? DEFAULT_TIME))} />
         <Key name={messages.keypad.erase} onPress={() => write('')} />

@@ -18,17 +18,17 @@ type Layer = keyof typeof LAYERS;
 
 /** The on-screen keyboard for all text and date fields of a page. */
 export function ScreenKeyboard() {
-  const [field, moveTo] = useTypingField();
+  const [field, focusField] = useTypingField();
   useLayoutEffect(() => {
     field?.scrollIntoView({ block: 'nearest' });
   }, [field]);
   if (field === null) return null;
-  const enter = () => {
+  const pressEnter = () => {
     const dialog = field.closest('dialog');
     if (dialog === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
     // In a dialog, Enter moves to the next field instead of submitting.
     const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
-    moveTo(fields[fields.indexOf(field) + 1] ?? null);
+    focusField(fields[fields.indexOf(field) + 1] ?? null);
   };
   const Keys = field.type === 'text' ? TextKeys : DateKeys;
   return createPortal(
@@ -40,8 +40,8 @@ export function ScreenKeyboard() {
       onClick={(event) => event.stopPropagation()}
     >
       <Keys field={field}>
-        <Key name={messages.keyboard.hide} icon={<KeyboardOff />} onPress={() => moveTo(null)} />
-        <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={enter} />
+        <Key name={messages.keyboard.hide} icon={<KeyboardOff />} onPress={() => focusField(null)} />
+        <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={pressEnter} />
       </Keys>
     </section>,
     // Render the keyboard inside the field's dialog, because a modal dialog makes everything else inert. It then closes with the dialog.
@@ -50,7 +50,7 @@ export function ScreenKeyboard() {
 }
 
 /** Whether the caret is at the start of a word in a name field, so that the next letter should be a capital. */
-function startsName({ autocapitalize, value, selectionStart }: HTMLInputElement): boolean {
+function shouldCapitalize({ autocapitalize, value, selectionStart }: HTMLInputElement): boolean {
   return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
 }
 
@@ -61,7 +61,7 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
   useLayoutEffect(() => {
     const isNumber = field.inputMode === 'numeric' || field.inputMode === 'decimal';
     setLayer(isNumber ? '123' : 'abc');
-    setShift(startsName(field));
+    setShift(shouldCapitalize(field));
     // Select the old number, so that typing replaces it.
     if (isNumber) field.select();
   }, [field]);
@@ -70,10 +70,10 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
   const edit = (command: 'insertText' | 'delete', text?: string) => {
     field.focus();
     document.execCommand(command, false, text);
-    setShift(startsName(field));
+    setShift(shouldCapitalize(field));
     if (layer === 'àé') setLayer('abc');
   };
-  const [top, middle, bottom] = LAYERS[layer]()
+  const [topRow, middleRow, bottomRow] = LAYERS[layer]()
     .split(' ')
     .map((row) =>
       [...row].map((character) => {
@@ -83,11 +83,11 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
     );
   return (
     <>
-      <div>{top}</div>
-      <div>{middle}</div>
+      <div>{topRow}</div>
+      <div>{middleRow}</div>
       <div>
         <Key name={messages.keyboard.shift} icon={<ArrowBigUp />} on={shift} onPress={() => setShift(!shift)} />
-        {bottom}
+        {bottomRow}
         <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => edit('delete')} />
       </div>
       <div>

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { useEffect } from '../../ui/effects';
 
 /** The range of intervals between a person's key presses. A scanner is faster. */
-const HUMAN_KEY_INTERVAL_MS = { least: 60, most: 1_000 };
+const HUMAN_KEY_INTERVAL_MS = { min: 60, max: 1_000 };
 /** This many consecutive characters at a human pace indicate a physical keyboard. */
-const KEYBOARD_DETECTION_KEYS = 3;
+const KEYBOARD_DETECTION_KEY_COUNT = 3;
 
 /** Returns the focused text or date field, or null. PIN fields are excluded, because they have their own keypad. */
 function focusedField(): HTMLInputElement | null {
@@ -20,23 +20,23 @@ function focusedField(): HTMLInputElement | null {
 export function useTypingField(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => {
-    let hasKeyboard = false;
+    let hasPhysicalKeyboard = false;
     let humanKeyCount = 0;
     let lastKeyAt = Number.NEGATIVE_INFINITY;
     // Wait for the click rather than the focus, because opening the keyboard shifts the layout while the finger is still down.
     const onClick = ({ target, pointerType }: PointerEvent) => {
       if (pointerType === '' || !(target instanceof Element)) return;
       const isTouch = pointerType !== 'mouse';
-      const focused = focusedField();
-      const openedDialog = focused?.closest('dialog')?.contains(target) === false && target.isConnected;
-      const needsKeyboard = target === focused ? isTouch || !hasKeyboard : isTouch && openedDialog;
-      setField(needsKeyboard ? focused : null);
+      const activeField = focusedField();
+      const didOpenDialog = activeField?.closest('dialog')?.contains(target) === false && target.isConnected;
+      const needsKeyboard = target === activeField ? isTouch || !hasPhysicalKeyboard : isTouch && didOpenDialog;
+      setField(needsKeyboard ? activeField : null);
     };
     const onKey = ({ key, timeStamp }: KeyboardEvent) => {
       const pauseMs = timeStamp - lastKeyAt;
-      const isHumanPace = key.length === 1 && pauseMs >= HUMAN_KEY_INTERVAL_MS.least && pauseMs <= HUMAN_KEY_INTERVAL_MS.most;
+      const isHumanPace = key.length === 1 && pauseMs >= HUMAN_KEY_INTERVAL_MS.min && pauseMs <= HUMAN_KEY_INTERVAL_MS.max;
       humanKeyCount = isHumanPace ? humanKeyCount + 1 : 0;
-      hasKeyboard ||= humanKeyCount >= KEYBOARD_DETECTION_KEYS;
+      hasPhysicalKeyboard ||= humanKeyCount >= KEYBOARD_DETECTION_KEY_COUNT;
       lastKeyAt = timeStamp;
       setField(null);
     };
@@ -47,9 +47,9 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
       window.removeEventListener('keydown', onKey, true);
     };
   }, []);
-  const moveTo = (next: HTMLElement | null) => {
+  const focusField = (next: HTMLElement | null) => {
     next?.focus();
     setField(next === null ? null : focusedField());
   };
-  return [field, moveTo];
+  return [field, focusField];
 }
