@@ -9,21 +9,17 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
-import { applyOne, batch, bootstrap, buy, event, PIN } from './fixtures';
+import { applyOne, batch, bootstrap, buy, event, foundSite, PIN } from './fixtures';
 import { Tickets } from './index';
 
 let counter = 0;
 
-function commandFields(clerk = 'ann', kiosk = 1, at = 0) {
+function commandFields(clerk = 'ann', kiosk = 1) {
   counter += 1;
-  return { requestId: `t${counter}`, kiosk, clerk, issued: 0, at };
+  return { requestId: `t${counter}`, kiosk, clerk, issued: 0, at: 0 };
 }
 
-function openOffice(): Tickets {
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(event('match', 10), event('gala', 3)));
-  return tickets;
-}
+const openOffice = () => foundSite(event('match', 10), event('gala', 3));
 
 const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1): Command => ({ op: 'shift', ...commandFields(clerk, kiosk), action });
 const change = (action: EventAction): Command => ({ op: 'event', ...commandFields(), action });
@@ -283,11 +279,7 @@ describe('shifts', () => {
   it("are numbered in the order of closing, whatever the kiosks' clocks say, and while others are open", () => {
     const tickets = openOffice();
     const midnight = Date.parse('2026-11-29T00:00:00-08:00');
-    const shiftCommand = (kiosk: number, at: number, action: ShiftAction): Command => ({
-      op: 'shift',
-      ...commandFields('ann', kiosk, at),
-      action,
-    });
+    const shiftCommand = (kiosk: number, at: number, action: ShiftAction): Command => ({ ...shift(action, 'ann', kiosk), at });
     for (const kiosk of [1, 2, 3]) applyOne(tickets, shiftCommand(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
     const close = (kiosk: number, at: number) =>
       applyOne(tickets, shiftCommand(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));

@@ -3,8 +3,8 @@ import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { EventSpec } from '../../shared/domain/site';
 import { LOCALITY } from '../../shared/testing/locality';
-import type { Bootstrap, Value } from '../log/values';
-import type { Tickets } from './tickets';
+import type { Bootstrap, Recovery, Value } from '../log/values';
+import { Tickets } from './tickets';
 
 /** A dummy PIN hash, for tests that never verify a PIN. */
 export const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
@@ -25,6 +25,18 @@ export function event(id: string, capacity: number): EventSpec {
 export function bootstrap(...events: EventSpec[]): Bootstrap {
   const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
   return { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [member], events };
+}
+
+/** Returns the state of a new site with these events. */
+export function foundSite(...events: EventSpec[]): Tickets {
+  const tickets = new Tickets();
+  tickets.apply(1, bootstrap(...events));
+  return tickets;
+}
+
+/** Builds the recovery of kiosk 1 that begins the second generation. */
+export function recovery(heldBack?: Recovery['heldBack']): Recovery {
+  return { kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, ...(heldBack === undefined ? {} : { heldBack }) };
 }
 
 type Origin = Partial<Pick<BuyCommand, 'kiosk' | 'clerk' | 'issued' | 'at'>>;

@@ -1,26 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { batch, bootstrap, buy, event } from './fixtures';
+import { applyOne, batch, buy, event, foundSite, recovery } from './fixtures';
 import { Tickets } from './tickets';
-
-const SELF = { kiosk: 1, incarnation: 'incarnation2', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
-
-function recovery(heldBack?: { event: string; upTo: number }[]) {
-  return { kind: 'recovery' as const, generation: 2, members: [SELF], at: 0, ...(heldBack === undefined ? {} : { heldBack }) };
-}
 
 /** Returns a state with two sales of five tickets each, the first of which was cancelled. */
 function makeSales(): Tickets {
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(event('a', 20), event('b', 20)));
+  const tickets = foundSite(event('a', 20), event('b', 20));
   tickets.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
   tickets.apply(3, batch({ op: 'cancel', requestId: 'c', kiosk: 1, clerk: 'operator', issued: 0, at: 0, target: 'one' }));
   return tickets;
 }
 
 function take(tickets: Tickets, n: number): readonly number[] {
-  const [result] = tickets.apply(tickets.applied + 1, batch(buy(`r${tickets.applied}`, `${n} a`)));
-  return result?.ok ? (result as BuyResponse).items.flatMap((item) => item.tickets) : [];
+  const result = applyOne(tickets, buy(`r${tickets.applied}`, `${n} a`));
+  return result.ok ? (result as BuyResponse).items.flatMap((item) => item.tickets) : [];
 }
 
 describe('tickets that a lost part of the log may have sold', () => {
@@ -51,10 +44,7 @@ describe('tickets that a lost part of the log may have sold', () => {
     const restored = new Tickets(tickets.snapshot());
     expect(restored.events()).toEqual(tickets.events());
     // An earlier sale can still be voided, and its numbers are sold again.
-    const [voidResult] = restored.apply(
-      5,
-      batch({ op: 'void', requestId: 'v', kiosk: 1, clerk: 'operator', issued: 0, at: 0, sale: '2.2' }),
-    );
+    const voidResult = applyOne(restored, { op: 'void', requestId: 'v', kiosk: 1, clerk: 'operator', issued: 0, at: 0, sale: '2.2' });
     expect(voidResult).toMatchObject({ ok: true });
     expect(take(restored, 5)).toEqual([6, 7, 8, 9, 10]);
     const withoutHeldBack = makeSales();

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
-import { bootstrap, buy, event } from './fixtures';
+import { buy, event, foundSite, recovery } from './fixtures';
 import { Tickets } from './tickets';
 
 const toTime = (time: string) => Date.parse(`2026-12-18T${time}:00-08:00`);
@@ -10,8 +10,7 @@ const UNTIL = '2026-12-18T18:30:00-08:00';
 let tickets: Tickets;
 const holdId = '2.1';
 beforeEach(() => {
-  tickets = new Tickets();
-  tickets.apply(1, bootstrap(MATCH));
+  tickets = foundSite(MATCH);
   const action = { kind: 'make', event: 'match', n: 4, for: 'Smith', until: UNTIL } as const;
   applyAt(toTime('17:00'), { op: 'hold', requestId: 'hold', kiosk: 1, clerk: 'ann', issued: 0, at: 0, action });
 });
@@ -36,9 +35,8 @@ describe('held tickets', () => {
   });
 
   it('are the first to be missing after a recovery', () => {
-    const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
     const heldBack = [{ event: 'match', upTo: 7 }];
-    tickets.apply(tickets.applied + 1, { kind: 'recovery', generation: 2, members: [member], heldBack, at: toTime('17:01') });
+    tickets.apply(tickets.applied + 1, { ...recovery(heldBack), at: toTime('17:01') });
     expect(tickets.events()[0]).toMatchObject({ remaining: 0 });
     expect(buyHeld(toTime('17:02'), '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
     expect(buyHeld(toTime('17:02'), '3 match')).toMatchObject({ ok: true, remaining: 0 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LedgerRecord } from '../log/ledger';
-import { bootstrap, buy } from './fixtures';
+import { buy, PIN, recovery } from './fixtures';
 import { EXPIRY_SLOTS } from './requests';
 import { Office, RESERVE } from './testing/office';
 
@@ -93,9 +93,8 @@ describe('a reported sale', () => {
 
   it('gets a note if its event was closed, a quota was set or its clerk was disabled', () => {
     const office = new Office();
-    const pin = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
     for (const target of ['ann', 'ben'])
-      office.execute({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: ['clerks'], pin } });
+      office.execute({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: ['clerks'], pin: PIN } });
     office.sellOffline('a', '2 match', { clerk: 'ann' });
     office.sellOffline('b', '1 match', { clerk: 'ben' });
     office.change({ quotas: [{ category: 'adult', quota: 2 }] });
@@ -201,7 +200,7 @@ describe('a lost reserve', () => {
   it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {
     const office = new Office();
     expect(office.tickets.inventory.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
-    office.apply({ kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
+    office.apply(recovery([{ event: 'match', upTo: 15 }]));
     expect(office.match).toMatchObject({ lent: 10, heldBack: 25 });
     office.sellOffline('a', '3 match');
     expect(office.settle()).toMatchObject({ freed: [] });
@@ -213,13 +212,7 @@ describe('a lost reserve', () => {
     lostOffice.sellOffline('a', '1 match');
     lostOffice.execute({ op: 'lend', incarnation: 'incarnation1', certificate: 'A', after: RESERVE, wanted: [{ event: 'match', n: 10 }] });
     lostOffice.settle();
-    recoveredOffice.apply({
-      kind: 'recovery',
-      generation: 2,
-      members: bootstrap().members,
-      at: 0,
-      heldBack: [{ event: 'match', upTo: 1 }],
-    });
+    recoveredOffice.apply(recovery([{ event: 'match', upTo: 1 }]));
     const highest = lostOffice.tickets.reserves.open[0]!.items[0]!.tickets.at(-1)!;
     expect(recoveredOffice.tickets.inventory.get('match')!.takeIfFree(highest)).toBe(false);
   });
