@@ -1,6 +1,6 @@
 import type { Admission } from '../../shared/domain/sales';
 import { RequestIndex } from './requestIndex';
-import { RowReader, Rows, RowWriter } from './rows';
+import { RowReader, type Rows, RowWriter } from './rows';
 
 /** Identifies a ticket by the row of its sale and its zero-based index in that sale. */
 export interface TicketKey {
@@ -25,7 +25,7 @@ export class Admissions {
   private readonly index = new RequestIndex();
   private readonly writer = new RowWriter();
 
-  constructor(private readonly rows = new Rows()) {
+  constructor(private readonly rows: Rows) {
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
       this.index.addBytes(view, at, KEY_BYTES, row);

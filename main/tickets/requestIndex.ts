@@ -62,10 +62,6 @@ class Table {
 
   add(hash: number, row: number): void {
     if (this.count + 1 > MAX_LOAD_FACTOR * this.rows.length) this.grow();
-    this.put(hash, row);
-  }
-
-  private put(hash: number, row: number): void {
     const mask = this.rows.length - 1;
     let bucket = hash & mask;
     while (this.rows[bucket] !== 0) bucket = (bucket + 1) & mask;
@@ -79,7 +75,7 @@ class Table {
     this.rows = new Uint32Array(2 * rows.length);
     this.hashes = new Uint32Array(2 * rows.length);
     this.count = 0;
-    for (let bucket = 0; bucket < rows.length; bucket += 1) if (rows[bucket] !== 0) this.put(hashes[bucket]!, rows[bucket]! - 1);
+    for (let bucket = 0; bucket < rows.length; bucket += 1) if (rows[bucket] !== 0) this.add(hashes[bucket]!, rows[bucket]! - 1);
   }
 }
 

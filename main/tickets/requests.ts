@@ -6,7 +6,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import { invariant } from '../../shared/invariant';
 import { cancelledBuy, reused, withdrawn } from './refusals';
 import { RequestIndex } from './requestIndex';
-import { RowReader, Rows, RowWriter } from './rows';
+import { RowReader, type Rows, RowWriter } from './rows';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';
 
 /** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
@@ -73,7 +73,6 @@ export class RequestTable {
 }
 
 export interface StoredResult {
-  readonly slot: Slot;
   readonly fingerprint: string;
   readonly result: CommandResult;
 }
@@ -85,7 +84,7 @@ export class ResultTable {
 
   constructor(
     private readonly keptSlots: number,
-    private readonly rows = new Rows(),
+    private readonly rows: Rows,
   ) {
     this.fillIndex();
   }
@@ -97,10 +96,9 @@ export class ResultTable {
       return reader.u53() + this.keptSlots >= now && reader.isAscii(id);
     });
     if (row === null) return null;
-    const reader = new RowReader(this.rows.read(row));
-    const slot = reader.u53();
+    const reader = new RowReader(this.rows.read(row)).skip(SLOT_BYTES);
     reader.skip(reader.u8());
-    return { slot, fingerprint: reader.text(), result: JSON.parse(reader.text()) as CommandResult };
+    return { fingerprint: reader.text(), result: JSON.parse(reader.text()) as CommandResult };
   }
 
   add(slot: Slot, id: RequestId, fingerprint: string, result: CommandResult): void {

@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import { RowReader, Rows, RowWriter } from './rows';
+import { RowReader, type Rows, RowWriter } from './rows';
 
 /** A refund or cancellation of some tickets of a sale: who made it, when and why. */
 export interface Reversal {
@@ -32,7 +32,7 @@ export class Reversals {
   private readonly bySale = new Map<number, number[]>();
   private readonly writer = new RowWriter();
 
-  constructor(private readonly rows = new Rows()) {
+  constructor(private readonly rows: Rows) {
     for (let row = rows.first; row < rows.count; row += 1) this.index(new RowReader(rows.read(row)).u32(), row);
   }
 

@@ -13,7 +13,7 @@ import { invariant } from '../../shared/invariant';
 import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
-import { RowReader, Rows, RowWriter } from './rows';
+import { RowReader, type Rows, RowWriter } from './rows';
 import {
   packStatus,
   RECEIPTS_MAX,
@@ -103,12 +103,12 @@ export class Sales {
   constructor(
     private readonly pools: readonly Pool[],
     private readonly currency: () => string,
-    private readonly rows = new Rows(),
+    private readonly rows: Rows,
   ) {
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
       this.index.addBytes(view, at + ROW.id + 1, view.getUint8(at + ROW.id), row);
-      if (view.getUint16(at + ROW.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
+      if (view.getUint16(at + ROW.index) & OFFLINE_FLAG) this.indexOfflineSale(this.at(row));
     }
   }
 
@@ -119,12 +119,12 @@ export class Sales {
   /** Adds an offline sale together with its print marks. */
   addReported(reported: NewSale, { claims, confirmed, receipts }: PrintMarks): Sale {
     this.write(reported, 'live');
-    const sale = this.read(this.count - 1);
+    const sale = this.at(this.count - 1);
     this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
       this.mark(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
     this.rows.set(sale.row, ROW.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
-    return this.read(sale.row);
+    return this.at(sale.row);
   }
 
   /** Returns the recorded form of an offline sale, or null if it is not reported yet. */
@@ -156,13 +156,13 @@ export class Sales {
     const row =
       this.offlineByRequest.get(id) ??
       this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
-    return row === null ? null : this.read(row);
+    return row === null ? null : this.at(row);
   }
 
   /** Finds a sale by its id, by binary search: the rows are in log order. */
   find(id: string): Sale | null {
     const offlineRow = this.offlineById.get(id);
-    if (offlineRow !== undefined) return this.read(offlineRow);
+    if (offlineRow !== undefined) return this.at(offlineRow);
     const [, slotText, indexText] = /^([1-9]\d{0,15})\.([1-9]\d{0,15})$/.exec(id) ?? [];
     if (slotText === undefined || indexText === undefined) return null;
     const [slot, index] = [Number(slotText), Number(indexText)];
@@ -173,17 +173,13 @@ export class Sales {
       const reader = new RowReader(this.rows.read(middle));
       const comparison = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
       if (comparison === 0) {
-        const sale = this.read(middle);
+        const sale = this.at(middle);
         return sale.status === 'never' || sale.name !== undefined ? null : sale;
       }
       if (comparison < 0) low = middle + 1;
       else high = middle - 1;
     }
     return null;
-  }
-
-  at(row: number): Sale {
-    return this.read(row);
   }
 
   /** Marks tickets as returned, by their indexes in the sale. When the last one is returned, the sale gets the given status. */
@@ -247,7 +243,7 @@ export class Sales {
     const end = Math.max(this.rows.first, row - rowsMax);
     while (row > end && sales.length < limit) {
       row -= 1;
-      if (matcher.matches(this.rows.read(row))) sales.push(this.read(row));
+      if (matcher.matches(this.rows.read(row))) sales.push(this.at(row));
     }
     return { sales, next: row > this.rows.first ? row : null };
   }
@@ -301,7 +297,7 @@ export class Sales {
     this.index.add(sale.requestId, writer.addTo(this.rows));
   }
 
-  private read(row: number): Sale {
+  at(row: number): Sale {
     const reader = new RowReader(this.rows.read(row));
     const slot = reader.u53();
     const indexWithFlags = reader.u16();

@@ -8,7 +8,7 @@ import type { Takings } from '../../shared/domain/takings';
 import { messageFields } from '../../shared/i18n/messages';
 import type { OpenShift } from '../log/snapshot';
 import { refused } from './refusals';
-import { RowReader, Rows, RowWriter } from './rows';
+import { RowReader, type Rows, RowWriter } from './rows';
 
 const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
 const NO_SUMS: SumsByKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
@@ -37,11 +37,11 @@ export class Shifts {
   private readonly cancelledSince = new Map<number, SumsByKind>();
 
   constructor(
-    open: readonly OpenShift[] = [],
-    private lastShift = 0,
-    private readonly closed = new Rows(),
+    open: readonly OpenShift[],
+    private lastShift: number,
+    private readonly closed: Rows,
     /** For each closed shift, the totals of its offline sales that were reported after it closed. */
-    readonly reportedSince = new Map<number, SumsByKind>(),
+    readonly reportedSince: Map<number, SumsByKind>,
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
     for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);

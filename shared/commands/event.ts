@@ -153,7 +153,7 @@ function parseEventDetails(
       return { id: entry.category, name: titleCase(entry.category), price: entry.price, ...(quota === null ? {} : { quota }) };
     });
     const spec = { id, name: name ?? titleCase(id), capacity, categories };
-    return { kind, event: { ...spec, ...settings, ...parseTimes((text, option) => parseEventTime(text, option)) } };
+    return { kind, event: { ...spec, ...settings, ...parseTimes(parseEventTime) } };
   }
   if (
     name === undefined &&

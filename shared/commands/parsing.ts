@@ -169,7 +169,7 @@ function parseAddress(text: string): { host: string; port: number } {
   const [, ipv6, hostname, digits = ''] = /^(?:\[([^\]]*)\]|([^:]*)):([^:]*)$/.exec(text) ?? [];
   const host = ipv6 ?? hostname ?? '';
   const port = portSchema.safeParse(parseDigits(digits));
-  const isValidHost = ipv6 === undefined ? hostSchema.safeParse(host).success : hostSchema.safeParse(host).success && ipv6.includes(':');
+  const isValidHost = hostSchema.safeParse(host).success && (ipv6 === undefined || ipv6.includes(':'));
   if (!isValidHost || !port.success)
     throw new ParseError(
       `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not ${quote(text)}`,
