@@ -3,35 +3,30 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
-import type { EndpointRequest } from './protocol';
-import { LineReader } from './protocol';
+import { type EndpointRequest, LineReader } from './protocol';
 import { ProgramClient, type ProgramRun, parseResponses } from './testing/program';
 import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
 
-let root: string;
 let folder: string;
 let data: string;
 const clients: ProgramClient[] = [];
 const closers: (() => Promise<unknown>)[] = [];
 
-beforeAll(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-client-'));
-});
-afterAll(() => rm(root, { recursive: true, force: true }));
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(root, 't-'));
+  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-client-'));
   data = path.join(folder, 'k1');
   await mkdir(data);
 });
 afterEach(async () => {
   for (const client of clients.splice(0)) client.kill();
   for (const close of closers.splice(0)) await close();
+  await rm(folder, { recursive: true, force: true });
 });
 
 async function serve<S extends FakeService>(service: S): Promise<S> {

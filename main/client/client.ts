@@ -138,13 +138,11 @@ export class Client {
     if (json) return this.printResponse(line, await showWhole(execute, request));
     const pages = showText(execute, request, connection);
     let next = await pages.next();
-    const release = await output.acquire();
-    try {
+    const failure = await output.withLock(async () => {
       for (; !next.done; next = await pages.next()) await output.write(next.value);
-    } finally {
-      release();
-    }
-    if (next.value !== null) await this.printResponse(line, next.value);
+      return next.value;
+    });
+    if (failure !== null) await this.printResponse(line, failure);
   }
 
   private printProgress(line: number, { ok, ...rest }: ProgressResponse): void {
@@ -167,34 +165,24 @@ function describeConnectError(code: string | undefined, data: string, startComma
 
 /** Writes the responses of concurrent commands to one stream without interleaving them, and respects backpressure. */
 export class Output {
-  private lockQueue: Promise<void> = Promise.resolve();
+  private lockQueue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly stream: Writable) {}
 
-  /** Waits for exclusive use of the stream. Nobody else writes until the returned function is called. */
-  async acquire(): Promise<() => void> {
-    const previousLock = this.lockQueue;
-    let release = (): void => {};
-    const released = new Promise<void>((resolve) => {
-      release = resolve;
-    });
-    this.lockQueue = previousLock.then(() => released);
-    await previousLock;
-    return release;
+  /** Waits for exclusive use of the stream, and then runs `task`. Nobody else writes until it has finished. */
+  withLock<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.lockQueue.then(task);
+    this.lockQueue = result.catch(() => undefined);
+    return result;
   }
 
-  /** Writes lines to the stream. The caller must hold the lock from `acquire`. */
+  /** Writes lines to the stream. The caller must hold the lock from `withLock`. */
   async write(lines: readonly string[]): Promise<void> {
     if (lines.length === 0) return;
     if (!this.stream.write(`${lines.join('\n')}\n`)) await once(this.stream, 'drain');
   }
 
-  async print(line: string): Promise<void> {
-    const release = await this.acquire();
-    try {
-      await this.write([line]);
-    } finally {
-      release();
-    }
+  print(line: string): Promise<void> {
+    return this.withLock(() => this.write([line]));
   }
 }

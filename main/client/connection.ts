@@ -6,8 +6,7 @@ import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields'
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { tryParseJson } from '../json';
 import { withTimeout } from '../timeout';
-import type { EndpointReply } from './protocol';
-import { LineReader } from './protocol';
+import { type EndpointReply, LineReader } from './protocol';
 
 /** The maximum size of a response, in bytes. Even `show` with 10,000 full log entries stays far below this limit. */
 const REPLY_LINE_MAX_BYTES = 256 * 1024 * 1024;
@@ -65,10 +64,9 @@ export class Connection {
     const { seq } = this;
     const response = new Promise<Response>((resolve) => this.pending.set(seq, { request, resolve, onProgress }));
     this.socket.write(`${JSON.stringify({ seq, request })}\n`);
-    withTimeout(response, responseTimeoutMs(request), request.op).catch(() =>
-      this.settle(seq, missingResponse(request, 'the kiosk does not answer')),
-    );
-    return response;
+    return withTimeout(response, responseTimeoutMs(request), request.op)
+      .catch(() => missingResponse(request, 'the kiosk does not answer'))
+      .finally(() => this.pending.delete(seq));
   }
 
   /** Closes the connection immediately. A hung kiosk would never close its side, and the open socket would keep this process alive. */
@@ -83,20 +81,13 @@ export class Connection {
     else if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
     else {
       this.siteCurrency = reply.currency ?? NO_CURRENCY;
-      this.settle(reply.seq, reply.answer);
+      this.pending.get(reply.seq)?.resolve(reply.answer);
     }
-  }
-
-  private settle(seq: number, response: Response): void {
-    const pending = this.pending.get(seq);
-    if (pending === undefined) return;
-    this.pending.delete(seq);
-    pending.resolve(response);
   }
 
   private onClose(): void {
     this.isClosed = true;
-    for (const [seq, { request }] of this.pending) this.settle(seq, responseOnClose(request));
+    for (const { request, resolve } of this.pending.values()) resolve(responseOnClose(request));
   }
 }
 

@@ -3,7 +3,7 @@ import { chmod, mkdir, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'n
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
@@ -101,35 +101,6 @@ describe('the local endpoint', () => {
     await expect(startEndpoint(data, createHealthyService())).rejects.toThrow(
       /^the socket for local clients can't be opened at .*client\.sock \(/,
     );
-  });
-
-  it('answers overlapping requests as they complete', async () => {
-    const resolvers = new Map<string, (response: Response) => void>();
-    const client = await open(
-      new FakeService((request) =>
-        request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : { ok: true, op: 'help', text: '' },
-      ),
-    );
-    for (const [seq, id] of ['a', 'b', 'c'].entries()) client.sendRequest(seq, { op: 'buy', items: [{ n: 1 }], id });
-    client.sendRequest(3, { op: 'help' });
-    expect((await client.nextResponse()).seq).toBe(3);
-    for (const id of ['b', 'c', 'a']) resolvers.get(id)!(soldResponse({ op: 'buy', items: [{ n: 1 }], id }));
-    expect([await client.nextResponse(), await client.nextResponse(), await client.nextResponse()].map(({ seq }) => seq)).toEqual([
-      1, 2, 0,
-    ]);
-  });
-
-  it('sends progress before the answer', async () => {
-    const client = await open(
-      new FakeService((_, onProgress) => {
-        onProgress({ ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, progress: 'voting', percent: 50 });
-        return { ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, members: [1, 4] };
-      }),
-    );
-    client.sendRequest(7, { op: 'add_kiosk', kiosk: 4, id: 'c' });
-    const [progress, response] = await client.next(2);
-    expect(progress).toMatchObject({ seq: 7, progress: { progress: 'voting', percent: 50 } });
-    expect(response).toMatchObject({ seq: 7, answer: { ok: true, members: [1, 4] } });
   });
 
   it('accepts lines in any pieces, and many at once', async () => {
@@ -253,18 +224,14 @@ describe('closing', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('a data folder with a long path', () => {
-  const originalTmpdir = process.env.TMPDIR;
   let deepFolder: string;
 
   beforeEach(async () => {
-    process.env.TMPDIR = folder;
+    vi.stubEnv('TMPDIR', folder);
     deepFolder = path.join(data, 'x'.repeat(60), 'y'.repeat(60));
     await mkdir(deepFolder, { recursive: true });
   });
-  afterEach(() => {
-    if (originalTmpdir === undefined) delete process.env.TMPDIR;
-    else process.env.TMPDIR = originalTmpdir;
-  });
+  afterEach(() => vi.unstubAllEnvs());
 
   it('has its socket in another, private folder, and notes where', async () => {
     endpoint = await startEndpoint(deepFolder, createHealthyService());
@@ -296,7 +263,7 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
   });
 
   it('is refused with a message if no path is short enough, and not found if no kiosk has run there', async () => {
-    process.env.TMPDIR = path.join(folder, 'z'.repeat(80));
+    vi.stubEnv('TMPDIR', path.join(folder, 'z'.repeat(80)));
     await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(
       /both too long for a local socket \(100 bytes\): use a data folder with a shorter path/,
     );

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { Writable } from 'node:stream';
+import { PassThrough } from 'node:stream';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
@@ -22,21 +22,8 @@ describe('status --watch', () => {
     const service = { handle: () => Promise.resolve({ ok: true, op: 'status', role } as unknown as Response) } as unknown as KioskService;
     endpoint = await startEndpoint(data, service);
     const lines: { line: number; role?: string; reason?: string }[] = [];
-    let onLine = (): void => undefined;
-    const stream = new Writable({
-      write(chunk: Buffer, _encoding, done) {
-        lines.push(JSON.parse(String(chunk)) as (typeof lines)[number]);
-        onLine();
-        done();
-      },
-    });
-    const waitForLines = (count: number) =>
-      new Promise<void>((resolve) => {
-        onLine = () => {
-          if (lines.length >= count) resolve();
-        };
-        onLine();
-      });
+    const stream = new PassThrough().on('data', (chunk: Buffer) => lines.push(JSON.parse(String(chunk)) as (typeof lines)[number]));
+    const waitForLines = (count: number) => expect.poll(() => lines.length).toBeGreaterThanOrEqual(count);
     const client = new Client({
       json: true,
       dataFolder: { ok: true, data },

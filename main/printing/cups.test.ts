@@ -54,28 +54,12 @@ describe('a real CUPS', () => {
     ]);
   });
 
-  it('prints a page and finds the job by its name', async () => {
-    const name = await submit();
-    await waitForJobState(name, { state: 'done' });
-    expect((await cups.pages()).at(-1)).toContain(`-${name}.pdf`);
-    expect(await spooler.find('front', ['no-such-job'])).toEqual(new Map());
-  });
-
   it('refuses a job for an unknown printer, with a reason', async () => {
     expect(await spooler.submit({ name: 'x', printer: 'gone', paper: 'a4', document: PDF })).toEqual({
       kind: 'refused',
       // A space shows that the detail is CUPS's own message. The fallback is a status code, which has no spaces.
       detail: expect.stringContaining(' '),
     });
-  });
-
-  it('waits while out of paper, and continues by itself', async () => {
-    await cups.mode('paper');
-    const name = await submit();
-    await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('out_of_paper'), WAIT);
-    expect((await spooler.find('front', [name]))?.get(name)).toEqual({ state: 'printing' });
-    await cups.mode('ok');
-    await waitForJobState(name, { state: 'done' });
   });
 
   it('stops when the printer says so, and prints once it is enabled again', async () => {

@@ -33,8 +33,8 @@ export class NoResponseError extends Error {
 type Address = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
 /** Returns the addresses to try, in the order that CUPS' own tools use: CUPS_SERVER, the system's socket, and local port 631. */
-function spoolerAddresses(environment: Readonly<Record<string, string | undefined>> = process.env): readonly Address[] {
-  const { CUPS_SERVER } = environment;
+function spoolerAddresses(): readonly Address[] {
+  const { CUPS_SERVER } = process.env;
   if (CUPS_SERVER?.startsWith('/')) return [{ socketPath: CUPS_SERVER }];
   if (CUPS_SERVER) {
     const [, host = CUPS_SERVER, port] = /^(.*?)(?::(\d+))?$/.exec(CUPS_SERVER) ?? [];

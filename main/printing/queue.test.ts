@@ -136,19 +136,14 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
     queue.wake();
     return [];
   };
-  const queue: PrintQueue = new PrintQueue({
-    kiosk: 1,
+  log = new FakeLog(1);
+  await openQueue({
     saved: { records: {} as Records, jobs, choice: null },
-    ticketFolder: '',
     spooler: { tracksJobs: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
     sale: (id) => {
       rounds.at(-1)!.push(id);
       return null;
     },
-    isOffline: () => false,
-    owns: () => false,
-    isBeingCancelled: () => false,
-    execute: vi.fn(),
     render: vi.fn(),
     log: expect.unreachable,
   });

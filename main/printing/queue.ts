@@ -16,7 +16,7 @@ import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { isWritten, writePdf } from './folder';
 import { includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Printers } from './printers';
-import type { PrintJob, Records } from './records';
+import type { PrintJob } from './records';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
@@ -35,7 +35,6 @@ const ID_BYTES = 8;
  * the clerk is asked. A page that may have been printed is never resubmitted automatically.
  */
 export class PrintQueue {
-  private readonly records: Records;
   private readonly jobs: Jobs;
   private readonly printers: Printers;
   private readonly claims: Claims;
@@ -53,8 +52,7 @@ export class PrintQueue {
 
   constructor(private readonly deps: QueueDeps) {
     const { records, jobs, choice } = deps.saved;
-    this.records = records;
-    this.jobs = new Jobs(this.records, jobs, () => this.publish());
+    this.jobs = new Jobs(records, jobs, () => this.publish());
     this.printers = new Printers(deps.spooler, this.jobs);
     this.claims = new Claims(this.jobs, deps);
     this.confirmations = new Confirmations(this.jobs, deps);
@@ -164,7 +162,7 @@ export class PrintQueue {
 
   /** Saves the printer and paper that the clerk has selected. */
   async choose(choice: PrintChoice): Promise<void> {
-    await this.records.saveChoice(choice);
+    await this.deps.saved.records.saveChoice(choice);
     this.choice = choice;
     this.publish();
   }

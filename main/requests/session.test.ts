@@ -26,7 +26,6 @@ async function createKiosk(demo = false) {
   tickets.apply(1, bootstrap(event('match', 100), freeEvent));
   const fake = {
     now: 0,
-    changes: 0,
     offline: false,
     /** Runs during a confirmed read, to simulate catching up with the other kiosks. */
     catchUp: null as null | (() => void),
@@ -55,11 +54,7 @@ async function createKiosk(demo = false) {
       },
       now: () => fake.now,
     },
-    feed: {
-      changedUrgently: () => {
-        fake.changes += 1;
-      },
-    },
+    feed: { changedUrgently: () => {} },
   });
   const run = async (request: Request, approval: { clerk: string; pin: string } | null = null) => {
     const authorization = await session.check(request, approval);

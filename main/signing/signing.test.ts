@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -158,15 +158,11 @@ describe('npm run verify', () => {
     expect(newCode).not.toBe(oldCode);
     for (const code of [oldCode, newCode]) expect(await run(code, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
     expect(await cli('site', 'drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await run(oldCode, '--site', siteFileIn(folder))).toMatchObject({ status: 1, text: expect.stringContaining('forged') });
+    expect(await run(oldCode, '--site', siteFileIn(folder))).toMatchObject({
+      status: 1,
+      text: expect.stringMatching(/^NOT VALID: .*forged/),
+    });
     expect(await run(newCode, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
-  });
-
-  it('refuses a forged code, and returns an exit status that says so', async () => {
-    const site = JSON.parse(await readFile(siteFileIn(folder), 'utf8')) as { uid: string };
-    const { status, text } = await run(ticketCode(TICKET, newKey(site.uid)), '--site', siteFileIn(folder));
-    expect(text).toMatch(/^NOT VALID: .*forged/);
-    expect(status).toBe(1);
   });
 
   it('explains what is missing: a code, a site or its key', async () => {

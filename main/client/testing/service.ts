@@ -1,5 +1,4 @@
 import { EventEmitter, once } from 'node:events';
-import { HELP_TEXT } from '../../../shared/api/commandLine';
 import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
 import type { ProgressResponse, Response, ShowResponse } from '../../../shared/api/responses';
@@ -137,8 +136,6 @@ export function createHealthyService(applied = 3): FakeService {
         return soldResponse(request);
       case 'show':
         return showResponse(request, applied);
-      case 'help':
-        return { ok: true, op: 'help', text: HELP_TEXT };
       case 'stop':
       case 'exit':
         return { ok: true, op: request.op };
