@@ -43,7 +43,7 @@ export class Dialer {
   private readonly probes = new Set<net.Socket>();
   private probeCount = 0;
   private wasLinked = false;
-  private timer: NodeJS.Timeout | null = null;
+  private timer: NodeJS.Timeout | undefined;
   private failureCount = 0;
   /** The number of consecutive connections that the peer closed right after the TLS handshake. */
   private hangUpCount = 0;
@@ -87,20 +87,15 @@ export class Dialer {
 
   end(): void {
     const { activeSocket } = this;
-    this.stopTimer();
+    clearTimeout(this.timer);
     for (const probe of this.probes) probe.destroy();
     this.probes.clear();
     this.activeSocket = null;
     activeSocket?.disconnect();
   }
 
-  private stopTimer(): void {
-    if (this.timer !== null) clearTimeout(this.timer);
-    this.timer = null;
-  }
-
   private dialAfter(ms: number): void {
-    this.stopTimer();
+    clearTimeout(this.timer);
     this.timer = setTimeout(() => this.probe(), ms);
     this.timer.unref();
   }
@@ -112,7 +107,7 @@ export class Dialer {
   }
 
   private failAfter(ms: number): void {
-    this.stopTimer();
+    clearTimeout(this.timer);
     this.timer = setTimeout(() => this.fail(), ms);
   }
 

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import https from 'node:https';
 import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
@@ -37,7 +38,7 @@ export class Listener {
   private readonly server: Server;
   private readonly sockets = new Set<TcpSocket>();
   private boundPort = 0;
-  private retryTimer: NodeJS.Timeout | null = null;
+  private retryTimer: NodeJS.Timeout | undefined;
   private listenError: LocalizedMessage | null = null;
 
   constructor(
@@ -91,13 +92,11 @@ export class Listener {
   /** Resolves after the first attempt, and retries in the background if the port is in use. @throws MeshError for other errors */
   async listen(): Promise<void> {
     const { host, port } = this.options.listen;
-    const error = await new Promise<NodeJS.ErrnoException | null>((resolve) => {
-      this.tcpServer.once('error', resolve);
-      this.tcpServer.listen(port, host, () => {
-        this.tcpServer.off('error', resolve);
-        resolve(null);
-      });
-    });
+    this.tcpServer.listen(port, host);
+    const error = await once(this.tcpServer, 'listening').then(
+      () => null,
+      (listenError: NodeJS.ErrnoException) => listenError,
+    );
     if (error === null) {
       this.listenError = null;
       this.boundPort = (this.tcpServer.address() as AddressInfo).port;
@@ -113,7 +112,7 @@ export class Listener {
   }
 
   async close(): Promise<void> {
-    if (this.retryTimer !== null) clearTimeout(this.retryTimer);
+    clearTimeout(this.retryTimer);
     const forceCloseTimer = setTimeout(() => {
       for (const socket of this.sockets) socket.destroy();
     }, CLOSE_GRACE_MS);

@@ -35,7 +35,7 @@ export class Mesh {
   private readonly disallowedSince = new WeakMap<LinkSocket, number>();
   private tls: TlsFiles;
   private closed = false;
-  private closePromise: Promise<void> = Promise.resolve();
+  private closePromise: Promise<void> | undefined;
 
   private constructor(private readonly options: MeshOptions) {
     this.tls = options.tls;
@@ -157,7 +157,7 @@ export class Mesh {
   private refusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
     const { removedFrom, isRevoked, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
-    if (isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
+    if (typeof removedFrom === 'number' && Number.isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
     if (isRevoked === true) this.options.onRevoked();
     if (isDouble === true) this.options.onDuplicateId();
     const parsed = logStatusSchema.safeParse(standing);
@@ -166,10 +166,8 @@ export class Mesh {
 
   /** Closes all links without calling `onDisconnected`. The peers see closed sockets. */
   close(): Promise<void> {
-    if (!this.closed) {
-      this.closed = true;
-      this.closePromise = this.end();
-    }
+    this.closed = true;
+    this.closePromise ??= this.end();
     return this.closePromise;
   }
 
@@ -237,10 +235,6 @@ export class Mesh {
       );
     }
   }
-}
-
-function isSafeInteger(value: unknown): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value);
 }
 
 /** Returns the type of an unvalidated message, for logging. It avoids `String()`, which a crafted object can cause to throw. */

@@ -31,9 +31,10 @@ export class CsvTable {
     return this.rowCount;
   }
 
-  add(rows: readonly (readonly CsvCell[])[]): void {
+  add(rows: readonly (readonly CsvCell[])[]): this {
     this.rowCount += rows.length;
     this.parts.push(rows.map((row) => `${row.map((cell) => this.quote(cell)).join(this.separator)}${LINE_END}`).join(''));
+    return this;
   }
 
   text(): string {

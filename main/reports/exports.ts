@@ -49,16 +49,10 @@ async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps)
   switch (query.what) {
     case 'sales':
       return salesTable(query.query, texts, deps);
-    case 'report': {
-      const table = createTable(REPORT_COLUMNS, texts, deps);
-      table.add(reportRows(await deps.report(query.query), texts));
-      return table;
-    }
-    case 'shifts': {
-      const table = createTable(SHIFT_COLUMNS, texts, deps);
-      table.add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
-      return table;
-    }
+    case 'report':
+      return createTable(REPORT_COLUMNS, texts, deps).add(reportRows(await deps.report(query.query), texts));
+    case 'shifts':
+      return createTable(SHIFT_COLUMNS, texts, deps).add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
   }
 }
 

@@ -178,7 +178,7 @@ export class Archive {
     try {
       // The new entries come after the open file, which therefore can't be appended to any more.
       if (this.openFile !== null && this.last < first) await this.seal();
-      await this.writeSealed({ first, last }, entries);
+      await writeDurably(path.join(this.folder, sealedName({ first, last })), encodeLines(entries.map(encodeEntry)));
     } catch (error) {
       throw ioError('history', this.folder, error);
     }
@@ -207,10 +207,6 @@ export class Archive {
       remainingEntries = remainingEntries.slice(await this.openFile.append(remainingEntries));
       if (this.openFile.isFull) await this.seal();
     }
-  }
-
-  private async writeSealed(file: SlotRange, entries: readonly AppliedEntry[]): Promise<void> {
-    await writeDurably(path.join(this.folder, sealedName(file)), encodeLines(entries.map(encodeEntry)));
   }
 
   private async createOpenFile(first: Slot): Promise<OpenFile> {
