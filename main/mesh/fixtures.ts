@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import net from 'node:net';
 import { Transform } from 'node:stream';
 import { expect } from 'vitest';
@@ -106,14 +107,7 @@ export class TestNetwork {
     const node = new TestMesh();
     node.mesh = await Mesh.start({
       hello: makeHello(kiosk, options.hello),
-      dynamicHello: () => ({
-        generation: options.hello?.generation ?? 1,
-        recovery: options.hello?.recovery ?? '',
-        openMs: null,
-        soldMs: null,
-        recoveries: [],
-        remembers: [...(options.hello?.remembers ?? [])],
-      }),
+      dynamicHello: () => makeHello(kiosk, options.hello),
       linkRefusal: options.linkRefusal ?? (() => null),
       isRevoked: options.isRevoked ?? (() => false),
       onRevoked: () => node.record(node.refusals, 'told that it is revoked'),
@@ -159,6 +153,7 @@ interface SocketPair {
 }
 
 class TcpProxy {
+  port = 0;
   private readonly server = net.createServer((client) => this.onConnection(client));
   private readonly pairs = new Set<SocketPair>();
   private isHeld = false;
@@ -169,12 +164,8 @@ class TcpProxy {
     private readonly delayMs: number,
   ) {}
 
-  open(): Promise<void> {
-    return new Promise((resolve) => this.server.listen(0, HOST, resolve));
-  }
-
-  get port(): number {
-    return (this.server.address() as net.AddressInfo).port;
+  async open(): Promise<void> {
+    this.port = await listen(this.server);
   }
 
   at(kiosk: number): PeerAddress {
@@ -247,6 +238,12 @@ function delay(ms: number): Transform {
       done();
     },
   });
+}
+
+/** Starts a server on a free local port, and returns that port. */
+export async function listen(server: net.Server): Promise<number> {
+  await once(server.listen(0, HOST), 'listening');
+  return (server.address() as net.AddressInfo).port;
 }
 
 export function at(kiosk: number, node: TestMesh): PeerAddress {

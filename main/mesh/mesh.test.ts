@@ -5,7 +5,7 @@ import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
-import { at, makeBundles, request, type TestMesh, TestNetwork } from './fixtures';
+import { at, listen, makeBundles, request, type TestMesh, TestNetwork } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
 import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
@@ -242,9 +242,8 @@ describe('links', () => {
 describe('start and end', () => {
   it('waits for a port in use, and dials others meanwhile', async () => {
     const blocker = net.createServer();
-    await new Promise<void>((resolve) => blocker.listen(0, '127.0.0.1', resolve));
+    const port = await listen(blocker);
     network.onCleanup(() => blocker.close());
-    const { port } = blocker.address() as net.AddressInfo;
     const one = await network.mesh(1, bundles[0]);
     const two = await network.mesh(2, bundles[1], { port, peers: [at(1, one)] });
     expect(two.mesh.linkError).toEqual(localized('port_taken', port));

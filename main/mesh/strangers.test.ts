@@ -1,12 +1,12 @@
 import https from 'node:https';
-import net, { type AddressInfo } from 'node:net';
+import net from 'node:net';
 import tls, { type PeerCertificate } from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
-import { at, makeBundles, makeHello, request, type TestMesh, TestNetwork } from './fixtures';
+import { at, listen, makeBundles, makeHello, request, type TestMesh, TestNetwork } from './fixtures';
 import type { TlsFiles } from './index';
 import { Refusals } from './refusals';
 import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
@@ -41,9 +41,8 @@ async function rogueServer(files: TlsFiles, onConnection: (socket: ServerSocket)
   const httpsServer = https.createServer({ ...files, requestCert: true, rejectUnauthorized: true });
   const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
   server.on('connection', onConnection);
-  await new Promise<void>((resolve) => httpsServer.listen(0, '127.0.0.1', resolve));
   network.onCleanup(() => server.close());
-  return (httpsServer.address() as AddressInfo).port;
+  return listen(httpsServer);
 }
 
 function waitForRefusal(socket: Socket): Promise<string> {
@@ -131,21 +130,20 @@ describe('strangers (S15)', () => {
   it('the log tells another kiosk at an address from another program', async () => {
     const three = await network.mesh(3, bundles[2]);
     const webServer = https.createServer(bundles[1], (_request, response) => response.end('hello'));
-    await new Promise<void>((resolve) => webServer.listen(0, '127.0.0.1', resolve));
+    const webPort = await listen(webServer);
     network.onCleanup(() => {
       webServer.closeAllConnections();
       webServer.close();
     });
     const plainServer = net.createServer((socket) => socket.end('220 mail\r\n').on('error', () => undefined));
-    await new Promise<void>((resolve) => plainServer.listen(0, '127.0.0.1', resolve));
+    const plainPort = await listen(plainServer);
     network.onCleanup(() => plainServer.close());
-    const portOf = (server: net.Server) => (server.address() as AddressInfo).port;
     const one = await network.mesh(1, bundles[0], {
-      peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: portOf(plainServer) }],
+      peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: plainPort }],
     });
     await one.refused(/no link with kiosk 2 at .*: kiosk-3 answers there, not kiosk-2: correct the address of one of them/);
     await one.refused(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
-    one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: portOf(webServer) }]);
+    one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: webPort }]);
     await one.refused(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);
     expect(one.links).toEqual([]);
   });
@@ -211,11 +209,9 @@ describe('rogue peers (S34)', () => {
     const server = https.createServer({ ...bundles[1], requestCert: true });
     const rogue = new Server(server, { transports: ['websocket'], serveClient: false });
     rogue.use((_socket, next) => next(new Error(`\u001b[31mno\n${'x'.repeat(5_000)}`)));
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    const port = await listen(server);
     network.onCleanup(() => rogue.close());
-    const one = await network.mesh(1, bundles[0], {
-      peers: [{ kiosk: 2, host: '127.0.0.1', port: (server.address() as AddressInfo).port }],
-    });
+    const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
     await one.refused(/it refused: \[31mno x{100}/);
     expect(one.refusals[0]!.length).toBeLessThan(300);
   });

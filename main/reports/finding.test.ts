@@ -161,9 +161,7 @@ describe('a search', () => {
   });
 
   it('finds the sale with a given id or code', async () => {
-    const tickets = applySales([
-      { n: 2, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 5, payment: 'card', end: 'live' },
-    ]);
+    const tickets = applySales([{ n: 2, event: 'gala', at: 5, payment: 'card' }]);
     const find = async (text: string, filters = {}) =>
       (await searchSales({ text, limit: 9, ...filters }, searchDeps(tickets))).sales.map(({ sale }) => sale);
     for (const text of ['2.1', 'r2', 'code 2.1', '1', '2']) expect(await find(text)).toEqual(['2.1']);
@@ -294,9 +292,7 @@ describe('an open screen', () => {
 
 describe('reports', () => {
   it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
-    const tickets = applySales([
-      { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' },
-    ]);
+    const tickets = applySales([{ n: 2, two: true, event: 'gala', payment: 'card' }]);
     const totals = createTotals(() => tickets);
     const netSales = async (salesTotals: SalesTotals, event?: string) => {
       const { sales, backSales } = (await salesTotals.report({ event })).totals;
