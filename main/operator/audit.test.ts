@@ -13,7 +13,7 @@ import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
 import { audit, formatReport } from './audit';
 import { writeExport } from './exportFile';
-import { openSource, type Source } from './source';
+import { openSource } from './source';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
 const KEYS = generateKeyPairSync('ed25519');
@@ -30,12 +30,13 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-async function mustOpenSource(sourcePath: string): Promise<Source> {
-  return unwrap(await openSource(sourcePath));
+async function auditAll(sourcePaths: readonly string[], site: Parameters<typeof audit>[1]) {
+  const sources = await Promise.all(sourcePaths.map(async (sourcePath) => unwrap(await openSource(sourcePath))));
+  return audit(sources, site);
 }
 
 async function auditOne(sourcePath: string, site: typeof SITE | null) {
-  return (await audit([await mustOpenSource(sourcePath)], site))[0]!;
+  return (await auditAll([sourcePath], site))[0]!;
 }
 
 /** Returns the history with one changed entry. With `rehash`, all later hashes are recomputed, as a forger could do. */
@@ -132,7 +133,7 @@ describe('the audit of a data folder', () => {
     ]);
     await writeDataFolder(path.join(root, 'a'), forgedEntries);
     await writeDataFolder(path.join(root, 'b'), entries);
-    const [first, second] = await audit([await mustOpenSource(path.join(root, 'a')), await mustOpenSource(path.join(root, 'b'))], null);
+    const [first, second] = await auditAll([path.join(root, 'a'), path.join(root, 'b')], null);
     // The audit can't tell which of the two histories was rewritten, so neither is verified.
     for (const [result, other] of [
       [first!, 'b'],
@@ -143,7 +144,7 @@ describe('the audit of a data folder', () => {
       expect(formatReport(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
     }
     const file = await writeBackup('season.export');
-    const [folderResult, backupResult] = await audit([await mustOpenSource(path.join(root, 'a')), await mustOpenSource(file)], SITE);
+    const [folderResult, backupResult] = await auditAll([path.join(root, 'a'), file], SITE);
     expect(backupResult).toMatchObject({ finding: { slot: 33 }, signature: 'checked' });
     expect(folderResult).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST_SLOT } });
   });
@@ -165,10 +166,7 @@ describe('the audit of a data folder', () => {
     ]);
     await writeDataFolder(path.join(root, 'whole'), entries);
     await writeDataFolder(path.join(root, 'cut'), entries.slice(0, LAST_SLOT - 5));
-    const [fullResult, truncatedResult] = await audit(
-      [await mustOpenSource(path.join(root, 'whole')), await mustOpenSource(path.join(root, 'cut'))],
-      null,
-    );
+    const [fullResult, truncatedResult] = await auditAll([path.join(root, 'whole'), path.join(root, 'cut')], null);
     expect(formatReport(fullResult!)).not.toContain('more slots');
     expect(formatReport(truncatedResult!)).toMatch(/whole has 5 more slots/);
   });
@@ -199,7 +197,7 @@ describe('the audit of a data folder', () => {
       const editedLines = lines.map((line, index) => (index === slot - 1 ? line.replace(/"round":1/, '"round":2') : line));
       expect(editedLines).not.toEqual(lines);
       await writeFile(file, editedLines.join('\n'), 'latin1');
-      const [result] = await audit([await mustOpenSource(folder)], null);
+      const [result] = await auditAll([folder], null);
       expect(result).toMatchObject({ problems: [expect.stringContaining(`was changed at slot ${slot}:`)], totals: { slots: slot - 1 } });
     }
     await writeFile(file, text.slice(0, -40), 'latin1');
@@ -260,7 +258,7 @@ describe('a backup file', () => {
       expect.stringContaining('not signed by this site'),
     ]);
     const rotatedSite = { ...SITE, publicKeys: [foreignKeys.publicKey], droppedKeys: [KEYS.publicKey] };
-    const [droppedKeyResult] = await audit([await mustOpenSource(file)], rotatedSite);
+    const [droppedKeyResult] = await auditAll([file], rotatedSite);
     expect(droppedKeyResult).toMatchObject({ problems: [], signature: 'checked_old' });
     expect(formatReport(droppedKeyResult!)).toContain('with a key that was dropped since');
     expect(await findProblems(file, { ...SITE, uid: 'uid11111' })).toEqual([

@@ -5,7 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { expectMode } from '../../shared/testing/platform';
-import { cli } from '../cli/testing/run';
+import { cli, failure } from '../cli/testing/run';
 import { highWaterMarkFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
 import { Store } from '../storage';
@@ -26,57 +26,49 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-function backup(data: string, file: string) {
-  return cli('backup', '1', file, '--site', siteFile, '--data', data);
-}
+const inRoot = (name: string) => path.join(root, name);
+const backup = (data = 'data') => cli('backup', '1', inRoot('backup'), '--site', siteFile, '--data', inRoot(data));
+const restore = (source: string, ...extraArgs: string[]) =>
+  cli('restore', inRoot(source), '1', '--site', siteFile, '--data', inRoot('restored'), ...extraArgs);
+const openStore = (name: string, rejoin = false) =>
+  Store.open({ folder: inRoot(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
 
 describe('a backup', () => {
+  const { entries, tickets } = makeHistory(LAST_SLOT);
+
   it('of a data folder is complete, signed, verified, and readable only by its owner', async () => {
-    const { entries, tickets } = makeHistory(LAST_SLOT);
-    const data = path.join(root, 'data');
-    await writeDataFolder(data, entries, tickets);
-    const file = path.join(root, 'season.backup');
-    expect(await backup(data, file)).toMatchObject({
+    await writeDataFolder(inRoot('data'), entries, tickets);
+    expect(await backup()).toMatchObject({
       status: 0,
       out: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${tickets.hash}`),
       error: expect.stringMatching(/^it is not encrypted/),
     });
-    expectMode(await stat(file), 0o600);
-    expect(await cli('audit', file, '--site', siteFile)).toMatchObject({ status: 0, out: expect.stringContaining('signed by the site') });
+    expectMode(await stat(inRoot('backup')), 0o600);
+    expect(await cli('audit', inRoot('backup'), '--site', siteFile)).toMatchObject({
+      status: 0,
+      out: expect.stringContaining('signed by the site'),
+    });
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {
-    const { entries } = makeHistory(LAST_SLOT);
-    const data = path.join(root, 'data');
-    await writeDataFolder(data, entries);
-    const file = path.join(root, 'season.backup');
-    expect(await cli('restore', data, '1', '--site', siteFile, '--data', data, '--nothing-since')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('already has data'),
-    });
-    expect(await backup(path.join(root, 'nowhere'), file)).toMatchObject({
-      status: 1,
-      error: expect.stringContaining("is not a kiosk's data folder"),
-    });
+    await writeDataFolder(inRoot('data'), entries);
+    expect(await cli('restore', inRoot('data'), '1', '--site', siteFile, '--data', inRoot('data'), '--nothing-since')).toMatchObject(
+      failure('already has data'),
+    );
+    expect(await backup('nowhere')).toMatchObject(failure("is not a kiosk's data folder"));
     await writeFile(siteFile, JSON.stringify({ ...JSON.parse(await readFile(siteFile, 'utf8')), uid: `${UID}x` }));
-    expect(await backup(data, file)).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('belongs to kiosk 1 of the site with uid'),
-    });
+    expect(await backup()).toMatchObject(failure('belongs to kiosk 1 of the site with uid'));
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
   });
 
   it('restores a kiosk whose next ballot is higher than all in the log', async () => {
-    const { entries } = makeHistory(LAST_SLOT);
-    const data = path.join(root, 'data');
     const laterBallot = { round: 41, priority: 9, kiosk: 9, incarnation: 'ffffffffffffffff' };
     await writeDataFolder(
-      data,
+      inRoot('data'),
       entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: laterBallot } : entry)),
     );
-    const restoredFolder = path.join(root, 'restored');
-    expect(await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder, '--nothing-since')).toMatchObject({ status: 0 });
-    const store = await Store.open({ folder: restoredFolder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
+    expect(await restore('data', '--nothing-since')).toMatchObject({ status: 0 });
+    const store = await openStore('restored');
     const { snapshot, promised, records } = store.takeState();
     await store.close();
     // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
@@ -87,60 +79,41 @@ describe('a backup', () => {
   });
 
   it('is not restored before the operator has said, for each event with tickets left, what was sold since', async () => {
-    const { entries } = makeHistory(LAST_SLOT);
-    const data = path.join(root, 'data');
-    await writeDataFolder(data, entries);
-    const restoredFolder = path.join(root, 'restored');
-    const refusal = await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder);
-    expect(refusal).toMatchObject({ status: 1, error: expect.stringContaining('would be sold AGAIN') });
+    await writeDataFolder(inRoot('data'), entries);
+    const refusal = await restore('data');
+    expect(refusal).toMatchObject(failure('would be sold AGAIN'));
     const events = [...refusal.error.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
-    expect(await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder, '--sold-up-to', 'nothing=1')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('there is no event "nothing"'),
-    });
+    expect(await restore('data', '--sold-up-to', 'nothing=1')).toMatchObject(failure('there is no event "nothing"'));
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
     const soldUpToArgs = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
-    expect(await cli('restore', data, '1', '--site', siteFile, '--data', restoredFolder, ...soldUpToArgs)).toMatchObject({ status: 0 });
+    expect(await restore('data', ...soldUpToArgs)).toMatchObject({ status: 0 });
   });
 
   it.each([
     ['has lost its end', (slot: number) => slot <= 50, /ends at slot 50, but there is a snapshot of slot 60/],
     ['has lost its beginning', (slot: number) => slot > 10, /history up to slot 10 is still being fetched/],
   ])('of a history that %s is not written', async (_what, keepSlot, pattern) => {
-    const { entries, tickets } = makeHistory(LAST_SLOT);
-    const data = path.join(root, 'data');
     await writeDataFolder(
-      data,
+      inRoot('data'),
       entries.filter(({ slot }) => keepSlot(slot)),
       tickets,
     );
-    expect(await backup(data, path.join(root, 'season.backup'))).toMatchObject({
-      status: 1,
-      error: expect.stringMatching(pattern),
-    });
+    expect(await backup()).toMatchObject(failure(pattern));
     // The incomplete data folder can't be restored either.
-    const restoreRun = await cli('restore', data, '1', '--site', siteFile, '--data', path.join(root, 'restored'), '--nothing-since');
-    expect(restoreRun).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('nothing was restored, because the backup is not verified'),
-    });
+    const restoreRun = await restore('data', '--nothing-since');
+    expect(restoreRun).toMatchObject(failure('nothing was restored, because the backup is not verified'));
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
   });
 });
 
 describe('offline sales', () => {
-  const inRoot = (name: string) => path.join(root, name);
   const runAudit = async (source: string) => JSON.parse((await cli('audit', source, '--site', siteFile, '--json')).out);
-  const restore = (source: string, ...extraArgs: string[]) =>
-    cli('restore', inRoot(source), '1', '--site', siteFile, '--data', inRoot('restored'), ...extraArgs);
-  const openStore = (name: string, rejoin = false) =>
-    Store.open({ folder: inRoot(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
   const FULL_AUDIT = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
   it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reportedCount) => {
     await writeOfflineFolder(inRoot('data'), 30, reportedCount);
-    expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 0 });
+    expect(await backup()).toMatchObject({ status: 0 });
     for (const source of ['data', 'backup'])
       expect(await runAudit(inRoot(source))).toMatchObject({ ...FULL_AUDIT, offline: 30 - reportedCount });
   });
@@ -151,7 +124,7 @@ describe('offline sales', () => {
     ['data', '--nothing-since'],
   ])('are restored with their prints from %s, %s', async (source, option) => {
     await writeOfflineFolder(inRoot('data'), 30, 2);
-    await backup(inRoot('data'), inRoot('backup'));
+    await backup();
     expect(await restore(source, option)).toMatchObject({ status: 0 });
     expect(await runAudit(inRoot('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
     const store = await openStore('restored');
@@ -169,7 +142,7 @@ describe('offline sales', () => {
 
   it('cannot be changed in a backup', async () => {
     await writeOfflineFolder(inRoot('data'), 5, 0);
-    await backup(inRoot('data'), inRoot('backup'));
+    await backup();
     await writeFile(inRoot('backup'), gzipSync(String(gunzipSync(await readFile(inRoot('backup')))).replace('offline-5', 'offline-6')));
     expect(await runAudit(inRoot('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
   });
@@ -180,7 +153,7 @@ describe('offline sales', () => {
     await writeFile(inRoot('data/ledger.db'), (await readFile(inRoot('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
     const damageMessage = expect.stringContaining('ledger.db is damaged');
     expect(await runAudit(inRoot('data'))).toMatchObject({ problems: [damageMessage] });
-    expect(await backup(inRoot('data'), inRoot('backup'))).toMatchObject({ status: 1, error: damageMessage });
+    expect(await backup()).toMatchObject({ status: 1, error: damageMessage });
     expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'bad', what: damageMessage });
   });
 });

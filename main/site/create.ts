@@ -63,15 +63,10 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
 
 /** Creates a new key for signing tickets or, with `dropOldKeys`, invalidates the old keys instead. Returns the number of valid keys. */
 export async function changeTicketKeys(folder: string, dropOldKeys: boolean): Promise<Result<number>> {
-  const siteResult = await loadSite(siteFileIn(folder));
-  if (!siteResult.ok) return siteResult;
-  const authority = await readAuthority(folder, siteResult.value);
-  if (!authority.ok) return authority;
-  return (dropOldKeys ? dropOldTicketKeys : rotateTicketKey)(
-    folder,
-    authorityFolder(folder),
-    await listBundleFolders(folder, siteResult.value),
-  );
+  const loaded = await loadSiteWithAuthority(folder);
+  if (!loaded.ok) return loaded;
+  const bundles = await listBundleFolders(folder, loaded.value.site);
+  return (dropOldKeys ? dropOldTicketKeys : rotateTicketKey)(folder, authorityFolder(folder), bundles);
 }
 
 /** The folders of the bundles that get a signing key: all except those of stolen kiosks. */
@@ -97,11 +92,9 @@ export interface AddOptions {
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
   const file = siteFileIn(folder);
-  const siteResult = await loadSite(file);
-  if (!siteResult.ok) return siteResult;
-  const site = siteResult.value;
-  const authority = await readAuthority(folder, siteResult.value);
-  if (!authority.ok) return authority;
+  const loaded = await loadSiteWithAuthority(folder);
+  if (!loaded.ok) return loaded;
+  const { site, authority } = loaded.value;
   const existingSpec = site.kiosks.find(({ id }) => id === kiosk);
   if (existingSpec !== undefined) {
     // The CA certificate is written last, so the bundle is complete if it exists.
@@ -112,7 +105,7 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
         `kiosk ${kiosk} is in the site file ${file} at ${existingSpec.host}:${existingSpec.port}; change its address there first`,
       );
     }
-    await writeBundle(folder, authority.value, kiosk, existingSpec.host);
+    await writeBundle(folder, authority, kiosk, existingSpec.host);
     return { ok: true, value: existingSpec };
   }
   const address = findFreeAddress(site, options);
@@ -121,7 +114,7 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
   const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
   if (!parsed.ok) return refused(`kiosk ${kiosk} can't be added: ${parsed.message}`);
-  await writeBundle(folder, authority.value, kiosk, spec.host);
+  await writeBundle(folder, authority, kiosk, spec.host);
   await writeSite(file, parsed.site);
   return { ok: true, value: spec };
 }
@@ -160,8 +153,10 @@ function findFreeAddress(site: SiteFile, options: AddOptions): Result<{ host: st
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
 }
 
-/** Reads the certificate authority and checks that it belongs to this site. Another site's would issue unusable bundles over good ones. */
-export async function readAuthority(folder: string, { uid }: SiteFile): Promise<Result<KeyAndCertificate>> {
+/** Reads a site and its authority, and checks that they belong together. Another site's would issue unusable bundles over good ones. */
+export async function loadSiteWithAuthority(folder: string): Promise<Result<{ site: SiteFile; authority: KeyAndCertificate }>> {
+  const site = await loadSite(siteFileIn(folder));
+  if (!site.ok) return site;
   const authorityPath = authorityFolder(folder);
   try {
     const [key, cert] = await Promise.all([
@@ -169,9 +164,9 @@ export async function readAuthority(folder: string, { uid }: SiteFile): Promise<
       readFile(path.join(authorityPath, AUTHORITY_FILES.cert), 'utf8'),
     ]);
     const certificate = new X509Certificate(cert);
-    if (subjectField(certificate, 'OU') !== uid || !certificate.checkPrivateKey(createPrivateKey(key)))
+    if (subjectField(certificate, 'OU') !== site.value.uid || !certificate.checkPrivateKey(createPrivateKey(key)))
       return refused(`the authority in ${authorityPath} is not this site's; restore it from your copy of the site's folder`);
-    return { ok: true, value: { key, cert } };
+    return { ok: true, value: { site: site.value, authority: { key, cert } } };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return refused(`the site's authority is not in ${authorityPath}; certificates are made where the site was made`);

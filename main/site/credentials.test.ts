@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
+import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
 import { Credentials } from './credentials';
 import { type Bundle, bundleFolder, loadBundle, readExpiry, siteFileIn } from './load';
@@ -18,9 +19,7 @@ let credentials: Credentials;
 beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-credentials-'));
   expect(await cli('site', 'create', folder, '--site', 'one', '--kiosks', '1')).toMatchObject({ status: 0 });
-  const bundleResult = await loadBundle(folder, 1);
-  if (!bundleResult.ok) throw new Error(bundleResult.message);
-  bundle = bundleResult.value;
+  bundle = unwrap(await loadBundle(folder, 1));
   now = Date.now();
   logLines = [];
   const uid = /OU=(\w+)/.exec(new X509Certificate(bundle.ca).subject)![1]!;
@@ -57,16 +56,15 @@ describe("a kiosk's certificate", () => {
     expect(await credentials.renewed()).toBeNull();
     const certificateFile = path.join(bundleFolder(folder, 1), 'kiosk.crt');
     expect(await cli('site', 'renew', folder)).toMatchObject({ status: 0 });
-    const renewedBundle = await loadBundle(folder, 1);
-    if (!renewedBundle.ok) throw new Error(renewedBundle.message);
+    const renewedBundle = unwrap(await loadBundle(folder, 1));
     // Simulate a half-copied bundle: the new key with the old certificate.
     await writeFile(certificateFile, bundle.cert);
     expect(await credentials.renewed()).toBeNull();
     await writeFile(certificateFile, 'nothing');
     expect(await credentials.renewed()).toBeNull();
     expect(credentials.bundle).toEqual(bundle);
-    await writeFile(certificateFile, renewedBundle.value.cert);
-    expect(await credentials.renewed()).toEqual(renewedBundle.value);
+    await writeFile(certificateFile, renewedBundle.cert);
+    expect(await credentials.renewed()).toEqual(renewedBundle);
     expect(logLines.at(-1)).toMatch(/^the certificate of kiosk 1 was renewed: it is good until 20/);
     expect(await credentials.renewed()).toBeNull();
   });

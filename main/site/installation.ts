@@ -6,6 +6,7 @@ import { settingsSchema } from '../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { portSchema, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
+import { tryParseJson } from '../json';
 import { makeFolder, writeDurably } from '../storage/files';
 import { fromCaller, homeFolder, installationFile, installedSiteFile } from './folders';
 import { loadSite, type Result, refused } from './load';
@@ -52,8 +53,8 @@ export async function readInstallation(home: string = homeFolder()): Promise<Res
   const text = await readText(file);
   if (!text.ok) return text;
   if (text.value === null) return { ok: true, value: null };
-  const parsed = parse(installationSchema, text.value);
-  if (parsed !== null) return { ok: true, value: parsed };
+  const parsed = installationSchema.safeParse(tryParseJson(text.value));
+  if (parsed.success) return { ok: true, value: parsed.data };
   return refused(`${file} is damaged: remove it to set this kiosk up again; its data stay`);
 }
 
@@ -115,12 +116,12 @@ export async function findUnattended(args: readonly string[], file: string = UNA
   const text = await readText(file);
   if (!text.ok) return text;
   if (text.value === null) return { ok: true, value: null };
-  const setup = parse(unattendedSchema, text.value);
-  if (setup === null)
+  const setup = unattendedSchema.safeParse(tryParseJson(text.value));
+  if (!setup.success)
     return refused(
       `${file} is invalid. It should hold {"provisioning": FILE, "codeFile": FILE} and, if wanted, "language", "kioskMode", "startAtLogin", "printsAtOnce"`,
     );
-  const { provisioning, codeFile: relativeCodeFile, ...choices } = setup;
+  const { provisioning, codeFile: relativeCodeFile, ...choices } = setup.data;
   const resolvePath = (name: string) => path.resolve(path.dirname(file), name);
   return {
     ok: true,
@@ -181,13 +182,5 @@ async function readText(file: string): Promise<Result<string | null>> {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };
     return refused(`${file} can't be read (${code ?? String(error)}): give this user the right to read it`);
-  }
-}
-
-function parse<T>(schema: z.ZodType<T>, text: string): T | null {
-  try {
-    return schema.safeParse(JSON.parse(text)).data ?? null;
-  } catch {
-    return null;
   }
 }

@@ -3,7 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
-import { cli } from '../cli/testing/run';
+import { unwrap } from '../cli/command';
+import { cli, failure } from '../cli/testing/run';
 import { loadBundle, loadSite } from './load';
 import {
   gatherProvisioning,
@@ -33,9 +34,7 @@ beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-provisioning-'));
   site = path.join(folder, 'site');
   expect((await run('create', site, '--site', 'stadium', '--kiosks', '3')).status).toBe(0);
-  const gatherResult = await gatherProvisioning(site, 2);
-  if (!gatherResult.ok) throw new Error(gatherResult.message);
-  contents = gatherResult.value;
+  contents = unwrap(await gatherProvisioning(site, 2));
   code = newCode();
   sealedText = await sealProvisioning(contents, code);
 });
@@ -78,14 +77,13 @@ describe('a provisioning file', () => {
   });
 
   it('is refused if its contents do not belong together', async () => {
-    const thirdKiosk = await gatherProvisioning(site, 3);
-    if (!thirdKiosk.ok) throw new Error(thirdKiosk.message);
+    const thirdKiosk = unwrap(await gatherProvisioning(site, 3));
     const tryOpen = async (overrides: Partial<Provisioning>) => {
       const openResult = await openProvisioning(await sealProvisioning({ ...contents, ...overrides }, code), code);
       return openResult.ok ? 'opened' : openResult.message;
     };
     expect(await tryOpen({})).toBe('opened');
-    expect(await tryOpen({ bundle: thirdKiosk.value.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
+    expect(await tryOpen({ bundle: thirdKiosk.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
     const kiosks = contents.site.kiosks.filter(({ id }) => id !== 2);
     expect(await tryOpen({ site: { ...contents.site, kiosks, members: [1, 3] } })).toContain('is inconsistent');
     expect(await tryOpen({ site: { ...contents.site, uid: 'another0' } })).toContain('of another site');
@@ -149,7 +147,7 @@ describe('npm run site -- provision', () => {
     const target = path.join(folder, 'one');
     expect((await run('provision', site, '--kiosk', '3', '--to', target)).status).toBe(0);
     expect((await readdir(target)).sort()).toEqual(['.gitignore', 'stadium-kiosk-3.provision']);
-    expect(await run('provision', site, '--kiosk', '9')).toMatchObject({ status: 1, error: expect.stringContaining('kiosk 9 is not in') });
+    expect(await run('provision', site, '--kiosk', '9')).toMatchObject(failure('kiosk 9 is not in'));
     expect(await run('provision', path.join(folder, 'none'))).toMatchObject({ status: 1 });
     await writeFile(path.join(folder, 'file'), '');
     expect(await run('provision', site, '--to', path.join(folder, 'file'))).toMatchObject({ status: 1 });

@@ -1,8 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
 import { AUTHORITY_VALIDITY_DAYS, KIOSK_VALIDITY_DAYS, renewAuthority } from './authority';
-import { changeTicketKeys, readAuthority, writeAuthority, writeBundle, writeSite } from './create';
+import { changeTicketKeys, loadSiteWithAuthority, writeAuthority, writeBundle, writeSite } from './create';
 import { kiosksInUse, readIssuedSerials } from './issued';
-import { findKiosk, loadSite, type Result, readExpiry, refused, siteFileIn } from './load';
+import { findKiosk, type Result, readExpiry, refused, siteFileIn } from './load';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -24,24 +24,22 @@ export interface RenewResult {
  * key, so that old and new bundles can still link.
  */
 export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<Result<RenewResult>> {
-  const file = siteFileIn(folder);
-  const site = await loadSite(file);
-  if (!site.ok) return site;
-  const loadedAuthority = await readAuthority(folder, site.value);
-  if (!loadedAuthority.ok) return loadedAuthority;
-  const spec = kiosk === null ? null : findKiosk(site.value, file, kiosk);
+  const loaded = await loadSiteWithAuthority(folder);
+  if (!loaded.ok) return loaded;
+  const { site } = loaded.value;
+  const spec = kiosk === null ? null : findKiosk(site, siteFileIn(folder), kiosk);
   if (spec?.ok === false) return spec;
   const lifetimeDays = days ?? KIOSK_VALIDITY_DAYS;
-  let authority = loadedAuthority.value;
+  let { authority } = loaded.value;
   if (
     readExpiry({ key: '', cert: authority.cert, ca: authority.cert }) <
     Date.now() + Math.min(lifetimeDays, AUTHORITY_VALIDITY_DAYS) * DAY_MS
   ) {
-    authority = await renewAuthority(authority, site.value.site, site.value.uid);
+    authority = await renewAuthority(authority, site.site, site.uid);
     await writeAuthority(folder, authority);
   }
-  const activeKiosks = await kiosksInUse(folder, site.value);
-  const specs = spec === null ? site.value.kiosks.filter(({ id }) => activeKiosks.includes(id)) : [spec.value];
+  const activeKiosks = await kiosksInUse(folder, site);
+  const specs = spec === null ? site.kiosks.filter(({ id }) => activeKiosks.includes(id)) : [spec.value];
   for (const { id, host } of specs) await writeBundle(folder, authority, id, host, lifetimeDays);
   return { ok: true, value: { kiosks: specs.map(({ id }) => id), until: new Date(Date.now() + lifetimeDays * DAY_MS) } };
 }
@@ -55,17 +53,15 @@ export interface RevokeResult {
 
 /** Revokes every certificate that the kiosk ever had. */
 export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Result<RevokeResult>> {
-  const file = siteFileIn(folder);
-  const site = await loadSite(file);
-  if (!site.ok) return site;
-  const authority = await readAuthority(folder, site.value);
-  if (!authority.ok) return authority;
+  const loaded = await loadSiteWithAuthority(folder);
+  if (!loaded.ok) return loaded;
+  const { site } = loaded.value;
   const serials = await readIssuedSerials(folder, kiosk);
   if (serials.length === 0)
     return refused(`no certificate was ever made for kiosk ${kiosk} in ${folder}: look at the number, and at the folder`);
-  const { revoked = [] } = site.value;
-  const updatedSite = { ...site.value, revoked: [...new Set([...revoked, ...serials])] };
-  await writeSite(file, updatedSite);
+  const { revoked = [] } = site;
+  const updatedSite = { ...site, revoked: [...new Set([...revoked, ...serials])] };
+  await writeSite(siteFileIn(folder), updatedSite);
   return { ok: true, value: { certificates: serials.length, others: await kiosksInUse(folder, updatedSite) } };
 }
 

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
-import { cli } from '../cli/testing/run';
+import { unwrap } from '../cli/command';
+import { cli, failure } from '../cli/testing/run';
 import { createAuthority, createKioskCertificate } from './authority';
 import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, readSerial, siteFileIn } from './load';
 
@@ -28,15 +29,12 @@ beforeEach(() => {
 
 const run = (...args: readonly string[]) => cli('site', ...args);
 
-async function copyTemplate(): Promise<string> {
+async function copyTemplate(): Promise<void> {
   await cp(templateFolder, folder, { recursive: true });
-  return folder;
 }
 
 async function readSite(siteFolder: string): Promise<SiteFile> {
-  const loadResult = await loadSite(siteFileIn(siteFolder));
-  if (!loadResult.ok) throw new Error(loadResult.message);
-  return loadResult.value;
+  return unwrap(await loadSite(siteFileIn(siteFolder)));
 }
 
 async function editSite(siteFolder: string, change: (site: SiteFile) => unknown): Promise<void> {
@@ -82,9 +80,9 @@ describe('create', () => {
     expect(await readFile(keyFile, 'utf8')).toBe(await readFile(path.join(folder, 'authority', 'tickets.key'), 'utf8'));
     const foreignKey = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
     await writeFile(keyFile, foreignKey);
-    expect(await run('check', folder)).toMatchObject({ status: 1, error: expect.stringContaining('is not that of') });
+    expect(await run('check', folder)).toMatchObject(failure('is not that of'));
     await rm(keyFile);
-    expect(await run('check', folder)).toMatchObject({ status: 1, error: expect.stringContaining('signing key') });
+    expect(await run('check', folder)).toMatchObject(failure('signing key'));
   });
 
   it('accepts every option', async () => {
@@ -134,16 +132,10 @@ describe('create', () => {
   it('never overwrites a site', async () => {
     await copyTemplate();
     const originalSite = await readFile(siteFileIn(folder), 'utf8');
-    expect(await run('create', folder, '--site', 'other')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('there is a site in'),
-    });
+    expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('there is a site in'));
     await rm(siteFileIn(folder));
     const authority = await readFile(path.join(folder, 'authority', 'ca.key'), 'utf8');
-    expect(await run('create', folder, '--site', 'other')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('site.json is gone'),
-    });
+    expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('site.json is gone'));
     expect(await readFile(path.join(folder, 'authority', 'ca.key'), 'utf8')).toBe(authority);
     expect(originalSite).toBe(await readFile(siteFileIn(templateFolder), 'utf8'));
   });
@@ -160,10 +152,7 @@ describe('create', () => {
   it("explains why it can't write", async () => {
     await writeFile(folder, 'a file, not a folder');
     const result = await run('create', path.join(folder, 'site'), '--site', 'arena');
-    expect(result).toMatchObject({
-      status: 1,
-      error: expect.stringMatching(/can't be used \((ENOTDIR|EEXIST)\): choose a folder that you can write to/),
-    });
+    expect(result).toMatchObject(failure(/can't be used \((ENOTDIR|EEXIST)\): choose a folder that you can write to/));
   });
 
   it.each([
@@ -215,24 +204,20 @@ describe('create', () => {
 describe('an impossible folder', () => {
   it.skipIf(process.platform !== 'linux')('is refused with a message, also if the system only says "not found"', async () => {
     for (const invalidPath of ['/proc/none', '/proc/none/deeper', '/dev/null/site'])
-      expect(await run('create', invalidPath, '--site', 'arena')).toMatchObject({
-        status: 1,
-        error: expect.stringMatching(/can't be used \(E\w+\): choose a folder that you can write to/),
-      });
+      expect(await run('create', invalidPath, '--site', 'arena')).toMatchObject(
+        failure(/can't be used \(E\w+\): choose a folder that you can write to/),
+      );
     await copyTemplate();
-    expect(await run('provision', folder, '--kiosk', '1', '--to', '/proc/none')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('/proc/none'),
-    });
+    expect(await run('provision', folder, '--kiosk', '1', '--to', '/proc/none')).toMatchObject(failure('/proc/none'));
   });
 });
 
 describe('signing keys', () => {
+  beforeEach(copyTemplate);
   const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
   const countValidKeys = async () => (await readFile(path.join(folder, 'tickets.pub'), 'utf8')).match(/BEGIN/g)?.length;
 
   it('are replaced on every kiosk, and old tickets stay valid until the old keys are dropped', async () => {
-    await copyTemplate();
     const oldKey = await readKey('authority');
     const oldPublicKeys = await readFile(path.join(folder, 'tickets.pub'), 'utf8');
     expect(await run('rotate', folder)).toMatchObject({ status: 0, out: expect.stringContaining('2 keys are valid') });
@@ -259,30 +244,28 @@ describe('signing keys', () => {
   });
 
   it('are reported as old after an interrupted change, which can be repeated', async () => {
-    await copyTemplate();
     const oldKey = await readKey('certificates/kiosk-2');
     await run('rotate', folder);
     await writeFile(path.join(folder, 'certificates/kiosk-2/tickets.key'), oldKey, { mode: 0o600 });
-    expect(await run('check', folder)).toMatchObject({ status: 1, error: expect.stringContaining('is an old one') });
+    expect(await run('check', folder)).toMatchObject(failure('is an old one'));
     expect(await run('rotate', folder)).toMatchObject({ status: 0 });
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 
   it('are only made where the authority is, and only up to a limit', async () => {
-    await copyTemplate();
     for (let count = 2; count <= 16; count += 1) expect(await run('rotate', folder)).toMatchObject({ status: 0 });
-    expect(await run('rotate', folder)).toMatchObject({ status: 1, error: expect.stringContaining('drop-old-keys first') });
+    expect(await run('rotate', folder)).toMatchObject(failure('drop-old-keys first'));
     await rm(path.join(folder, 'authority'), { recursive: true });
-    for (const command of ['rotate', 'drop-old-keys'])
-      expect(await run(command, folder)).toMatchObject({ status: 1, error: expect.stringContaining('authority is not in') });
+    for (const command of ['rotate', 'drop-old-keys']) expect(await run(command, folder)).toMatchObject(failure('authority is not in'));
     // Without the authority, this is a kiosk's folder, which passes even if it has the new public keys but not yet its new bundle.
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 });
 
 describe('add', () => {
+  beforeEach(copyTemplate);
+
   it('adds a kiosk to site.json and makes its bundle with the same authority', async () => {
-    await copyTemplate();
     expect(await run('add', folder, '--kiosk', '6')).toMatchObject({
       status: 0,
       out: expect.stringContaining('kiosk 6 added at 127.0.0.1:7404'),
@@ -293,7 +276,7 @@ describe('add', () => {
     expect(members).toEqual([1, 2, 3]);
     expect(await run('check', folder)).toMatchObject({ status: 0, out: expect.stringContaining('5 bundles') });
     // The hosts differ now, so there is no default.
-    expect(await run('add', folder, '--kiosk', '7')).toMatchObject({ status: 1, error: expect.stringContaining('say --host for kiosk 7') });
+    expect(await run('add', folder, '--kiosk', '7')).toMatchObject(failure('say --host for kiosk 7'));
     expect(await run('add', folder, '--kiosk', '7', '--host', 'hall.example')).toMatchObject({
       status: 0,
       out: expect.stringContaining('hall.example:7401'),
@@ -301,36 +284,21 @@ describe('add', () => {
   });
 
   it('makes a missing bundle of a kiosk in the file, and refuses one that exists', async () => {
-    await copyTemplate();
-    expect(await run('add', folder, '--kiosk', '2')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('kiosk 2 is in the site file'),
-    });
+    expect(await run('add', folder, '--kiosk', '2')).toMatchObject(failure('kiosk 2 is in the site file'));
     await rm(bundleFolder(folder, 2), { recursive: true });
-    expect(await run('add', folder, '--kiosk', '2', '--port', '9999')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('at 127.0.0.1:7402; change its address there first'),
-    });
+    expect(await run('add', folder, '--kiosk', '2', '--port', '9999')).toMatchObject(
+      failure('at 127.0.0.1:7402; change its address there first'),
+    );
     expect(await run('add', folder, '--kiosk', '2')).toMatchObject({ status: 0 });
     expect(await loadBundle(folder, 2)).toMatchObject({ ok: true });
     expect((await readSite(folder)).kiosks).toHaveLength(3);
   });
 
   it('refuses a used address, a missing authority and a missing site', async () => {
-    await copyTemplate();
-    expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('address 127.0.0.1:7402 appears twice'),
-    });
+    expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject(failure('address 127.0.0.1:7402 appears twice'));
     await rm(path.join(folder, 'authority'), { recursive: true });
-    expect(await run('add', folder, '--kiosk', '4')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('certificates are made where the site was made'),
-    });
-    expect(await run('add', path.join(root, 'nowhere'), '--kiosk', '4')).toMatchObject({
-      status: 1,
-      error: expect.stringContaining('there is no site file'),
-    });
+    expect(await run('add', folder, '--kiosk', '4')).toMatchObject(failure('certificates are made where the site was made'));
+    expect(await run('add', path.join(root, 'nowhere'), '--kiosk', '4')).toMatchObject(failure('there is no site file'));
   });
 });
 
@@ -340,7 +308,7 @@ describe('check and list', () => {
     expect(out).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles\n/);
     expect(out).toContain('kiosk 1  Kiosk 1  127.0.0.1:7401  founding member\n');
     expect(out).toContain('event demo  demo  100 tickets: adult 12.00\n');
-    expect(await run('list', folder)).toMatchObject({ status: 1, error: expect.stringContaining('there is no site file') });
+    expect(await run('list', folder)).toMatchObject(failure('there is no site file'));
   });
 
   it.each<[string, (siteFolder: string) => Promise<unknown>, RegExp]>([
@@ -407,10 +375,7 @@ describe('check and list', () => {
   it("an installed kiosk's folder only needs its own bundle", async () => {
     await mkdir(path.join(folder, 'certificates'), { recursive: true });
     await cp(siteFileIn(templateFolder), siteFileIn(folder));
-    expect(await run('check', folder)).toMatchObject({
-      status: 1,
-      error: expect.stringContaining("neither an authority nor any kiosk's bundle"),
-    });
+    expect(await run('check', folder)).toMatchObject(failure("neither an authority nor any kiosk's bundle"));
     await cp(bundleFolder(templateFolder, 2), bundleFolder(folder, 2), { recursive: true });
     expect(await run('check', folder)).toMatchObject({ status: 0, out: expect.stringContaining('site.json and 1 bundle)') });
   });
@@ -420,9 +385,8 @@ describe('loading at the start of a kiosk', () => {
   it('reads site and bundle', async () => {
     const site = await readSite(templateFolder);
     expect(findKiosk(site, 'site.json', 2)).toMatchObject({ ok: true, value: { id: 2, port: 7402 } });
-    const bundle = await loadBundle(templateFolder, 2, site.uid);
-    if (!bundle.ok) throw new Error(bundle.message);
-    const certificate = new X509Certificate(bundle.value.cert);
+    const bundle = unwrap(await loadBundle(templateFolder, 2, site.uid));
+    const certificate = new X509Certificate(bundle.cert);
     expect(certificate.subject).toBe('CN=kiosk-2');
     expect(certificate.subjectAltName).toBe('DNS:kiosk-2, IP Address:127.0.0.1');
     expect(certificate.ca).toBe(false);
@@ -468,9 +432,7 @@ describe('loading at the start of a kiosk', () => {
 
 describe('the season of examples/', () => {
   it('has valid events', async () => {
-    const loadResult = await loadSite(path.resolve('examples/ucsb-soccer/site.json'));
-    if (!loadResult.ok) throw new Error(loadResult.message);
-    const { kiosks, members, events } = loadResult.value;
+    const { kiosks, members, events } = await readSite(path.resolve('examples/ucsb-soccer'));
     expect([kiosks.length, members]).toEqual([5, [1, 2, 3]]);
     expect(events.length).toBeGreaterThanOrEqual(8);
     const starts = events.map((event) => Date.parse(event.starts ?? ''));
@@ -498,88 +460,84 @@ describe('the season of examples/', () => {
 });
 
 describe('renew and revoke', () => {
+  beforeEach(copyTemplate);
+
   it('renew makes new certificates for one kiosk or all, which work with the old ones', async () => {
-    const site = await copyTemplate();
-    const oldBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
-    const renewRun = await run('renew', site, '--kiosk', '2');
+    const oldBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(folder, kiosk)));
+    const renewRun = await run('renew', folder, '--kiosk', '2');
     expect(renewRun).toMatchObject({ status: 0, error: '' });
     expect(renewRun.out).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
-    const newBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(site, kiosk)));
+    const newBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(folder, kiosk)));
     expect([newBundles[0], newBundles[2]]).toEqual([oldBundles[0], oldBundles[2]]);
     if (!oldBundles[1]!.ok || !newBundles[1]!.ok) throw new Error('a bundle cannot be loaded');
     expect(newBundles[1]!.value.key).not.toBe(oldBundles[1]!.value.key);
     expect(newBundles[1]!.value.ca).toBe(oldBundles[1]!.value.ca);
-    expectMode(await stat(path.join(bundleFolder(site, 2), 'kiosk.key')), 0o600);
-    expect((await run('renew', site)).out).toMatch(/^made new certificates for kiosks 1 2 3/);
-    expect(await run('check', site)).toMatchObject({ status: 0 });
+    expectMode(await stat(path.join(bundleFolder(folder, 2), 'kiosk.key')), 0o600);
+    expect((await run('renew', folder)).out).toMatch(/^made new certificates for kiosks 1 2 3/);
+    expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 
   it('renew also renews an authority that would expire first, with the same key, so that old bundles stay valid', async () => {
-    const site = await copyTemplate();
-    const { uid } = await readSite(site);
+    const { uid } = await readSite(folder);
     const authority = await createAuthority('model', uid, 60);
-    await writeFile(path.join(site, 'authority', 'ca.key'), authority.key);
-    await writeFile(path.join(site, 'authority', 'ca.crt'), authority.cert);
+    await writeFile(path.join(folder, 'authority', 'ca.key'), authority.key);
+    await writeFile(path.join(folder, 'authority', 'ca.crt'), authority.cert);
     const oldBundle = { ...(await createKioskCertificate(authority, 1, '127.0.0.1')), ca: authority.cert };
-    expect(await run('renew', site)).toMatchObject({ status: 0 });
-    const ca = await readFile(path.join(site, 'authority', 'ca.crt'), 'utf8');
+    expect(await run('renew', folder)).toMatchObject({ status: 0 });
+    const ca = await readFile(path.join(folder, 'authority', 'ca.crt'), 'utf8');
     expect(ca).not.toBe(authority.cert);
-    const renewedBundle = await loadBundle(site, 2, uid);
-    if (!renewedBundle.ok) throw new Error(renewedBundle.message);
+    const renewedBundle = unwrap(await loadBundle(folder, 2, uid));
     expect(checkBundle('f', 1, { ...oldBundle, ca }, new Date(), uid)).toBeNull();
-    expect(checkBundle('f', 2, { ...renewedBundle.value, ca: authority.cert }, new Date(), uid)).toBeNull();
+    expect(checkBundle('f', 2, { ...renewedBundle, ca: authority.cert }, new Date(), uid)).toBeNull();
   });
 
   it('check reports certificates that will expire soon or are revoked', async () => {
-    const site = await copyTemplate();
-    await run('renew', site, '--kiosk', '1', '--days', '30');
-    const checkRun = await run('check', site);
+    await run('renew', folder, '--kiosk', '1', '--days', '30');
+    const checkRun = await run('check', folder);
     expect(checkRun.status).toBe(1);
     expect(checkRun.error).toMatch(
       /^the certificate in .*kiosk-1 expires on 20\d\d-\d\d-\d\d: make a new one with `npm run site -- renew .* --kiosk 1`\n$/,
     );
-    expect(await run('revoke', site, '--kiosk', '1')).toMatchObject({ status: 0 });
-    expect((await run('check', site)).error).toMatch(/the certificate in .*kiosk-1 is revoked: make a new one/);
-    await run('renew', site, '--kiosk', '1');
-    expect(await run('check', site)).toMatchObject({ status: 0 });
+    expect(await run('revoke', folder, '--kiosk', '1')).toMatchObject({ status: 0 });
+    expect((await run('check', folder)).error).toMatch(/the certificate in .*kiosk-1 is revoked: make a new one/);
+    await run('renew', folder, '--kiosk', '1');
+    expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 
   it.each([
     ['revoke', ['--kiosk', '2']],
     ['stolen', ['2']],
   ])('%s revokes every certificate that the kiosk ever had, and no other', async (command, kioskArgs) => {
-    const site = await copyTemplate();
-    const serialOf = async (id: number) => readSerial(await readFile(path.join(bundleFolder(site, id), 'kiosk.crt'), 'utf8'));
+    const serialOf = async (id: number) => readSerial(await readFile(path.join(bundleFolder(folder, id), 'kiosk.crt'), 'utf8'));
     const first = await serialOf(2);
-    await run('renew', site);
+    await run('renew', folder);
     const second = await serialOf(2);
     // A certificate must be revoked even if the bundle that held it has been deleted.
-    await rm(bundleFolder(site, 2), { recursive: true });
-    await run('add', site, '--kiosk', '2');
+    await rm(bundleFolder(folder, 2), { recursive: true });
+    await run('add', folder, '--kiosk', '2');
     const third = await serialOf(2);
-    expect(await run(command, site, ...kioskArgs)).toMatchObject({ status: 0, out: expect.stringContaining('(3)') });
-    expect((await readSite(site)).revoked).toEqual([first, second, third]);
-    expect(await run(command, site, '9')).toMatchObject({ status: command === 'stolen' ? 1 : 2 });
-    await rm(path.join(site, 'authority'), { recursive: true });
-    expect(await run(command, site, ...kioskArgs)).toMatchObject({ status: 1, error: expect.stringContaining('authority is not in') });
+    expect(await run(command, folder, ...kioskArgs)).toMatchObject({ status: 0, out: expect.stringContaining('(3)') });
+    expect((await readSite(folder)).revoked).toEqual([first, second, third]);
+    expect(await run(command, folder, '9')).toMatchObject({ status: command === 'stolen' ? 1 : 2 });
+    await rm(path.join(folder, 'authority'), { recursive: true });
+    expect(await run(command, folder, ...kioskArgs)).toMatchObject(failure('authority is not in'));
   });
 
   it('a stolen kiosk gets neither the new key for tickets nor a provisioning file, until it is renewed', async () => {
-    const site = await copyTemplate();
-    const readKey = (subfolder: string) => readFile(path.join(site, subfolder, 'tickets.key'), 'utf8');
+    const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
     const oldKey = await readKey('authority');
-    const result = await run('stolen', site, '2');
+    const result = await run('stolen', folder, '2');
     expect(result.out).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
     const key = await readKey('authority');
     expect(key).not.toBe(oldKey);
-    await run('renew', site);
+    await run('renew', folder);
     expect(await Promise.all([1, 2, 3].map((id) => readKey(`certificates/kiosk-${id}`)))).toEqual([key, oldKey, key]);
-    expect((await run('provision', site)).out.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
-    expect(await run('provision', site, '--kiosk', '2')).toMatchObject({ status: 1, error: expect.stringMatching(/is revoked: .*renew/) });
-    await run('renew', site, '--kiosk', '2');
+    expect((await run('provision', folder)).out.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
+    expect(await run('provision', folder, '--kiosk', '2')).toMatchObject(failure(/is revoked: .*renew/));
+    await run('renew', folder, '--kiosk', '2');
     expect(await readKey('certificates/kiosk-2')).toBe(key);
-    expect(await run('provision', site, '--kiosk', '2')).toMatchObject({ status: 0 });
-    expect(await run('check', site)).toMatchObject({ status: 0 });
+    expect(await run('provision', folder, '--kiosk', '2')).toMatchObject({ status: 0 });
+    expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import { vi } from 'vitest';
+import { expect, vi } from 'vitest';
 import { OPERATOR_COMMANDS, runCli } from '../program';
 
 export interface CliRun {
@@ -25,4 +25,9 @@ export async function capture(program: () => Promise<number>): Promise<CliRun> {
     for (const spy of spies) spy.mockRestore();
     process.exitCode = 0;
   }
+}
+
+/** Matches a run that exits with status 1, and whose standard error contains or matches `message`. */
+export function failure(message: string | RegExp): Partial<CliRun> {
+  return { status: 1, error: typeof message === 'string' ? expect.stringContaining(message) : expect.stringMatching(message) };
 }

@@ -17,7 +17,7 @@ import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
 import { createKioskCertificate } from '../../site/authority';
-import { readAuthority } from '../../site/create';
+import { loadSiteWithAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
 import { checkRuntime } from './checks';
 import { runChecks } from './doctor';
@@ -131,7 +131,7 @@ describe('the doctor', () => {
       state: 'warning',
       what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
     });
-    const authority = unwrap(await readAuthority(folder, site));
+    const { authority } = unwrap(await loadSiteWithAuthority(folder));
     const expiredPair = await createKioskCertificate(authority, 1, '127.0.0.1', -1);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expiredPair.key);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.crt'), expiredPair.cert);
