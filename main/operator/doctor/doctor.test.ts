@@ -271,7 +271,7 @@ describe('the doctor', () => {
       { state: 'bad', what: 'The box: stopped', remedy: expect.stringContaining('cupsenable box') },
     ]);
     expect(await checkWith(printer('box', 'out_of_paper'), printer('office', 'ready'))).toMatchObject([
-      { state: 'warning', what: 'The box: out of paper', remedy: expect.stringContaining('put paper in') },
+      { state: 'warning', what: 'The box: out of paper', remedy: expect.stringContaining('add paper') },
       { state: 'good' },
     ]);
     expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([
