@@ -1,10 +1,10 @@
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/setup/libraries.mjs';
-import { isFallback } from './scripts/setup/runtime.mjs';
+import { isFallbackRuntime } from './scripts/setup/runtime.mjs';
 import './scripts/test/state.mjs';
 
 /** A current Chromium that shows the pages if Electron is the old fallback runtime. Exploit, package and @electron tests don't use it. */
-const chromium: string | null = isFallback() ? findChromium() : null;
+const chromium: string | null = isFallbackRuntime() ? findChromium() : null;
 
 // Keep the tests away from this machine's print server. A test that needs a printer starts its own.
 delete process.env.CUPS_SERVER;

@@ -8,9 +8,9 @@ import { type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';
 import type { Options } from './options';
 import { Page } from './page';
 import { PROCESS_TYPES, type ProcessorTime } from './processes';
-import { compareSamples, median, quantile, type Row, sum, takeTurns } from './report';
+import { compareSamples, measureInterleaved, median, quantile, type Row, sum } from './report';
 import { Site } from './site';
-import { progress } from './system';
+import { logProgress } from './system';
 
 const KIOSK_COUNT = 3;
 const SETTLE_MS = 500;
@@ -34,7 +34,7 @@ export async function latency(folder: string, { passes, seconds }: Options): Pro
   const clusters = await startClusters(folder);
   const passMs = 1_000 * seconds;
   const measureLatency = async (clientCount: number, role: 'leader' | 'follower') => {
-    progress(`  ${clientCount} at the ${role}`);
+    logProgress(`  ${clientCount} at the ${role}`);
     const runPass = async (cluster: Cluster, durationMs: number) => {
       const leader = await cluster.waitForLeader();
       const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
@@ -46,7 +46,7 @@ export async function latency(folder: string, { passes, seconds }: Options): Pro
     };
     // The first pass does not count, because V8 compiles a kiosk's code while it runs.
     for (const cluster of clusters) await runPass(cluster, 3 * passMs);
-    return compareSamples('etcd', await takeTurns(clusters, passes, (cluster) => runPass(cluster, passMs)));
+    return compareSamples('etcd', await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
   };
   const manyClients = await measureLatency(MANY_CLIENTS, 'leader');
   const follower = await measureLatency(1, 'follower');
@@ -70,11 +70,11 @@ export async function outage(folder: string, { rounds, seconds }: Options): Prom
   // Fill the log first, so that the failover does not happen in an empty cluster.
   for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 1_000 * seconds });
   const measure = async (signal: NodeJS.Signals, count: number) => {
-    const outages = await takeTurns(clusters, count, async (cluster) => {
+    const outages = await measureInterleaved(clusters, count, async (cluster) => {
       await sleep(SETTLE_MS);
       const leader = await cluster.waitForLeader();
       const ms = await measureOutage(cluster, leader, signal);
-      progress(`  ${signal}, ${cluster instanceof Site ? 'kiosk' : 'etcd'} ${leader}: ${ms.toFixed(0)} ms`);
+      logProgress(`  ${signal}, ${cluster instanceof Site ? 'kiosk' : 'etcd'} ${leader}: ${ms.toFixed(0)} ms`);
       await cluster.program(leader).kill();
       await cluster.start(leader);
       await cluster.waitForLeader();
@@ -111,15 +111,15 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
     const site = await Site.create(path.join(folder, `${sites.length}`), KIOSK_COUNT, checkout);
     for (const kiosk of site.nodes) {
       // The baseline checkout may be older, but every version reads this settings file.
-      mkdirSync(site.files.data(kiosk));
-      writeFileSync(path.join(site.files.data(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
+      mkdirSync(site.files.dataFolder(kiosk));
+      writeFileSync(path.join(site.files.dataFolder(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
     }
     const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
     sites.push({ site, pages });
   }
   await Promise.all(sites.map(({ pages }) => sellInTurns(pages, WARM_UP_SALES, serve)));
   const salesPerPass = KIOSK_COUNT * seconds;
-  const results = await takeTurns(sites, passes, async ({ site, pages }) => {
+  const results = await measureInterleaved(sites, passes, async ({ site, pages }) => {
     const [readUsage, start] = [measureNodes(site), performance.now()];
     await sellInTurns(pages, seconds, serve);
     return { perSecond: (1_000 * salesPerPass) / (performance.now() - start), used: readUsage() };

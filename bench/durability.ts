@@ -1,9 +1,9 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { MANY_CLIENTS, mustSell, sell } from './load';
+import { MANY_CLIENTS, sell, sellOrThrow } from './load';
 import { type Row, sum } from './report';
 import { Site } from './site';
-import { install, run, waitFor } from './system';
+import { ensureInstalled, run, waitFor } from './system';
 
 const SINGLE_SALES = 300;
 const SALES_BEFORE_CUT = 3_000;
@@ -15,7 +15,7 @@ const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=fdatasync -e status=s
  */
 export async function durability(folder: string): Promise<Row[]> {
   if (process.getuid?.() !== 0) throw new Error('the check of durability needs root: it mounts disks of its own and traces the kiosks');
-  install('strace', 'strace');
+  ensureInstalled('strace', 'strace');
   const [image, imageCopy] = [path.join(folder, 'disk.img'), path.join(folder, 'cut.img')];
   run('truncate', '-s', '512M', image);
   run('mkfs.ext4', '-q', '-F', image);
@@ -33,7 +33,7 @@ export async function durability(folder: string): Promise<Row[]> {
 
   const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, imageCopy));
   const restartedSite = new Site(mount(imageCopy), site.nodes);
-  const journals = site.nodes.map((kiosk) => readRequestIds(restartedSite.files.data(kiosk)));
+  const journals = site.nodes.map((kiosk) => readRequestIds(restartedSite.files.dataFolder(kiosk)));
   const durableCount = acknowledgedIds.filter((id) => journals.filter((ids) => ids.has(id)).length >= 2).length;
   await Promise.all(site.nodes.map((kiosk) => restartedSite.start(kiosk)));
   const soldCount = await restartedSite.countSoldTickets();
@@ -65,7 +65,7 @@ async function sellUntilCut(site: Site, leader: number, copyDisk: () => void): P
   const ids: string[] = [];
   // The loops end when the kiosks are killed.
   const sellers = clients.map(async (client) => {
-    for (;;) ids.push(await mustSell(client));
+    for (;;) ids.push(await sellOrThrow(client));
   });
   await Promise.race([...sellers, waitFor('enough sales', () => ids.length >= SALES_BEFORE_CUT)]);
   for (const kiosk of site.nodes) process.kill(site.program(kiosk).pid, 'SIGSTOP');

@@ -1,9 +1,9 @@
 import path from 'node:path';
-import { freePorts } from '../scripts/ports.mjs';
+import { findFreePorts } from '../scripts/ports.mjs';
 import { EtcdClient } from './etcdClient';
 import type { Client, Cluster } from './load';
 import { Program } from './processes';
-import { install, progress, run, waitFor } from './system';
+import { ensureInstalled, logProgress, run, waitFor } from './system';
 
 const ETCD_PATH = '/usr/bin/etcd';
 /** The shortest timeouts that etcd recommends, which give it its fastest failover on one machine. */
@@ -29,9 +29,9 @@ export class Etcd implements Cluster {
   ) {}
 
   static async create(folder: string): Promise<Etcd> {
-    install('etcd', 'etcd-server');
-    progress(`  ${run(ETCD_PATH, '--version').split('\n')[0]}`);
-    return new Etcd(folder, await freePorts(6));
+    ensureInstalled('etcd', 'etcd-server');
+    logProgress(`  ${run(ETCD_PATH, '--version').split('\n')[0]}`);
+    return new Etcd(folder, await findFreePorts(6));
   }
 
   program(node: number): Program {

@@ -5,7 +5,7 @@ import type { Options } from './options';
 import { Page, PRINTED_SELECTOR } from './page';
 import { quantile, type Row } from './report';
 import { Site } from './site';
-import { progress, waitFor } from './system';
+import { logProgress, waitFor } from './system';
 
 const RESERVE_SIZE = 10;
 const ARRIVAL_INTERVAL_MS = 2_000;
@@ -36,7 +36,7 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
   await Promise.all(pages.map(serve));
   const rows: Row[] = [];
   for (const [name, pattern] of Object.entries(PATTERNS)) {
-    progress(`dropping ${name}`);
+    logProgress(`dropping ${name}`);
     const end = performance.now() + rounds * ARRIVAL_INTERVAL_MS;
     const [resumeMs, ...waitsMs] = await Promise.all([
       flap(site, hosts, pattern, end),

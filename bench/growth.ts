@@ -3,9 +3,9 @@ import { MANY_CLIENTS, sell } from './load';
 import type { Options } from './options';
 import { Page } from './page';
 import { memoryMb } from './processes';
-import { median, type Row, takeTurns } from './report';
+import { measureInterleaved, median, type Row } from './report';
 import { Site } from './site';
-import { progress } from './system';
+import { logProgress } from './system';
 
 const KIOSK = 1;
 /** The time limit for a search is only enforced for logs with up to this many sales. */
@@ -18,7 +18,7 @@ export async function growth(folder: string, { count, passes }: Options): Promis
   const site = await Site.create(folder, 1);
   const rows: Row[] = [];
   for (const totalSales of [Math.ceil(count / 10), count]) {
-    progress(`  selling up to ${totalSales}`);
+    logProgress(`  selling up to ${totalSales}`);
     const addRow = (what: string, unit: string, samples: number[], bound: Pick<Row, 'atMost'> = {}) =>
       rows.push({ what: `${totalSales} sales: ${what}`, unit, samples, ...bound });
     const page = await Page.open(site, KIOSK);
@@ -30,7 +30,7 @@ export async function growth(folder: string, { count, passes }: Options): Promis
     addRow('memory of all processes', 'MB', [page.app.memoryMb()]);
 
     const queryPhase = await watchPauses(site, async () => ({
-      searches: await takeTurns(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),
+      searches: await measureInterleaved(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),
       reportMs: await page.evaluate(timeCall, 'report', {}),
     }));
     const slowestSearchMs = Math.max(...queryPhase.result.searches.map(median));

@@ -10,7 +10,7 @@ import { flapping } from './flapping';
 import { growth } from './growth';
 import { defineProgram, type Options } from './options';
 import { checkBound, drawChart, formatTable, type Row } from './report';
-import { install, progress } from './system';
+import { ensureInstalled, logProgress } from './system';
 import { click, frames, memory, scroll, start, withBaseline } from './window';
 
 /** One part of a bench. It gets an empty folder. If it throws, the bench exits and kills every program that the part started. */
@@ -28,7 +28,7 @@ async function main(options: Options): Promise<void> {
   const parts = Object.entries(BENCHES[options.bench] ?? {}).filter(([name]) => name === (options.only ?? name));
   if (parts.length === 0) throw new UsageError(`${options.bench} has no part "${options.only}"`);
   if (process.platform !== 'linux') throw new Error('the benches need Linux');
-  install('xwininfo', 'x11-utils');
+  ensureInstalled('xwininfo', 'x11-utils');
   const folder = mkdtempSync(path.join(options.data, 'qk-bench-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
   // Redirect the home and temporary folders, so that files left by kiosks or a killed Chromium are deleted too.
@@ -36,7 +36,7 @@ async function main(options: Options): Promise<void> {
   const rows: Row[] = [];
   try {
     for (const [name, part] of parts) {
-      progress(`measuring ${name}`);
+      logProgress(`measuring ${name}`);
       mkdirSync(path.join(folder, name));
       rows.push(...(await part(path.join(folder, name), options)));
     }
@@ -65,6 +65,6 @@ function saveResults(outputFolder: string, rows: readonly Row[], { bench, passes
 
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => process.exit(1));
 runProgram(defineProgram(Object.keys(BENCHES), main)).then(process.exit, (error: Error) => {
-  progress(error.message);
+  logProgress(error.message);
   process.exit(FAILURE_STATUS);
 });

@@ -22,7 +22,7 @@ export interface Cluster {
 }
 
 /** Sells a ticket and returns the request id. Throws if the sale is refused. */
-export async function mustSell(client: Client): Promise<string> {
+export async function sellOrThrow(client: Client): Promise<string> {
   const id = await client.sell();
   if (id === null) throw new Error('a sale was refused although no fault was injected');
   return id;
@@ -38,7 +38,7 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
     clients.map(async (client) => {
       for (let now = performance.now(); now < start + ms && remainingSales > 0; now = performance.now()) {
         remainingSales -= 1;
-        await mustSell(client);
+        await sellOrThrow(client);
         latencies.push(performance.now() - now);
       }
       client.close();
@@ -50,7 +50,7 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
 /** Starts sales at a constant rate, without waiting for earlier ones to complete. */
 export async function sellAtRate(cluster: Cluster, node: number, perSecond: number, seconds: number): Promise<void> {
   const client = await cluster.openClient(node);
-  const sellLater = (index: number) => sleep((1_000 * index) / perSecond).then(() => mustSell(client));
+  const sellLater = (index: number) => sleep((1_000 * index) / perSecond).then(() => sellOrThrow(client));
   await Promise.all(Array.from({ length: perSecond * seconds }, (_, index) => sellLater(index)));
   client.close();
 }
@@ -58,7 +58,7 @@ export async function sellAtRate(cluster: Cluster, node: number, perSecond: numb
 /** Signals the leader's main process, and returns the ms until a new sale succeeds. Each follower gets a new sale every 10 ms. */
 export async function measureOutage(cluster: Cluster, leader: number, signal: NodeJS.Signals): Promise<number> {
   const clients = await Promise.all(cluster.nodes.filter((node) => node !== leader).map((node) => cluster.openClient(node)));
-  await Promise.all(clients.map(mustSell));
+  await Promise.all(clients.map(sellOrThrow));
   process.kill(cluster.program(leader).pid, signal);
   const start = performance.now();
   let outageMs: number | undefined;

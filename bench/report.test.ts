@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkBound, compareSamples, drawChart, quantile, takeTurns } from './report';
+import { checkBound, compareSamples, drawChart, measureInterleaved, quantile } from './report';
 
 const ROW = { what: 'latency', unit: 'ms', samples: [30, 15, 100] };
 const COMPARED_ROW = { ...ROW, reference: { name: 'etcd', samples: [20, 10, 10] } };
@@ -21,7 +21,7 @@ test.each([
 
 test('contenders go first in turns, and keep their own results', async () => {
   let turn = 0;
-  const results = await takeTurns([10, 20], 2, async (contender) => contender + turn++);
+  const results = await measureInterleaved([10, 20], 2, async (contender) => contender + turn++);
   expect(compareSamples('etcd', results)(Number)).toEqual({ samples: [10, 13], reference: { name: 'etcd', samples: [21, 22] } });
 });
 

@@ -27,7 +27,11 @@ export function median(samples: readonly number[]): number {
 }
 
 /** Measures each contender once per pass, and returns the results of each. The order alternates, because a machine's speed drifts. */
-export async function takeTurns<C, R>(contenders: readonly C[], passes: number, measure: (contender: C) => Promise<R>): Promise<R[][]> {
+export async function measureInterleaved<C, R>(
+  contenders: readonly C[],
+  passes: number,
+  measure: (contender: C) => Promise<R>,
+): Promise<R[][]> {
   const results = contenders.map((): R[] => []);
   const order = [...contenders.entries()];
   for (let pass = 0; pass < passes; pass += 1) {
@@ -37,7 +41,7 @@ export async function takeTurns<C, R>(contenders: readonly C[], passes: number, 
   return results;
 }
 
-/** Returns a function that picks a row's samples from the results of `takeTurns`. The second contender, if any, is the reference. */
+/** Returns a function that picks a row's samples from the results of `measureInterleaved`. The second contender, if any, is the reference. */
 export function compareSamples<R>(name: string, [ours, theirs]: readonly R[][]) {
   return (pick: (result: R) => number): Pick<Row, 'samples' | 'reference'> => ({
     samples: ours!.map(pick),

@@ -83,7 +83,7 @@ export class Site implements Cluster {
 
   /** @throws Error unless the kiosk has printed exactly this many PDF files */
   assertPrinted(kiosk: number, expectedCount: number): void {
-    const files = readdirSync(path.join(this.files.data(kiosk), 'tickets')).filter((name) => name.endsWith('.pdf'));
+    const files = readdirSync(path.join(this.files.dataFolder(kiosk), 'tickets')).filter((name) => name.endsWith('.pdf'));
     if (files.length !== expectedCount) throw new Error(`kiosk ${kiosk} made ${expectedCount} sales, but printed ${files.length} files`);
   }
 

@@ -18,14 +18,14 @@ export function run(command: string, ...args: string[]): string {
 }
 
 /** Installs a program's Debian package if it is missing. For a user other than root, it throws an error with the command to run. */
-export function install(program: string, debianPackage: string): void {
+export function ensureInstalled(program: string, debianPackage: string): void {
   if (existsSync(`/usr/bin/${program}`)) return;
   const command = `apt-get install -y --no-install-recommends ${debianPackage}`;
   if (process.getuid?.() !== 0) throw new Error(`${program} is missing; install it, then try again: sudo ${command}`);
-  progress(`${program} is missing; installing it: ${command}`);
+  logProgress(`${program} is missing; installing it: ${command}`);
   run('sh', '-c', `apt-get update && DEBIAN_FRONTEND=noninteractive ${command}`);
 }
 
-export function progress(line: string): void {
+export function logProgress(line: string): void {
   process.stderr.write(`${line}\n`);
 }

@@ -5,7 +5,7 @@ import { App, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';
 import { Page, PRINTED_SELECTOR, SOLD_SELECTOR } from './page';
-import { compareSamples, median, quantile, type Row, sum, takeTurns } from './report';
+import { compareSamples, measureInterleaved, median, quantile, type Row, sum } from './report';
 import { Site } from './site';
 
 /** The kiosk that is measured, and the kiosk at which the background sales are made. */
@@ -58,7 +58,7 @@ export async function start(folder: string, { rounds }: Options, checkout: strin
     return Number(usableAt) - app.startedAt;
   };
   await measure(launchEmpty);
-  const pickSamples = compareSamples('empty window', await takeTurns([launchKiosk, launchEmpty], rounds, measure));
+  const pickSamples = compareSamples('empty window', await measureInterleaved([launchKiosk, launchEmpty], rounds, measure));
   await site.kill();
   return [{ what: 'start until it can sell', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1.5 }];
 }

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from './harness/cluster';
 import { auditLog, readWholeLog } from './helpers/books';
-import { numbersIn } from './helpers/boxOffice';
+import { parseTicketNumbers } from './helpers/boxOffice';
 import { sellAndDismiss } from './helpers/clerk';
 
 /** The number of random actions in one run, which takes about 20 seconds. `npm run nightly` repeats the run 45 times. */
@@ -22,7 +22,7 @@ test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:0', '--membe
 
 test('random clicks never break the page: each has an effect, and everything shown as sold is in the log', async ({ cluster }) => {
   const { page } = await cluster.open(1);
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   page.on('console', (line) => line.type() === 'error' && errors.push(line.text()));
@@ -34,7 +34,7 @@ test('random clicks never break the page: each has an effect, and everything sho
     await sellAndDismiss(page, 1);
     for (const action of fc.sample(actionArbitrary, { seed, numRuns: STEP_COUNT })) {
       const { targets, sold } = await page.evaluate(scanPage, REACTION_TIMEOUT_MS);
-      if (sold !== null) ticketsBySale.set(sold.sale, numbersIn(sold.tickets));
+      if (sold !== null) ticketsBySale.set(sold.sale, parseTicketNumbers(sold.tickets));
       if ('reload' in action) {
         actionLog.push('reload');
         await page.reload();

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { saveSettings } from './helpers/api';
-import { HUMAN_PACE, openSoloKiosk, resize, result } from './helpers/clerk';
-import { expectTidy } from './helpers/looks';
+import { HUMAN_PACE, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
+import { expectCleanLayout } from './helpers/looks';
 
 /** The hardest layout: many events, long names and large amounts on the smallest screen. */
 
@@ -64,7 +64,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   const checkLayout = async (name: string) => {
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
     expect.soft(await findOverflows(page), name).toEqual([]);
-    await expectTidy(page, name);
+    await expectCleanLayout(page, name);
   };
 
   // Wait until an event is selected, which shows that the page is ready to receive keys.
@@ -90,7 +90,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await page.getByRole('button', { name: 'Später' }).click();
   await expect(page.getByTestId('change-due')).toBeInViewport({ ratio: 0.9 });
   await expect(page.getByTestId('change-due')).toContainText('69.732,402 BHD');
-  await expect(result(page).getByRole('listitem')).toHaveCount(CATEGORIES.length);
+  await expect(resultPanel(page).getByRole('listitem')).toHaveCount(CATEGORIES.length);
   await checkLayout('sold');
   await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
   await page.keyboard.press('1');

@@ -8,38 +8,38 @@ import {
   closeShift,
   disableAutoLock,
   dismissOutcomes,
-  dollars,
   fillCart,
   findSale,
+  formatDollars,
   type Line,
-  numbersIn,
   type Order,
+  orderTotal,
   type PricedEvent,
+  parseTicketNumbers,
   type ShiftReport,
   type ShownSale,
   scan,
   selectPrinter,
   sellAndPrint,
   sellCart,
+  sellInConsole,
   signInByTouch,
-  totalOf,
-  typeSale,
 } from './helpers/boxOffice';
 import {
   addClerk,
-  closeFinished,
+  closeMessagesWhenDone,
   createManager,
-  go,
+  goToScreen,
   openMessages,
   openShift,
   print,
   printDialog,
   printUnfinished,
   refund,
-  result,
+  resultPanel,
   runInConsole,
 } from './helpers/clerk';
-import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
+import { listPdfs, readPrintedTickets, scanFirstCode } from './helpers/paper';
 
 /**
  * Plays a whole evening at a box office with three windows, while many things go wrong. The test keeps its own record of each drawer. At
@@ -90,7 +90,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('first run: a manager, an event of three prices, two clerks', async () => {
     await cluster.openSite(...KIOSKS);
     await createManager(page(1), MANAGER.name, MANAGER.pin);
-    await go(page(1), 'Console');
+    await goToScreen(page(1), 'Console');
     expect(await runInConsole(page(1), 'event create cup --capacity 300 --price adult=18.00,child=7.50,guest=0 --name City cup')).toContain(
       'cup',
     );
@@ -112,7 +112,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await selectPrinter(page(3), 'PDF to a folder');
     for (const kiosk of KIOSKS) {
       day.tills[kiosk].shift = await openShift(page(kiosk), FLOATS[kiosk]);
-      await go(page(kiosk), 'Sell');
+      await goToScreen(page(kiosk), 'Sell');
     }
   });
 
@@ -130,7 +130,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   await test.step('the printer jams: nothing is lost, and nothing comes out twice', async () => {
-    await cups.mode('stop');
+    await cups.setMode('stop');
     const order = { lines: [line(MATCH, 'Adult', 2)], pay: 'card' } as const;
     await fillCart(page(2), order);
     day.recordSale(2, order, await sellCart(page(2)));
@@ -139,11 +139,11 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await screenshot(2, 'print');
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Stopped. Check the printer');
-    await go(page(1), 'Kiosks');
+    await goToScreen(page(1), 'Kiosks');
     await expect(page(1).getByTestId('kiosk-2').getByTestId('kiosk-printer')).toHaveAttribute('data-state', 'stopped');
-    await go(page(1), 'Sell');
-    await cups.mode('ok');
-    await cups.enable('front');
+    await goToScreen(page(1), 'Sell');
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
     await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
     await dialog.getByRole('button', { name: 'Done' }).click();
   });
@@ -161,23 +161,23 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   await test.step('a kiosk dies while its page waits for paper: the page comes out, and is not sent again', async () => {
-    await cups.mode('paper');
+    await cups.setMode('paper');
     const order = { lines: [line(MATCH, 'Adult', 1)], pay: 'cash' } as const;
     await fillCart(page(2), order);
     day.recordSale(2, order, await sellCart(page(2)));
     const dialog = printDialog(page(2));
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Out of paper');
-    const pageCount = (await cups.pages()).length;
+    const pageCount = (await cups.printedPages()).length;
     await cluster.close(2);
-    await cups.mode('ok');
-    await expect.poll(async () => (await cups.pages()).length).toBe(pageCount + 1);
+    await cups.setMode('ok');
+    await expect.poll(async () => (await cups.printedPages()).length).toBe(pageCount + 1);
     await day.reopen(2);
-    await go(page(2), 'Printing');
+    await goToScreen(page(2), 'Printing');
     await expect(page(2).getByTestId('print-row').first()).toHaveAttribute('data-state', 'done');
     await dismissOutcomes(page(2));
-    expect(await cups.pages()).toHaveLength(pageCount + 1);
-    await go(page(2), 'Sell');
+    expect(await cups.printedPages()).toHaveLength(pageCount + 1);
+    await goToScreen(page(2), 'Sell');
   });
 
   await test.step('cut off with a card sale on its way, and then dead: sold once, by card, and printed once', async () => {
@@ -186,7 +186,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await cluster.stallAtNextAction(3, [1, 2]);
     await page(3).locator('.sell-button').click();
     await page(3).getByRole('button', { name: 'Approved: sell' }).click();
-    await expect(result(page(3))).toHaveAttribute('data-state', 'checking');
+    await expect(resultPanel(page(3))).toHaveAttribute('data-state', 'checking');
     await day.crash(3);
     const messages = await openMessages(page(3));
     // Alone, the kiosk can't confirm any of its recent sales.
@@ -194,32 +194,32 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await expect(row).toHaveAttribute('data-state', 'checking');
     await expect(row).toContainText('not known yet');
     for (const other of [1, 2]) cluster.signal(other, 'SIGCONT');
-    await cluster.selling(3);
+    await cluster.waitUntilSelling(3);
     await expect(row).toHaveAttribute('data-state', 'done');
     const [, sale = '', tickets = ''] = /Sale ([\d.]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
-    day.recordSale(3, order, { sale, tickets: numbersIn(tickets), total: totalOf(order), change: 0 });
+    day.recordSale(3, order, { sale, tickets: parseTicketNumbers(tickets), total: orderTotal(order), change: 0 });
     await printUnfinished(page(3), messages, sale);
     await messages.getByRole('button', { name: 'Close' }).click();
     await dismissOutcomes(page(3));
   });
 
   await test.step('the leader falls asleep: the others sell on, and it wakes to what they sold', async () => {
-    await cluster.selling(...KIOSKS);
-    const leader = (await cluster.leader(1)) as KioskId;
+    await cluster.waitUntilSelling(...KIOSKS);
+    const leader = (await cluster.readLeader(1)) as KioskId;
     const others = KIOSKS.filter((kiosk) => kiosk !== leader);
     cluster.signal(leader, 'SIGSTOP');
     for (const kiosk of others) {
       await expect(page(kiosk).getByTestId('majority-bar')).not.toContainText(`kiosk ${leader} leads`);
-      await cluster.selling(kiosk);
+      await cluster.waitUntilSelling(kiosk);
       const order = { lines: [line(MATCH, 'Adult', 1), line(CUP, 'Child', 1)], pay: 'cash', given: 2_500 } as const;
       day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order));
     }
     cluster.signal(leader, 'SIGCONT');
-    await cluster.selling(leader);
+    await cluster.waitUntilSelling(leader);
   });
 
   const voidedPdf = await test.step('a void: the clerk asks, the manager allows it with a PIN, and the cash goes back', async () => {
-    const printedTicket = (await readPages(await cups.pages())).find(({ sale }) => sale === saleToVoid.sale)!;
+    const printedTicket = (await readPrintedTickets(await cups.printedPages())).find(({ sale }) => sale === saleToVoid.sale)!;
     const details = await findSale(page(2), saleToVoid.sale);
     await refund(page(2), 'Customer changed their mind');
     const approval = page(2).getByRole('dialog', { name: 'Ask a manager' });
@@ -229,7 +229,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await expect(details).toHaveAttribute('data-status', 'void');
     await expect(details).toContainText(`approved by ${MANAGER.name}`);
     day.recordRefund(2, saleToVoid);
-    await go(page(2), 'Sell');
+    await goToScreen(page(2), 'Sell');
     return printedTicket.file;
   });
 
@@ -239,7 +239,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await details.getByRole('button', { name: 'Print' }).click();
     await expect(printDialog(page(3))).toContainText('They will be marked COPY 1');
     await print(page(3));
-    await go(page(3), 'Sell');
+    await goToScreen(page(3), 'Sell');
     return sale;
   });
 
@@ -250,12 +250,12 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     ] as const;
     const concertSales: RecordedSale[] = [];
     for (const [kiosk, order] of orders) {
-      await go(page(kiosk), 'Sell');
+      await goToScreen(page(kiosk), 'Sell');
       concertSales.push(day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order)));
     }
-    await go(page(1), 'Console');
+    await goToScreen(page(1), 'Console');
     expect(await runInConsole(page(1), 'event cancel concert')).toContain('concert');
-    await go(page(1), 'Sales');
+    await goToScreen(page(1), 'Sales');
     await page(1).getByTestId('refunds').getByRole('button').click();
     const dueRefunds = page(1).getByTestId('due-refund');
     await expect(dueRefunds).toHaveCount(concertSales.length);
@@ -275,30 +275,30 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const queue = Array.from({ length: SALE_COUNT - day.sold.length - CONSOLE_SALE_COUNT }, (_, customer) => makeOrder(customer));
     await Promise.all(
       KIOSKS.map(async (kiosk) => {
-        await go(page(kiosk), 'Sell');
+        await goToScreen(page(kiosk), 'Sell');
         for (let order = queue.shift(); order !== undefined; order = queue.shift())
           day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order));
       }),
     );
-    await go(page(1), 'Console');
+    await goToScreen(page(1), 'Console');
     for (let customer = 0; customer < CONSOLE_SALE_COUNT; customer += 1) {
       const order = makeOrder(customer);
-      day.recordSale(1, order, await typeSale(page(1), order));
+      day.recordSale(1, order, await sellInConsole(page(1), order));
     }
     const messages = await openMessages(page(1));
     await expect(messages.getByTestId('unprinted-sale')).toHaveCount(CONSOLE_SALE_COUNT);
     for (const { sale } of day.sold.slice(-CONSOLE_SALE_COUNT)) await printUnfinished(page(1), messages, sale);
-    await closeFinished(messages);
+    await closeMessagesWhenDone(messages);
     expect(day.sold).toHaveLength(SALE_COUNT);
   });
 
   await test.step('the gate: a ticket lets one in, its second scan says where the first was, a voided one nobody', async () => {
-    const [copy] = (await pdfsIn(day.folder(3))).filter((file) => file.includes(`-sale-${reprintedSale}-`));
+    const [copy] = (await listPdfs(day.folder(3))).filter((file) => file.includes(`-sale-${reprintedSale}-`));
     const code = await scanFirstCode(copy!, `${cluster.folder}/scanner`);
-    await go(page(3), 'Gate');
+    await goToScreen(page(3), 'Gate');
     await expect(await scan(page(3), code)).toContainText('Checked in');
     await screenshot(3, 'gate');
-    await go(page(1), 'Gate');
+    await goToScreen(page(1), 'Gate');
     const secondVerdict = await scan(page(1), code);
     await expect(secondVerdict).toContainText('Already used');
     await expect(secondVerdict).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
@@ -340,26 +340,35 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       const { z, cash } = day.tills[kiosk];
       for (const [label, kind] of Object.entries({ Cash: 'cash', Card: 'card', Free: 'free' })) {
         const { tickets, cents, refunds, refundedTickets } = day.totals((at, { order }) => at === kiosk && order.pay === kind);
-        expect(z!.kinds[label], `kiosk ${kiosk}, ${kind}`).toEqual([String(tickets - refundedTickets), dollars(cents), dollars(refunds)]);
+        expect(z!.kinds[label], `kiosk ${kiosk}, ${kind}`).toEqual([
+          String(tickets - refundedTickets),
+          formatDollars(cents),
+          formatDollars(refunds),
+        ]);
       }
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
-        'Opening float': dollars(FLOATS[kiosk]),
-        'Expected in the drawer': dollars(cash),
-        Counted: dollars(cash),
-        Difference: dollars(0),
+        'Opening float': formatDollars(FLOATS[kiosk]),
+        'Expected in the drawer': formatDollars(cash),
+        Counted: formatDollars(cash),
+        Difference: formatDollars(0),
       });
     }
     const { tickets, cents, refunds, refundedTickets } = day.totals(() => true);
-    await go(page(1), 'Reports');
+    await goToScreen(page(1), 'Reports');
     await page(1).getByText('All', { exact: true }).first().click();
     const tiles = page(1).locator('.tile strong');
     // Three sales were refunded completely.
-    await expect(tiles).toHaveText([dollars(cents - refunds), String(tickets - refundedTickets), String(SALE_COUNT - 3), dollars(refunds)]);
+    await expect(tiles).toHaveText([
+      formatDollars(cents - refunds),
+      String(tickets - refundedTickets),
+      String(SALE_COUNT - 3),
+      formatDollars(refunds),
+    ]);
   });
 
   await test.step('the paper: each ticket that was sold has one original, and the one copy is marked', async () => {
-    const files = [...(await cups.pages()), ...(await Promise.all(KIOSKS.map((kiosk) => pdfsIn(day.folder(kiosk))))).flat()];
-    const pages = await readPages(files);
+    const files = [...(await cups.printedPages()), ...(await Promise.all(KIOSKS.map((kiosk) => listPdfs(day.folder(kiosk))))).flat()];
+    const pages = await readPrintedTickets(files);
     const describePage = (sale: string, event: string, number: number, copy: number) => `${sale} ${event}/${number} copy ${copy}`;
     const sales = auditLog((await readWholeLog(cluster, 1)).log);
     const expectedPages = [...sales.values()].flatMap(({ sale, tickets }) =>
@@ -381,12 +390,12 @@ class Day {
   constructor(private readonly cluster: Cluster) {}
 
   folder(kiosk: KioskId): string {
-    return `${this.cluster.data(kiosk)}/tickets`;
+    return `${this.cluster.dataFolder(kiosk)}/tickets`;
   }
 
   /** Records a sale and its cash, after checking what the screen showed. */
   recordSale(kiosk: KioskId, order: Order, shownSale: ShownSale): RecordedSale {
-    const total = totalOf(order);
+    const total = orderTotal(order);
     const count = order.lines.reduce((sum, { n }) => sum + n, 0);
     expect(shownSale).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });
     expect(shownSale.tickets).toHaveLength(count);
@@ -447,7 +456,7 @@ function makeOrder(customer: number): Order {
     [line(CUP, 'Child', 2)],
   ];
   const lines = carts[customer % carts.length]!;
-  const total = totalOf({ lines, pay: 'cash' });
+  const total = orderTotal({ lines, pay: 'cash' });
   if (total === 0) return { lines, pay: 'free' };
   switch (customer % 3) {
     case 0:

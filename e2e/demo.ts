@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { log } from '../scripts/setup/report.mjs';
-import { Cluster, expect, killApp, SEASON } from './harness/cluster';
-import { go, press, print, printDialog } from './helpers/clerk';
+import { Cluster, expect, killApp, SEASON_ARGS } from './harness/cluster';
+import { goToScreen, press, print, printDialog } from './helpers/clerk';
 
 const KIOSKS = [1, 2, 3];
 const NEW_KIOSK = 4;
@@ -24,7 +24,7 @@ export class Demo extends Cluster {
   }
 
   async play(): Promise<void> {
-    await this.createFiles({ name: 'demo', kiosks: NEW_KIOSK, args: SEASON });
+    await this.createFiles({ name: 'demo', kiosks: NEW_KIOSK, args: SEASON_ARGS });
     // With this flag, the windows start with a signed-in clerk and an open shift.
     await this.editSite((site) => ({ ...site, demo: true }));
     await Promise.all(KIOSKS.map((id) => this.openInColumn(id)));
@@ -41,9 +41,9 @@ export class Demo extends Cluster {
 
     await this.setUpReserves();
     await this.show(`A manager lets each kiosk keep ${RESERVE_SIZE} tickets in reserve, for when the network is down.`, 1);
-    await go(this.page(1), 'Sell');
+    await goToScreen(this.page(1), 'Sell');
 
-    const leader = await this.leader(1);
+    const leader = await this.readLeader(1);
     const [survivor = 0, third = 0] = KIOSKS.filter((id) => id !== leader);
     const page = this.page(survivor);
     await killApp(this.kiosk(leader).child);
@@ -69,7 +69,7 @@ export class Demo extends Cluster {
     await this.show(rejoinCaption, survivor, leader);
 
     await this.openInColumn(NEW_KIOSK, 1);
-    await go(page, 'Kiosks');
+    await goToScreen(page, 'Kiosks');
     await press(page, `Add kiosk ${NEW_KIOSK}`);
     await expect(page.getByTestId(`kiosk-${NEW_KIOSK}`)).toHaveAttribute('data-standing', 'member');
     await this.show('A fourth kiosk was started and added. Meanwhile the others could sell.', survivor);
@@ -77,14 +77,14 @@ export class Demo extends Cluster {
     await this.print(NEW_KIOSK);
     await this.show(`It sells from the same pool: ${newKioskTickets}.`, NEW_KIOSK);
 
-    await go(this.page(third), 'Log');
+    await goToScreen(this.page(third), 'Log');
     await expect(this.page(third).locator('.log-list')).toBeVisible();
     await this.show('Every kiosk has the same log of all sales.', third);
   }
 
   private async openInColumn(id: number, column = id): Promise<void> {
     await this.open(id, [`--window-column=${column}/${KIOSKS.length}`]);
-    await this.selling(id);
+    await this.waitUntilSelling(id);
   }
 
   private pause(ms: number): Promise<void> {
@@ -121,12 +121,12 @@ export class Demo extends Cluster {
   private async setUpReserves(): Promise<void> {
     const page = this.page(1);
     const event = await page.locator('.event[aria-pressed=true] .event-name').textContent();
-    await go(page, 'Events');
+    await goToScreen(page, 'Events');
     await press(page, `Edit ${event}`);
     await page.getByLabel('at each kiosk for when the network is down').fill(String(RESERVE_SIZE));
     await this.pause(CLICK_PAUSE_MS);
     await press(page, 'Save');
-    await go(page, 'Kiosks');
+    await goToScreen(page, 'Kiosks');
     for (const kiosk of KIOSKS) await page.getByText(`Kiosk ${kiosk} holds ${RESERVE_SIZE} tickets`).scrollIntoViewIfNeeded();
   }
 }

@@ -1,14 +1,14 @@
 import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { expect, SEASON, test } from './harness/cluster';
+import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { call } from './helpers/api';
 import {
   addClerk,
-  chip,
+  clerkChip,
   createManager,
   eventTile,
-  go,
+  goToScreen,
   lockScreen,
   openShift,
   openSoloKiosk,
@@ -21,20 +21,20 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { expectTidy, inspect } from './helpers/looks';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Checks every dialog, and the screens before sign-in, with axe: contrast in all themes, and the size of touch targets. */
 
-test.use({ site: SEASON });
+test.use({ site: SEASON_ARGS });
 
 test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await resize(app, page, 1_024, 600);
   const checkLayout = async (name: string) => {
-    await inspect(page, name);
+    await auditScreen(page, name);
     await resize(app, page, 560, 860);
-    await expectTidy(page, `${name}, upright`);
+    await expectCleanLayout(page, `${name}, upright`);
     await resize(app, page, 1_024, 600);
   };
   const dialog = page.getByRole('dialog').last();
@@ -50,13 +50,13 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('set-up');
   await closeWith('Later');
   await createManager(page, 'Maria Lopez', '4711');
-  await chip(page, 'Maria Lopez').click();
+  await clerkChip(page, 'Maria Lopez').click();
   await checkLayout('clerk-menu');
   await dialog.getByRole('button', { name: 'Language and appearance' }).click();
   await checkLayout('settings');
   await closeWith('Done');
 
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await press(page, 'Open a shift');
   await typeAmount(page, 'Float', 10_000);
   await checkLayout('shift-open');
@@ -77,7 +77,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('shift-close');
   await closeWith('Cancel');
 
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await eventTile(page, 'UCLA').click();
   await press(page, '2');
   await press(page, 'Other amount');
@@ -93,7 +93,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await closeWith('Done');
   await checkLayout('sold');
   // Replace the ticket folder with a file, so that printing fails and the clerk is asked what to do.
-  const ticketFolder = path.join(soloSite.data(1), 'tickets');
+  const ticketFolder = path.join(soloSite.dataFolder(1), 'tickets');
   await rename(ticketFolder, `${ticketFolder}-before`);
   await writeFile(ticketFolder, '');
   await sell(page, 1, 'Cal Poly');
@@ -102,19 +102,19 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await expectCode(dialog.getByTestId('print-job'), 'not_written');
   await checkLayout('not-printed');
   await closeWith('Later');
-  await go(page, 'Printing');
+  await goToScreen(page, 'Printing');
   await expectCode(page.getByTestId('print-row').first(), 'not_written');
   await press(page.getByTestId('print-row').first(), 'Refund');
   await checkLayout('job-void');
   await closeWith('Keep the sale');
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await sell(page, 1, 'UCLA');
   await closeWith('Later');
   await press(page, 'View');
   await checkLayout('open-sales');
   await closeWith('Close');
 
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await press(page, 'CSV');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
   await checkLayout('exported');
@@ -130,7 +130,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('void');
   await closeWith('Keep the sale');
 
-  await go(page, 'Events');
+  await goToScreen(page, 'Events');
   await press(page, 'New event');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
@@ -141,14 +141,14 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('event-close');
   await closeWith('Cancel');
 
-  await go(page, 'Clerks');
+  await goToScreen(page, 'Clerks');
   await press(page, 'New clerk');
   await dialog.getByLabel('PIN, 4 to 12 digits').focus();
   await checkLayout('clerk-new');
   await closeWith('Cancel');
   await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Check in']);
 
-  await go(page, 'Kiosks');
+  await goToScreen(page, 'Kiosks');
   await press(page, 'Remove kiosk 1');
   await checkLayout('kiosk-remove');
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
@@ -157,7 +157,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await expectCode(page.getByTestId('change-result'), 'change_not_allowed');
   await checkLayout('kiosk-refused');
 
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   // Create a log entry with several commands. The requests are sent from Electron's own page, so that they arrive together.
   const electronPage = await app.firstWindow();
   await electronPage.evaluate(() =>
@@ -180,7 +180,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await expectCode(page.getByTestId('sign-in-failure'), 'wrong_pin');
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
-  await expect(chip(page, 'Tom Fischer')).toBeVisible();
+  await expect(clerkChip(page, 'Tom Fischer')).toBeVisible();
   // Tom has no open shift to pay the refund from, so it is refused before a manager is asked to approve it.
   await selectSale(page);
   await refund(page);
@@ -201,7 +201,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
 
 /** Checks each verdict of the gate, since each has its own colour. */
 async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Promise<void>): Promise<void> {
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   const { sales } = await call(page, 'search', { limit: 1 });
   const { code, event } = (await call(page, 'tickets', sales[0]!.sale))[0]!;
   const eventSelect = page.getByLabel('Entry for');

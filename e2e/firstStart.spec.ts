@@ -3,22 +3,22 @@ import { once } from 'node:events';
 import { access, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
-import { missingTools, PrivateCups } from '../main/printing/testing/cups';
-import { zoomFor } from '../main/window/layout';
-import { UNIT, unitText } from '../main/window/setup/supervisor';
-import { freePorts } from '../scripts/ports.mjs';
+import { cupsSkipReason, TestCupsServer } from '../main/printing/testing/cups';
+import { computeZoomFactor } from '../main/window/layout';
+import { buildUnitFile, SYSTEMD_UNIT } from '../main/window/setup/supervisor';
+import { findFreePorts } from '../scripts/ports.mjs';
 import { sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { localized } from '../shared/i18n/messages';
-import { pageOf } from './harness/chromium';
-import { Cluster, expect, killApp, onlyInElectron, START_MS, unpackedProgram } from './harness/cluster';
+import { resolveTestPage } from './harness/chromium';
+import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
-import { output, ROOT, runProgram } from './harness/process';
-import { UserManager, whyNoUserManager } from './harness/userManager';
+import { execOutput, ROOT, runProgram } from './harness/process';
+import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
 import { createManager, sell } from './helpers/clerk';
-import { inspect } from './helpers/looks';
-import { readPages, scanFirstCode } from './helpers/paper';
-import { execute } from './packages/release';
+import { auditScreen } from './helpers/looks';
+import { readPrintedTickets, scanFirstCode } from './helpers/paper';
+import { execFileAsync } from './packages/release';
 
 /** A machine that was not set up yet, with its own home folder and a provisioning file. */
 class Machine {
@@ -71,14 +71,14 @@ class Machine {
     });
     // Playwright can't return the process once it has exited, so keep it now.
     this.child = app.process();
-    return { app, page: await pageOf(app, await app.firstWindow()) };
+    return { app, page: await resolveTestPage(app, await app.firstWindow()) };
   }
 
   /** Runs the program and waits for it to exit. */
   async run(environment: Readonly<Record<string, string>>, ...args: readonly string[]): Promise<void> {
     const { executablePath, args: baseArgs, sandbox } = unpackedProgram();
     const allArgs = [...(sandbox ? [] : ['--no-sandbox']), ...baseArgs, '--installed', ...args];
-    await execute(executablePath, allArgs, { env: { ...process.env, ...this.environment, ...environment } });
+    await execFileAsync(executablePath, allArgs, { env: { ...process.env, ...this.environment, ...environment } });
   }
 
   async kill(): Promise<void> {
@@ -101,7 +101,7 @@ const test = base.extend<{ machine: Machine }>({
 });
 
 async function expectSelling(page: Page): Promise<void> {
-  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
+  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_TIMEOUT_MS });
 }
 
 async function dropFile(page: Page, text: string): Promise<void> {
@@ -115,7 +115,7 @@ async function dropFile(page: Page, text: string): Promise<void> {
 
 test('the assistant sets up a machine by file, code and options; the next start asks nothing', async ({ machine }) => {
   const { app, page } = await machine.start();
-  await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_MS });
+  await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_TIMEOUT_MS });
   // The main process must reject another page, even one with the same preload script.
   const foreignResponse = await app.evaluate(
     async ({ BrowserWindow }, preload) => {
@@ -128,7 +128,7 @@ test('the assistant sets up a machine by file, code and options; the next start 
     path.join(ROOT, 'out/preload/index.cjs'),
   );
   expect(foreignResponse).toEqual({ ok: false, error: localized('foreign_page') });
-  await inspect(page, 'file');
+  await auditScreen(page, 'file');
   await dropFile(page, 'a letter to my aunt');
   await expect(page.getByRole('alert')).toContainText('This is not a provisioning file');
   await dropFile(page, await readFile(machine.file, 'utf8'));
@@ -140,7 +140,7 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await expect(page.getByRole('textbox', { name: 'Code' })).toHaveValue(/^(A{5}-?){4}$/i);
   await page.getByRole('button', { name: 'Enter', exact: true }).click();
   await expect(page.getByRole('alert')).toContainText('The code does not open the file');
-  await inspect(page, 'code');
+  await auditScreen(page, 'code');
   await page.getByRole('textbox', { name: 'Code' }).fill(machine.code.toLowerCase());
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: /This is kiosk 1, Kiosk 1/ })).toBeVisible();
@@ -148,10 +148,13 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await expect(page.getByRole('heading', { name: /Das ist Kiosk 1/ })).toBeVisible();
   await page.getByText('English').click();
   await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
-  await inspect(page, 'options');
-  const kioskWindow = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
+  await auditScreen(page, 'options');
+  const kioskWindow = app.waitForEvent('window', {
+    predicate: async (other) => other.url().endsWith('/index.html'),
+    timeout: START_TIMEOUT_MS,
+  });
   await page.getByRole('button', { name: 'Start selling' }).click();
-  const kioskPage = await pageOf(app, await kioskWindow);
+  const kioskPage = await resolveTestPage(app, await kioskWindow);
   await expectSelling(kioskPage);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
   expect(JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8'))).toEqual({
@@ -173,12 +176,12 @@ test('the assistant sets up a machine by file, code and options; the next start 
 });
 
 test('the test page is printed completely, and the kiosk then uses that printer', async ({ machine }, info) => {
-  test.skip(missingTools() !== null, `a test page needs a printer: ${missingTools()}`);
-  const cups = await PrivateCups.start(['front', 'back']);
+  test.skip(cupsSkipReason() !== null, `a test page needs a printer: ${cupsSkipReason()}`);
+  const cups = await TestCupsServer.start(['front', 'back']);
   process.env.CUPS_SERVER = cups.socket;
   try {
     const { app, page } = await machine.start();
-    await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_MS });
+    await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_TIMEOUT_MS });
     await dropFile(page, await readFile(machine.file, 'utf8'));
     await page.getByRole('textbox', { name: 'Code' }).fill(machine.code);
     await page.keyboard.press('Enter');
@@ -187,29 +190,32 @@ test('the test page is printed completely, and the kiosk then uses that printer'
     await expect(picker).toHaveValue('front');
     // If the chosen printer has been removed in the meantime, the assistant shows an error.
     await picker.selectOption('The back printer');
-    await cups.remove('back');
+    await cups.removePrinter('back');
     await printButton.click();
     await expect(page.getByRole('alert')).toContainText('The printer back refused the page');
     await picker.selectOption('The front printer');
     await printButton.click();
     await expect(page.getByRole('status')).toHaveText('The test page was sent to the printer.');
-    await expect.poll(() => cups.pages()).toHaveLength(1);
-    const [file] = await cups.pages();
-    const pageText = await output('pdftotext', '-raw', file!, '-');
+    await expect.poll(() => cups.printedPages()).toHaveLength(1);
+    const [file] = await cups.printedPages();
+    const pageText = await execOutput('pdftotext', '-raw', file!, '-');
     for (const word of ['TEST', 'e2e', 'kiosk 1', 'nothing is cut off']) expect(pageText).toContain(word);
     expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test e2e kiosk 1');
-    const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await output('pdfinfo', file!))!;
+    const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await execOutput('pdfinfo', file!))!;
     // 80 x 127 mm in points, give or take the printing system's rounding.
     expect([Math.abs(Number(width) - 226.8) < 1, Math.abs(Number(height) - 360) < 1]).toEqual([true, true]);
     await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
-    const kioskWindow = app.waitForEvent('window', { predicate: async (other) => other.url().endsWith('/index.html'), timeout: START_MS });
+    const kioskWindow = app.waitForEvent('window', {
+      predicate: async (other) => other.url().endsWith('/index.html'),
+      timeout: START_TIMEOUT_MS,
+    });
     await page.getByRole('button', { name: 'Start selling' }).click();
-    const kioskPage = await pageOf(app, await kioskWindow);
+    const kioskPage = await resolveTestPage(app, await kioskWindow);
     await expectSelling(kioskPage);
     // The ticket goes to the selected printer, without a dialog.
     await sell(kioskPage, 1);
-    await expect.poll(() => cups.pages()).toHaveLength(2);
-    expect(await readPages((await cups.pages()).slice(1))).toMatchObject([{ number: 1, kiosk: 1, copy: 0 }]);
+    await expect.poll(() => cups.printedPages()).toHaveLength(2);
+    expect(await readPrintedTickets((await cups.printedPages()).slice(1))).toMatchObject([{ number: 1, kiosk: 1, copy: 0 }]);
   } finally {
     delete process.env.CUPS_SERVER;
     await machine.kill();
@@ -236,7 +242,7 @@ test(
         const { connection, began } = (await window.webContents.executeJavaScript(script)) as { connection?: string; began: number };
         return { connection, began, kiosk: window.isKiosk(), menu: Menu.getApplicationMenu() };
       });
-    await expect.poll(readWindowState, { timeout: START_MS }).toMatchObject({ connection: 'selling', kiosk: true, menu: null });
+    await expect.poll(readWindowState, { timeout: START_TIMEOUT_MS }).toMatchObject({ connection: 'selling', kiosk: true, menu: null });
     const { began } = (await readWindowState())!;
     expect(began).toBeGreaterThan(firstLoadedAt);
     await app.evaluate(({ BrowserWindow }) => {
@@ -265,10 +271,10 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
         size: window.getContentBounds(),
       };
     });
-    return { ...rest, extraZoom: zoom / zoomFor(size) };
+    return { ...rest, extraZoom: zoom / computeZoomFactor(size) };
   };
   const lockedState = { kiosk: true, menu: null, awake: true, extraZoom: expect.closeTo(1) };
-  await expect(async () => expect(await readWindowState()).toEqual(lockedState)).toPass({ timeout: START_MS });
+  await expect(async () => expect(await readWindowState()).toEqual(lockedState)).toPass({ timeout: START_TIMEOUT_MS });
   // Send real key events to the window. Playwright's own keys go directly to the page.
   await app.evaluate(({ BrowserWindow }) => {
     const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
@@ -302,14 +308,14 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expect.poll(readFocusedClass).toBe('pin-input');
-  await inspect(page, 'leave');
+  await auditScreen(page, 'leave');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
   expect(Math.round((await exitButton.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
   await call(page, 'lock');
   await expect(page.getByRole('heading', { name: 'Locked' })).toBeVisible();
   expect(Math.round((await exitButton.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
-  await inspect(page, 'locked');
+  await auditScreen(page, 'locked');
   await exitButton.focus();
   await page.keyboard.press('Enter');
   await expect.poll(readFocusedClass).toBe('pin-input');
@@ -331,8 +337,8 @@ test(
     const keyFile = path.join(siteFolder, 'certificates/kiosk-1/kiosk.key');
     await rename(keyFile, `${keyFile}.away`);
     const { page } = await machine.start();
-    await expect(page.getByRole('status')).toContainText('kiosk.key', { timeout: START_MS });
-    await inspect(page, 'failure');
+    await expect(page.getByRole('status')).toContainText('kiosk.key', { timeout: START_TIMEOUT_MS });
+    await auditScreen(page, 'failure');
     expect(await readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
     await rename(`${keyFile}.away`, keyFile);
     await expectSelling(page);
@@ -342,7 +348,7 @@ test(
     const startWithDamaged = async (file: string, message: string, folder: string) => {
       await writeFile(file, '{');
       const instance = await machine.start();
-      await expect(instance.page.getByRole('status')).toContainText(message, { timeout: START_MS, ignoreCase: true });
+      await expect(instance.page.getByRole('status')).toContainText(message, { timeout: START_TIMEOUT_MS, ignoreCase: true });
       expect(await readLog(folder)).toContain(message);
       return { ...instance, ended: once(instance.app.process(), 'exit') };
     };
@@ -370,37 +376,37 @@ test(
   'in kiosk mode a kiosk restarts after a crash with the same options, but not after it was stopped',
   onlyInElectron('it ends the program'),
   async ({ machine }) => {
-    const reason = whyNoUserManager();
+    const reason = whyNoUserSystemd();
     test.skip(reason !== null, reason ?? '');
-    const systemd = await UserManager.start(path.join(machine.home, 'run'));
+    const systemd = await UserSystemd.start(path.join(machine.home, 'run'));
     try {
       // This unit stands in for a kiosk that always fails at startup.
-      await systemd.run('wrong.service', unitText(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
-      const [port] = await freePorts(1);
+      await systemd.run('wrong.service', buildUnitFile(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
+      const [port] = await findFreePorts(1);
       const args = ['--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];
       const dataFolder = path.join(machine.quorumHome, 'e2e/kiosk-1');
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...args);
       // One-time arguments are not repeated at each restart.
-      expect(await systemd.property(UNIT, 'ExecStart')).not.toMatch(/rejoin|provision/);
+      expect(await systemd.readProperty(SYSTEMD_UNIT, 'ExecStart')).not.toMatch(/rejoin|provision/);
       const readStartPids = async () =>
         [...(await readFile(path.join(dataFolder, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(
           ([, pid]) => Number(pid),
         );
-      await expect.poll(readStartPids, { timeout: START_MS }).toHaveLength(1);
+      await expect.poll(readStartPids, { timeout: START_TIMEOUT_MS }).toHaveLength(1);
       process.kill((await readStartPids())[0]!, 'SIGKILL');
-      await expect.poll(readStartPids, { timeout: START_MS }).toHaveLength(2);
+      await expect.poll(readStartPids, { timeout: START_TIMEOUT_MS }).toHaveLength(2);
       await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200);
       await runProgram('client', '1', '--data', dataFolder, 'stop');
-      await expect.poll(() => systemd.property(UNIT, 'SubState'), { timeout: START_MS }).toBe('dead');
-      expect(await systemd.property(UNIT, 'Result')).toBe('success');
+      await expect.poll(() => systemd.readProperty(SYSTEMD_UNIT, 'SubState'), { timeout: START_TIMEOUT_MS }).toBe('dead');
+      expect(await systemd.readProperty(SYSTEMD_UNIT, 'Result')).toBe('success');
       const readMetrics = async () => JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8')).metrics;
       expect(await readMetrics()).toEqual({ host: '127.0.0.1', port });
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, '--metrics', 'off');
       expect(await readMetrics()).toBeNull();
       // systemd waits before it restarts the failing unit.
       const readUnitState = async () =>
-        `${await systemd.property('wrong.service', 'SubState')} ${await systemd.property('wrong.service', 'NRestarts')}`;
-      await expect.poll(readUnitState, { timeout: START_MS }).toMatch(/^start-pre [1-9]/);
+        `${await systemd.readProperty('wrong.service', 'SubState')} ${await systemd.readProperty('wrong.service', 'NRestarts')}`;
+      await expect.poll(readUnitState, { timeout: START_TIMEOUT_MS }).toMatch(/^start-pre [1-9]/);
     } finally {
       await systemd.stop();
     }
@@ -411,6 +417,6 @@ test('an impossible set-up ends with one message', onlyInElectron('it opens no w
   await writeFile(machine.codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
   const { executablePath, args } = unpackedProgram();
   const setupArgs = ['--installed', '--provision', machine.file, '--code-file', machine.codeFile];
-  const run = output(executablePath, ...sandboxArguments(executablePath), ...args, ...setupArgs);
+  const run = execOutput(executablePath, ...sandboxArguments(executablePath), ...args, ...setupArgs);
   await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('the code does not open the file for kiosk 1') });
 });

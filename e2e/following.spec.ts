@@ -2,7 +2,7 @@ import type { BuyResponse } from '../shared/commands/buy';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
-import { countAndClose, createManager, go, openShift, openSoloKiosk, refund, selectSale, signIn, signOut } from './helpers/clerk';
+import { countAndClose, createManager, goToScreen, openShift, openSoloKiosk, refund, selectSale, signIn, signOut } from './helpers/clerk';
 
 /** Checks that open screens and dialogs update when other clerks change the log. */
 
@@ -13,7 +13,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   const { page } = await openSoloKiosk(soloSite);
   const buy = async (n: number) => (await soloSite.ask(1, { op: 'buy', items: [{ n }] })) as BuyResponse;
   const changeEvent = (fields: object) => soloSite.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   const rows = page.getByTestId('sales').getByRole('listitem');
   await page.getByRole('button', { name: 'Show more' }).click();
   await expect(rows).toHaveCount(120);
@@ -32,13 +32,13 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await expect(page.getByRole('dialog')).toContainText('$708.00');
   await page.keyboard.press('Escape');
 
-  await go(page, 'Reports');
+  await goToScreen(page, 'Reports');
   const tiles = page.locator('.tile strong');
   await expect(tiles).toHaveText(['$720.00', '60', '2', '$12.00']);
   await soloSite.ask(1, { op: 'void', sale });
   await expect(tiles).toHaveText(['$12.00', '1', '1', '$720.00']);
 
-  await go(page, 'Events');
+  await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   await changeEvent({ capacity: 900 });
   await expect(page.getByLabel('Total tickets')).toHaveValue('900');
@@ -59,7 +59,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
   const until = new Date(Date.now() + 600_000).toISOString();
   const { hold } = (await soloSite.ask(1, { op: 'hold', action: { kind: 'make', n: 4, for: 'Smith', until } })) as { hold: string };
-  await go(page, 'Holds');
+  await goToScreen(page, 'Holds');
   await page.getByRole('button', { name: 'Sell to Smith' }).click();
   await page.getByText('Card', { exact: true }).click();
   await page.locator('.sell-button').click();
@@ -70,7 +70,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
   // A colleague refunds the whole sale first.
   const lastSale = await buy(1);
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await rows.filter({ hasText: `Sale ${lastSale.sale}` }).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
   await soloSite.ask(1, { op: 'void', sale: lastSale.sale });
@@ -78,7 +78,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await page.keyboard.press('Escape');
 
   // Turning re-entry off puts the gate back into check-in mode, and it stays there when re-entry is turned on again.
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   await changeEvent({ reentry: true });
   await page.getByText('Check out').click();
   for (const reentry of [false, true]) {
@@ -89,7 +89,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
   // The event goes on sale and gets a date while a hold is being made.
   await soloSite.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
-  await go(page, 'Holds');
+  await goToScreen(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();
   await page.getByLabel('Name').fill('Jones');
   await soloSite.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
@@ -105,7 +105,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   const buyRequest = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
   const { sale } = (await execute(page, buyRequest)) as BuyResponse;
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });
-  await go(page, 'Clerks');
+  await goToScreen(page, 'Clerks');
   await page.getByTestId('clerk-ann').getByRole('button').click();
   await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', name: 'Anne', active: false, permissions: ['sell'] } });
   await expect(page.getByLabel('Name')).toHaveValue('Anne');

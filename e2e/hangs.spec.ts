@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_MS, unpackedProgram } from './harness/cluster';
+import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_TIMEOUT_MS, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
 import { Namespace } from './harness/namespace';
 import { openSoloKiosk, sell } from './helpers/clerk';
-import { readPages } from './helpers/paper';
+import { readPrintedTickets } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
 
@@ -47,7 +47,7 @@ async function descendants(pid: number): Promise<number[]> {
 
 test('each ticket prints once although the print page is killed or hangs', ELECTRON_ONLY, async ({ soloSite, pause }) => {
   const { app, page } = await openSoloKiosk(soloSite);
-  const folder = path.join(soloSite.data(1), 'tickets');
+  const folder = path.join(soloSite.dataFolder(1), 'tickets');
   const listPdfs = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
   const print = async (total: number) => {
     await sell(page, 1);
@@ -60,7 +60,7 @@ test('each ticket prints once although the print page is killed or hangs', ELECT
   await print(2);
   pause(await pagePid(app, false));
   await print(3);
-  const pages = await readPages((await listPdfs()).map((name) => path.join(folder, name)));
+  const pages = await readPrintedTickets((await listPdfs()).map((name) => path.join(folder, name)));
   expect(pages.map(({ number, copy }) => `${number} copy ${copy}`).sort()).toEqual(['1 copy 0', '2 copy 0', '3 copy 0']);
 });
 
@@ -116,12 +116,12 @@ for (const [reason, options] of [
       await mounts.run('mount -t tmpfs -o $2 none $1', disk, options);
       const program = unpackedProgram();
       const executablePath = path.join(soloSite.folder, 'electron');
-      const command = [...mounts.enter, program.executablePath].map((word) => `'${word}'`);
+      const command = [...mounts.commandPrefix, program.executablePath].map((word) => `'${word}'`);
       await writeFile(executablePath, `#!/bin/sh\nexec ${command.join(' ')} "$@" > /dev/full\n`, { mode: 0o700 });
       const args = [...program.args, ...soloSite.kioskArgs(1, path.join(disk, 'data'))];
       app = await launch({ executablePath, args, env: { ...process.env, TMPDIR: disk } as Record<string, string> });
       const page = await app.firstWindow();
-      await expect(page.getByText(reason)).toBeVisible({ timeout: START_MS });
+      await expect(page.getByText(reason)).toBeVisible({ timeout: START_TIMEOUT_MS });
       await mounts.run('mount -o remount,rw,nr_inodes=10000 $1', disk);
       await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
     } finally {

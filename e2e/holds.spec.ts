@@ -1,12 +1,12 @@
 import { expect, test } from './harness/cluster';
-import { eventTile, go, openOffice } from './helpers/clerk';
-import { inspect } from './helpers/looks';
+import { eventTile, goToScreen, openKioskWithShift } from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });
 
 test('held tickets are sold to whoever they are held for', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
-  await go(page, 'Holds');
+  const { page } = await openKioskWithShift(soloSite);
+  await goToScreen(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('Smith');
@@ -14,16 +14,16 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('5');
   await dialog.getByLabel('Quantity').fill('5');
-  await inspect(page, 'hold');
+  await auditScreen(page, 'hold');
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog).toBeHidden();
   const row = page.locator('.open-row', { hasText: 'Smith' });
   await expect(row).toContainText('5 tickets');
-  await inspect(page, 'holds');
+  await auditScreen(page, 'holds');
 
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('Sold out');
-  await go(page, 'Holds');
+  await goToScreen(page, 'Holds');
   await row.getByRole('button', { name: 'Sell to Smith' }).click();
   await expect(page.getByTestId('cart')).toContainText('Held for Smith');
   await page.getByRole('button', { name: '2', exact: true }).first().click();
@@ -31,10 +31,10 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await expect(page.getByRole('dialog')).toContainText('2 tickets');
   await page.getByRole('dialog').getByRole('button', { name: 'Later' }).click();
 
-  await go(page, 'Holds');
+  await goToScreen(page, 'Holds');
   await expect(row).toContainText('3 tickets');
   await row.getByRole('button', { name: 'Release the hold for Smith' }).click();
   await expect(row).toBeHidden();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('3');
 });

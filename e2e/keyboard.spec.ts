@@ -1,6 +1,6 @@
 import { expect, test } from './harness/cluster';
-import { chip, openSoloKiosk, resize, result } from './helpers/clerk';
-import { Keys } from './helpers/keys';
+import { clerkChip, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
+import { KeyboardUser } from './helpers/keys';
 
 /** A day without mouse or touch, from the first manager to the Z report. */
 
@@ -9,14 +9,14 @@ test.use({ site: ['--event', 'match=100:1200'] });
 test('everything works by keyboard: the focus is visible, stays in dialogs, and returns afterwards', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await resize(app, page, 1_024, 600);
-  const keys = new Keys(page);
+  const keys = new KeyboardUser(page);
   const dialog = page.getByRole('dialog').last();
   // Wait until the dialog has left the DOM, because only then does the screen behind it learn that it was closed.
   const expectClosed = () => expect(page.locator('dialog')).toHaveCount(0);
   const submit = () => keys.press('Enter').then(expectClosed);
   const dismiss = () => keys.press('Escape').then(expectClosed);
 
-  await keys.use('Create a manager');
+  await keys.activate('Create a manager');
   await keys.expectFocus('Name');
   await keys.expectFocusTrap('Create the first manager');
   await dismiss();
@@ -26,18 +26,18 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.fill('PIN, 4 to 12 digits', '4711');
   await keys.fill('Repeat the PIN', '4711');
   await keys.press('Enter');
-  await expect(chip(page, 'Maria')).toBeVisible();
+  await expect(clerkChip(page, 'Maria')).toBeVisible();
 
   // Fill the cart, and check that keys pressed in a dialog do not change it. Then change the theme and the language.
   await keys.press('2');
-  await keys.use(/^Maria: shift/);
+  await keys.activate(/^Maria: shift/);
   await keys.expectFocusTrap('Maria');
   await keys.press('7', 'Escape');
   await expectClosed();
   await keys.expectFocus(/^Maria: shift/);
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await keys.press('Enter');
-  await keys.use('Language and appearance');
+  await keys.activate('Language and appearance');
   await keys.tabTo('System');
   await keys.press('ArrowRight', 'ArrowRight');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
@@ -47,27 +47,27 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   const readMenuLabels = () => app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label));
   await expect.poll(readMenuLabels).toEqual(['Kiosk', 'Bearbeiten', 'Ansicht']);
   await keys.press('ArrowLeft');
-  await keys.use('Done');
+  await keys.activate('Done');
   await expectClosed();
   await keys.expectFocus(/^Maria: shift/);
 
-  await keys.use('Shift');
-  await keys.use('Open a shift');
+  await keys.activate('Shift');
+  await keys.activate('Open a shift');
   await keys.expectFocus('Float');
   await keys.expectFocusTrap('Open a shift');
   await keys.fill('Float', '10000');
   await keys.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
-  await keys.use('Pay in');
+  await keys.activate('Pay in');
   await keys.fill('Reason', 'change');
   await keys.fill('Amount', '2000');
   await submit();
   await keys.expectFocus('Pay in');
-  await keys.use('PDF');
+  await keys.activate('PDF');
   await expect(page.getByText('Saved as')).toBeVisible();
 
-  await keys.use('Sell');
-  await keys.use('Other amount');
+  await keys.activate('Sell');
+  await keys.activate('Other amount');
   await keys.expectFocus('Cash received');
   await keys.expectFocusTrap('Cash received');
   await dismiss();
@@ -77,61 +77,61 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.type('5000');
   await submit();
   await keys.tabTo('Clear');
-  await keys.use(/^Sell$/);
+  await keys.activate(/^Sell$/);
   await expect(dialog.getByRole('img')).toHaveCount(2);
   await keys.expectFocus('Print');
   await keys.expectFocusTrap('Print tickets');
-  await keys.use('Print');
+  await keys.activate('Print');
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   await keys.expectFocus('Done');
   await submit();
-  await expect(result(page)).toContainText('Change$26.00');
-  await keys.use('Sales');
-  await keys.use(/^2 × match/);
-  await keys.use('Print');
+  await expect(resultPanel(page)).toContainText('Change$26.00');
+  await keys.activate('Sales');
+  await keys.activate(/^2 × match/);
+  await keys.activate('Print');
   await expect(dialog.getByRole('img')).toHaveCount(2);
   await keys.expectFocus('Print');
   await keys.press('Enter');
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   await submit();
   await keys.expectFocus('Print');
-  await keys.use('Refund');
+  await keys.activate('Refund');
   await keys.expectFocusTrap(/^Refund sale/);
-  await keys.use('Wrong tickets');
-  await keys.use('Refund the sale');
+  await keys.activate('Wrong tickets');
+  await keys.activate('Refund the sale');
   await expectClosed();
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
 
-  await keys.use('Events');
-  await keys.use('New event');
+  await keys.activate('Events');
+  await keys.activate('New event');
   await keys.expectFocus('Name');
   await keys.type('Gala');
   await keys.fill('Name of category 1', 'Everybody');
   await keys.fill('Price of category 1', '20');
   await submit();
   await keys.expectFocus('New event');
-  await keys.use('Stop sales for Gala');
+  await keys.activate('Stop sales for Gala');
   await keys.expectFocus('Cancel');
-  await keys.use('Stop sales');
+  await keys.activate('Stop sales');
   await expect(page.getByTestId('event-gala')).toHaveAttribute('data-open', 'false');
-  await keys.use('Open Gala');
+  await keys.activate('Open Gala');
   await expect(page.getByTestId('event-gala')).toHaveAttribute('data-open', 'true');
 
-  await keys.use('Clerks');
-  await keys.use('New clerk');
+  await keys.activate('Clerks');
+  await keys.activate('New clerk');
   await keys.expectFocus('Name');
   await keys.type('Tom');
   await keys.tabTo('Refund sales');
   await keys.press('Space');
   await keys.fill('PIN, 4 to 12 digits', '2222');
   await submit();
-  await keys.use('Edit Tom');
+  await keys.activate('Edit Tom');
   await expect(dialog.getByRole('checkbox', { name: 'Refund sales' })).toBeChecked();
   await keys.expectFocusTrap('Edit Tom');
   await dismiss();
   await keys.expectFocus('Edit Tom');
 
-  await keys.use('Gate');
+  await keys.activate('Gate');
   await keys.expectFocus('Scan a ticket');
   await keys.type('4006381333931');
   await keys.press('Enter');
@@ -140,8 +140,8 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.press('ArrowRight');
   await expect(page.getByRole('radio', { name: 'Verify only' })).toBeChecked();
 
-  await keys.use('Kiosks');
-  await keys.use('Remove kiosk 1');
+  await keys.activate('Kiosks');
+  await keys.activate('Remove kiosk 1');
   await keys.expectFocusTrap('Remove kiosk 1 from the site?');
   await dismiss();
   await keys.expectFocus('Remove kiosk 1');
@@ -149,12 +149,12 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.press('Enter');
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'refused');
 
-  await keys.use('Reports');
+  await keys.activate('Reports');
   await keys.tabTo('Today');
   await keys.press('ArrowRight', 'ArrowLeft');
-  await keys.use('CSV');
+  await keys.activate('CSV');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
-  await keys.use('Log');
+  await keys.activate('Log');
   await keys.fill('Go to slot', '1');
   await keys.press('Enter');
   await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1');
@@ -162,23 +162,23 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.press('Home');
   // Wait until the list has reached the top: its smooth scrolling would otherwise carry the next focused row out of sight.
   await expect(page.getByRole('button', { name: 'Newest' })).toBeDisabled();
-  await keys.use('Console');
+  await keys.activate('Console');
   await keys.expectFocus('Command');
   await keys.type('status');
   await keys.press('Enter');
   await expect(page.getByRole('log')).toContainText('kiosk 1 is leader');
 
-  await keys.use('Shift');
-  await keys.use('Count and close');
+  await keys.activate('Shift');
+  await keys.activate('Count and close');
   await keys.tabTo('Other amount');
   await keys.type('12000');
   await keys.press('Enter');
   await expectClosed();
   await expect(page.getByTestId('shift-report')).toContainText('Z report 1');
-  await keys.use(/^Maria: shift/);
-  await keys.use(/^Sign out/);
+  await keys.activate(/^Maria: shift/);
+  await keys.activate(/^Sign out/);
   await expect(page.getByRole('heading', { name: 'Who is selling?' })).toBeVisible();
-  await keys.use('Tom');
+  await keys.activate('Tom');
   await keys.expectFocus('PIN for Tom');
   await keys.type('0000');
   await keys.press('Enter');
@@ -186,11 +186,11 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.expectFocus('PIN for Tom');
   await keys.type('2222');
   await keys.press('Enter');
-  await expect(chip(page, 'Tom')).toBeVisible();
-  await keys.use(/^Tom: shift/);
-  await keys.use(/^Lock the screen/);
+  await expect(clerkChip(page, 'Tom')).toBeVisible();
+  await keys.activate(/^Tom: shift/);
+  await keys.activate(/^Lock the screen/);
   await keys.expectFocus('PIN for Tom');
   await keys.type('2222');
   await keys.press('Enter');
-  await expect(chip(page, 'Tom')).toBeVisible();
+  await expect(clerkChip(page, 'Tom')).toBeVisible();
 });

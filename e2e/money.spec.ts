@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
-import { go, openOffice, resize, result, selectSale, typeAmount } from './helpers/clerk';
-import { expectTidy, inspect } from './helpers/looks';
+import { goToScreen, openKioskWithShift, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Prices and payments at one window, in a country without small coins. */
 
@@ -12,8 +12,8 @@ const changePrice = (page: Page, price: number) =>
   executeOk(page, { op: 'event', action: { kind: 'change', event: 'match', prices: [{ category: 'adult', price }] } });
 
 test('a new price is confirmed by the clerk, and cash is rounded', async ({ soloSite }) => {
-  const { app, page } = await openOffice(soloSite);
-  await go(page, 'Sell');
+  const { app, page } = await openKioskWithShift(soloSite);
+  await goToScreen(page, 'Sell');
   await page.keyboard.press('2');
   const cart = page.getByTestId('cart');
   const sellButton = page.getByRole('button', { name: 'Sell', exact: true }).last();
@@ -23,13 +23,13 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await expect(sellButton).toBeDisabled();
   await page.keyboard.press('Enter');
   await expect(cart).toBeVisible();
-  await inspect(page, 'new price');
+  await auditScreen(page, 'new price');
   await resize(app, page, 1024, 600);
-  await expectTidy(page, 'new price, small');
+  await expectCleanLayout(page, 'new price, small');
   await resize(app, page, 1280, 800);
   await page.getByRole('button', { name: 'Use the new price: CHF\u00a028.00' }).click();
   await sellButton.click();
-  await expect(result(page)).toContainText('CHF\u00a028.00');
+  await expect(resultPanel(page)).toContainText('CHF\u00a028.00');
   await page.getByRole('button', { name: 'Later' }).click();
 
   await changePrice(page, 1_253);
@@ -41,35 +41,35 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await sellButton.click();
   await expect(page.getByTestId('change-due')).toContainText('CHF\u00a07.45');
   await page.getByRole('button', { name: 'Later' }).click();
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   const report = page.getByTestId('shift-report');
   await expect(report).toContainText('Cash roundingCHF\u00a00.02');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0140.55');
 });
 
 test('a sale is paid in parts, the card only after the terminal has approved it', async ({ soloSite }) => {
-  const { app, page } = await openOffice(soloSite);
-  await go(page, 'Sell');
+  const { app, page } = await openKioskWithShift(soloSite);
+  await goToScreen(page, 'Sell');
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Card', exact: true }).click();
   await page.getByRole('button', { name: 'Part in cash' }).click();
   await typeAmount(page, 'Part in cash', 500);
   await expect(page.getByRole('dialog')).toContainText('CHF\u00a015.00 by card');
   await page.keyboard.press('Enter');
-  await expectTidy(page, 'parts');
+  await expectCleanLayout(page, 'parts');
   await resize(app, page, 1024, 600);
-  await expectTidy(page, 'parts, small');
+  await expectCleanLayout(page, 'parts, small');
   await resize(app, page, 1280, 800);
   await page.locator('.sell-button').click();
   const cardDialog = page.getByRole('dialog', { name: 'CHF\u00a015.00 by card' });
-  await inspect(page, 'charge');
+  await auditScreen(page, 'charge');
   // Pressing Enter neither completes the sale nor closes the dialog.
   await page.keyboard.press('Enter');
   await expect(cardDialog).toBeVisible();
   await cardDialog.getByRole('button', { name: 'Approved: sell' }).click();
-  await expect(result(page)).toContainText('CHF\u00a05.00 in cash, CHF\u00a015.00 by card');
+  await expect(resultPanel(page)).toContainText('CHF\u00a05.00 in cash, CHF\u00a015.00 by card');
   await page.getByRole('button', { name: 'Later' }).click();
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   const report = page.getByTestId('shift-report');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0105.00');
   await expect(report.getByRole('row', { name: /^Card/ })).toContainText('CHF\u00a015.00');
@@ -77,10 +77,10 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   // Correct the payment method to card only.
   await selectSale(page);
   await page.getByRole('button', { name: 'Change payment' }).click();
-  await expectTidy(page, 'correct');
+  await expectCleanLayout(page, 'correct');
   await page.getByRole('dialog').getByRole('button', { name: 'Card', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expectTidy(page, 'details');
-  await go(page, 'Shift');
+  await expectCleanLayout(page, 'details');
+  await goToScreen(page, 'Shift');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0100.00');
 });

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { ticketCode, verifyCode } from '../main/signing/code';
+import { signTicketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
 import { expect, onlyInElectron, test } from './harness/cluster';
@@ -12,16 +12,16 @@ import {
   createManager,
   enterPin,
   eventTile,
-  go,
+  goToScreen,
   lockScreen,
-  openOffice,
+  openKioskWithShift,
   openShift,
   openSoloKiosk,
   press,
   printDialog,
   refund,
-  result,
-  scanInGerman,
+  resultPanel,
+  scanWithGermanLayout,
   selectSale,
   sell,
   sellAndDismiss,
@@ -29,7 +29,7 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { inspect } from './helpers/looks';
+import { auditScreen } from './helpers/looks';
 import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
@@ -55,7 +55,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.getByText('Count the cash in the drawer first')).toBeVisible();
   await openShift(page, 10_000);
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await page.getByRole('button', { name: '$30.00 received' }).click();
   await expect(page.getByText('Change $6.00')).toBeVisible();
@@ -91,7 +91,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: 'Later' }).click();
   // The last sale is still shown after a reload, but the print dialog does not open again.
   await page.reload();
-  await expect(result(page)).toContainText('Tickets 1-2');
+  await expect(resultPanel(page)).toContainText('Tickets 1-2');
   await expect(page.getByRole('dialog')).toBeHidden();
   // Paid by card, so the drawer does not change.
   await page.getByRole('button', { name: '1', exact: true }).click();
@@ -100,7 +100,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: 'Approved: sell' }).click();
   await page.getByRole('button', { name: 'Later' }).click();
 
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await page.getByRole('button', { name: 'Pay out' }).click();
   await page.getByLabel('Reason').fill('to the safe');
   await typeAmount(page, 'Amount', 5_000);
@@ -124,7 +124,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByTestId('sales').getByRole('button').first().click();
   await refund(page);
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
-  await go(page, 'Reports');
+  await goToScreen(page, 'Reports');
   await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '1', '$12.00']);
   const table = (await readFile(await exportReport(page, 'CSV', /saved as (.+\.csv)$/), 'utf8'))
     .split('\r\n')
@@ -144,9 +144,9 @@ const PRINTED_REPORT_TITLE =
 test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), async ({ soloSite }) => {
   const skipReason = whyNoPdfTools();
   test.skip(skipReason !== null, skipReason ?? '');
-  const { page } = await openOffice(soloSite);
+  const { page } = await openKioskWithShift(soloSite);
   await execute(page, { op: 'buy', items: [{ n: 2 }] });
-  await go(page, 'Reports');
+  await goToScreen(page, 'Reports');
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
   for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
@@ -156,7 +156,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   for (const theme of ['dark', 'contrast'] as const) {
     await saveSettings(page, { theme });
     await page.reload();
-    await go(page, 'Reports');
+    await goToScreen(page, 'Reports');
     await expect(page.getByTestId('report').locator('canvas')).toBeVisible();
     expect(await readColours(await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/)), theme).toEqual(lightColours);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
@@ -165,7 +165,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
 });
 
 test('a Z report never changes; later cancellations are listed below it', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
+  const { page } = await openKioskWithShift(soloSite);
   await executeOk(page, { op: 'buy', id: 'late', items: [{ n: 2 }] });
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, 10_000);
@@ -182,12 +182,12 @@ test('a Z report never changes; later cancellations are listed below it', async 
     await expect(zReport).toContainText('Expected without them$100.00');
     await expect(zReport).toContainText('Difference without them$0.00');
   }
-  await inspect(page, 'z-given-up');
+  await auditScreen(page, 'z-given-up');
 });
 
 test('the screen is locked after a long sleep, and the cart is kept', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
-  await go(page, 'Sell');
+  const { page } = await openKioskWithShift(soloSite);
+  await goToScreen(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   const wake = () => page.clock.runFor(1_000);
   const cart = page.getByTestId('cart');
@@ -229,7 +229,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await signIn(page, 'Tom', '2222');
   await openShift(page, 0);
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Sell', 'Holds', 'Sales', 'Printing', 'Shift']);
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await sellAndDismiss(page, 3);
   const details = await selectSale(page);
   await expect(details).toBeVisible();
@@ -250,16 +250,16 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await expect(details).toHaveAttribute('data-status', 'void');
   await expect(details).toContainText('approved by Maria');
   await expect(details).toContainText('Wrong tickets');
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
 
   // The same rule applies after a failed print: a manager has to approve.
-  await writeFile(path.join(soloSite.data(1), 'tickets'), 'no folder');
+  await writeFile(path.join(soloSite.dataFolder(1), 'tickets'), 'no folder');
   await sell(page, 2);
   await press(printDialog(page), 'Print');
   await expect(printDialog(page).getByRole('alert')).toContainText('tickets');
   await press(page, 'Later');
-  await go(page, 'Printing');
+  await goToScreen(page, 'Printing');
   const failedJob = page.getByTestId('print-row');
   await failedJob.getByRole('button', { name: 'Refund', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Other reason' })).toHaveValue('not printed');
@@ -270,16 +270,16 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await approvalDialog.getByLabel('PIN').fill('4711');
   await approvalDialog.getByRole('button', { name: 'Approve' }).click();
   await expect(failedJob).toHaveCount(0);
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await expect(page.getByTestId('sales').locator('.row-void')).toHaveCount(2);
 
   // Tom left without closing his shift. Only a manager can close it.
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
   await expect(page.getByRole('button', { name: /^Count and close shift/ })).toHaveCount(0);
   await signOut(page, 'Tom');
   await signIn(page, 'Maria', '4711');
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await page.getByRole('button', { name: /^X report, shift 1/ }).click();
   await page.getByRole('button', { name: 'Count and close shift 1' }).click();
   await expect(page.getByRole('dialog')).toContainText('Tom, kiosk 1, opened');
@@ -297,11 +297,11 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   const amount = page.getByRole('spinbutton');
   const expectScanIgnored = async (field: Locator, value: string) => {
     await field.focus();
-    await scanInGerman(page, '4006381333931');
+    await scanWithGermanLayout(page, '4006381333931');
     await (field === amount ? expect(field).toHaveAttribute('aria-valuenow', value) : expect(field).toHaveValue(value));
     await expect(dialog).toBeVisible();
   };
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await page.getByRole('button', { name: 'Open a shift' }).click();
   await expectScanIgnored(amount, '0');
   // Enter does not confirm the dialog either, because nobody has typed an amount yet.
@@ -319,18 +319,18 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Count and close' }).click();
   await dialog.getByRole('spinbutton', { name: 'Other amount' }).focus();
-  await scanInGerman(page, '4006381333931');
+  await scanWithGermanLayout(page, '4006381333931');
   await expect(dialog).toContainText('Counted $0.00');
   await expect(dialog.getByRole('button', { name: 'Close the shift' })).toBeDisabled();
   await page.keyboard.press('Escape');
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await page.getByRole('button', { name: '1', exact: true }).click();
   await page.getByRole('button', { name: 'Other amount' }).click();
   await expectScanIgnored(amount, '0');
   await page.keyboard.press('Escape');
   await lockScreen(page, 'Maria');
   await page.getByLabel('PIN for Maria').focus();
-  await scanInGerman(page, '4006381333931');
+  await scanWithGermanLayout(page, '4006381333931');
   await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
   await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
 });
@@ -343,13 +343,13 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   const documents = await call(page, 'tickets', sale);
   const code = documents[0]!.code;
   // The Print button has the focus, but the scanner's Enter must not press it.
-  await scanInGerman(page, code);
+  await scanWithGermanLayout(page, code);
   await page.getByRole('button', { name: 'Later' }).click();
   await page.getByRole('button', { name: '2', exact: true }).click();
   await page.locator('.sell-button').focus();
-  await scanInGerman(page, code);
+  await scanWithGermanLayout(page, code);
   await expect(page.locator('.till')).toContainText('2 tickets');
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   const verdict = page.getByTestId('verdict');
   const scan = async (text: string) => {
     // A scanner types like a keyboard. The field has the focus by default.
@@ -360,7 +360,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await scan(code);
   await expect(verdict).toContainText('Valid ticket');
   await page.getByText('Check in', { exact: true }).click();
-  await scanInGerman(page, code);
+  await scanWithGermanLayout(page, code);
   await expect(verdict).toContainText('Checked in');
   await expect(verdict).toHaveAttribute('data-tone', 'good');
   await scan(code);
@@ -372,7 +372,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   const key = await loadTicketKey(soloSite.siteFolder, 1, site.ok ? site.value.uid : '');
   const decoded = key.ok ? verifyCode(code, key.value) : null;
   if (!key.ok || !decoded?.ok) throw new Error('the code of the ticket cannot be read');
-  await scan(ticketCode({ ...decoded.ticket, secret: 1 }, key.value));
+  await scan(signTicketCode({ ...decoded.ticket, secret: 1 }, key.value));
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');
   await expect(verdict).toContainText('Not a ticket for this site');
@@ -382,18 +382,18 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await scan(code);
   await expect(verdict).toContainText('Already used');
   // On the Sales screen, a scan finds its sale wherever the focus is, even in a filter's drop-down list.
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await page.getByLabel('Period').selectOption('All');
   await page.getByRole('combobox', { name: 'Event' }).focus();
   await scan(code);
   const details = page.getByTestId('sale-details');
   await expect(details).toHaveAttribute('data-sale', sale);
   // A gate that is set to another event refuses the ticket, and keeps that setting after a reload.
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   await expect(page.getByTestId('gate-events')).toContainText('match');
   await page.getByLabel('Entry for').selectOption('final');
   await page.reload();
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   await expect(page.getByRole('textbox', { name: 'Scan a ticket' })).toBeFocused();
   await scan(code);
   await expect(verdict).toContainText('Wrong event');
@@ -406,12 +406,12 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(page.getByTestId('gate-events')).not.toContainText('1 inside');
   await scan(code);
   await expect(verdict).toContainText('Checked in');
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await scan(code);
   // Refund the sale. The gate then says when and where it was refunded.
   await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   await scan(code);
   await expect(verdict).toContainText('Refunded ticket');
   await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\. Do not admit\./);
@@ -420,7 +420,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
 test('events are created, changed and closed, but never reduced below the sold tickets', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
   await sellAndDismiss(page, 6, 'final');
-  await go(page, 'Events');
+  await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit final' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Total tickets').fill('5');
@@ -442,7 +442,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByLabel('Name of category 1').fill('Everybody');
   await dialog.getByLabel('Price of category 1').fill('20');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toBeDisabled();
   await eventTile(page, 'Grand Gala').click();
   await page.getByRole('button', { name: '2', exact: true }).click();
@@ -450,6 +450,6 @@ test('events are created, changed and closed, but never reduced below the sold t
   await eventTile(page, 'final').click();
   await page.locator('.choice', { hasText: 'Child' }).click();
   await sell(page, 1);
-  await expect(result(page)).toContainText('Everybody No. 1-2');
-  await expect(result(page)).toContainText('Child No. 7');
+  await expect(resultPanel(page)).toContainText('Everybody No. 1-2');
+  await expect(resultPanel(page)).toContainText('Child No. 7');
 });

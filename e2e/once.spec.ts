@@ -8,19 +8,19 @@ import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';
 import {
   button,
-  chip,
+  clerkChip,
   createManager,
-  go,
+  goToScreen,
   openShift,
   openSoloKiosk,
-  result,
+  resultPanel,
   selectSale,
   sell,
   signIn,
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { expectTidy, inspect } from './helpers/looks';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Stalls the majority during each action of each screen. The action must take effect once, and show its outcome without another tap. */
 
@@ -115,24 +115,29 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, 'Create a manager').click();
   await page.getByLabel('Name').fill('Maria');
   for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) await page.getByLabel(label).fill('4711');
-  await tapDuringStall(cluster, button(page, 'Create'), chip(page, 'Maria'));
+  await tapDuringStall(cluster, button(page, 'Create'), clerkChip(page, 'Maria'));
 
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await button(page, 'Open a shift').click();
   await typeAmount(page, 'Float', 10_000);
   await tapDuringStall(cluster, button(page, 'Open'), report('X report'));
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay in', 10_000), text('$100.00 paid in.'));
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));
 
-  await go(page, 'Holds');
+  await goToScreen(page, 'Holds');
   await button(page, 'Hold tickets').click();
   await page.getByLabel('Name').fill('Smith');
   await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.open-row'));
   await tapDuringStall(cluster, button(page, 'Release the hold for Smith'), page.locator('.empty'));
 
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await button(page, '2').click();
-  await tapDuringStall(cluster, page.locator('.sell-button'), button(page, 'Later'), result(page).getByText('Checking', { exact: true }));
+  await tapDuringStall(
+    cluster,
+    page.locator('.sell-button'),
+    button(page, 'Later'),
+    resultPanel(page).getByText('Checking', { exact: true }),
+  );
   await button(page, 'Later').click();
   await tapDuringStall(cluster, button(page, 'Undo'), refundNotice('$24.00'));
 
@@ -153,14 +158,14 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
     }
     await resume(cluster);
   };
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   await scan(tickets[0]!.code, 'Checked in');
   await tapDuringStall(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
   // The next guest does not wait for a delayed scan, and is not shown its outcome.
   await scanDuringStall(tickets[1]!.code, INVALID_CODE);
   await expect(page.getByTestId('delayed-scans')).toContainText('Checked in · No. 2');
   await expect(dialog(page)).toBeHidden();
-  await expectTidy(page, 'delayed scan');
+  await expectCleanLayout(page, 'delayed scan');
   await button(page, 'OK').click();
   // A guest who scans again after somebody else gets the outcome of the first scan.
   await scanDuringStall(tickets[2]!.code, INVALID_CODE, tickets[2]!.code);
@@ -174,7 +179,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
   await tapDuringStall(cluster, await fillRefundDialog(page), refundNotice('$36.00'));
 
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await button(page, 'Count and close').click();
   await typeAmount(page, 'Other amount', 15_000);
   await tapDuringStall(cluster, button(page, 'Close the shift'), report('Difference$0.00'));
@@ -184,7 +189,7 @@ test('the actions of a manager', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   const text = (content: string) => page.getByText(content).first();
   await createManager(page, 'Maria', '4711');
-  await go(page, 'Events');
+  await goToScreen(page, 'Events');
   await button(page, 'New event').click();
   await dialog(page).getByLabel('Name').first().fill('Derby');
   await tapDuringStall(cluster, button(page, 'Save'), text('Derby was saved.'));
@@ -198,7 +203,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Cancel this event').click();
   await tapDuringStall(cluster, button(page, 'Cancel this event'), text('final is cancelled.'));
 
-  await go(page, 'Clerks');
+  await goToScreen(page, 'Clerks');
   await button(page, 'New clerk').click();
   await page.getByLabel('Name').fill('Ann');
   await page.getByLabel('PIN, 4 to 12 digits').fill('1111');
@@ -207,7 +212,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await page.getByLabel('Name').fill('Anna');
   await tapDuringStall(cluster, button(page, 'Save'), text('Anna was saved'));
 
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   await page.getByRole('textbox', { name: 'Command' }).fill('shift open 100 --timeout 500');
   await tapDuringStall(
     cluster,
@@ -217,20 +222,20 @@ test('the actions of a manager', async ({ cluster }) => {
   );
 
   await cluster.ask(2, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 500 } });
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await button(page, /X report.*shift 2/i).click();
   await button(page, 'Count and close shift 2').click();
   await typeAmount(page, 'Other amount', 500);
   await tapDuringStall(cluster, button(page, 'Close the shift'), page.getByTestId('shift-report').filter({ hasText: 'Closed by Maria' }));
 
-  await go(page, 'Kiosks');
-  cluster.runHeadless(4);
+  await goToScreen(page, 'Kiosks');
+  cluster.launchHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
   const progress = page.locator('[data-state=working]');
   await tapDuringStall(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), progress);
-  await cluster.end(4);
-  await cluster.loseData(4);
-  cluster.runHeadless(4);
+  await cluster.kill(4);
+  await cluster.deleteData(4);
+  cluster.launchHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
   await tapDuringStall(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
   // Only the leader that proposed a hand-over carries it out. If the stall makes that leader step down, the screen reports the failure.
@@ -258,7 +263,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
   await expect(checkingDialog(page)).toBeVisible();
-  await inspect(page, 'checking');
+  await auditScreen(page, 'checking');
   await button(page, 'Continue working').click();
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
   await expect(dialog(page)).toContainText('an earlier attempt was still being checked');
@@ -272,13 +277,13 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await stallNextChange(cluster);
   await button(page, '3').click();
   await page.locator('.sell-button').click();
-  await expect(result(page)).toHaveAttribute('data-state', 'checking');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
   await call(page, 'lock');
   await resume(cluster);
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   await signIn(page, 'Ann', '1111');
   await button(page, 'Later').click();
-  await expect(result(page)).toContainText('Tickets 1-3');
+  await expect(resultPanel(page)).toContainText('Tickets 1-3');
 
   // The manager's approval is saved with the refund, so nobody has to enter the PIN again after the crash.
   await (await fillRefundDialog(page)).click();
@@ -291,12 +296,12 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   ({ page } = await cluster.open(1));
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
-  await inspect(page, 'outcome');
+  await auditScreen(page, 'outcome');
   expect((await call(page, 'view')).session.shift).toMatchObject({ expected: 15_000 });
   await button(page, 'OK').click();
 
   // The clerk has walked away, and the screen locks before the outcome is seen. It is shown again after the next sign-in.
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay in', 700)).click();
   await expect(checkingDialog(page)).toBeVisible();
@@ -318,6 +323,6 @@ test('an action that waits for the disk says so, and ends when the disk answers'
   await sell(page, 1);
   await expect(page.getByTestId('write_stalled')).toContainText('The disk does not answer');
   await runInKioskThread(app, () => (process as NodeJS.EventEmitter).emit('disk-repaired'));
-  await expect(result(page)).toContainText('Ticket 1');
+  await expect(resultPanel(page)).toContainText('Ticket 1');
   await expect(page.getByTestId('write_stalled')).toBeHidden();
 });

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import type { PrivateCups } from '../main/printing/testing/cups';
+import type { TestCupsServer } from '../main/printing/testing/cups';
 import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
-import { eventTile, go, openSoloKiosk, printDialog, result, sell } from './helpers/clerk';
-import { readPages } from './helpers/paper';
+import { eventTile, goToScreen, openSoloKiosk, printDialog, resultPanel, sell } from './helpers/clerk';
+import { readPrintedTickets } from './helpers/paper';
 
 /** Tests printing on an unreliable printer: the clerk's answers to failed jobs, the order of the listed jobs, and double taps. */
 
@@ -14,15 +14,17 @@ const printButton = (page: Page) => printDialog(page).getByRole('button', { name
 /** Opens a window, and waits until it has selected the system's own printer, as it does by default. */
 async function openWithPrinter(soloSite: Cluster): Promise<Page> {
   const { page } = await openSoloKiosk(soloSite);
-  await go(page, 'Printing');
+  await goToScreen(page, 'Printing');
   const frontPrinter = page.getByTestId('printer').filter({ hasText: 'The front printer' });
   await expect(frontPrinter.getByRole('button', { name: 'Selected' })).toBeVisible();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   return page;
 }
 
-async function readPrinted(cups: PrivateCups): Promise<readonly string[]> {
-  return (await readPages(await cups.pages())).map(({ number, copy }) => `${number}${copy === 0 ? '' : ` COPY ${copy}`}`).sort();
+async function readPrinted(cups: TestCupsServer): Promise<readonly string[]> {
+  return (await readPrintedTickets(await cups.printedPages()))
+    .map(({ number, copy }) => `${number}${copy === 0 ? '' : ` COPY ${copy}`}`)
+    .sort();
 }
 
 /** Waits until `n` print jobs have failed and await the clerk's decision. */
@@ -37,7 +39,7 @@ async function readPrintState(page: Page, sale: string) {
 }
 
 async function waitForSale(page: Page): Promise<string> {
-  await expect(result(page)).toHaveAttribute('data-state', 'sold');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
   const { sale } = (await call(page, 'search', { limit: 1 })).sales[0]!;
   expect(sale).toMatch(/^\d+\.\d+$/);
   return sale;
@@ -49,7 +51,7 @@ test('a page that was printed although the printer reported an error: "Already p
 }) => {
   const page = await openWithPrinter(soloSite);
   const sellAndJam = async (n: number) => {
-    await cups.mode('cancel');
+    await cups.setMode('cancel');
     await sell(page, n);
     const sale = await waitForSale(page);
     await printButton(page).click();
@@ -67,7 +69,7 @@ test('a page that was printed although the printer reported an error: "Already p
   // The clerk can also answer on the Printing screen, after closing the dialog.
   const secondSale = await sellAndJam(1);
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
-  await go(page, 'Printing');
+  await goToScreen(page, 'Printing');
   const row = page.getByTestId('print-row').filter({ hasText: `Sale ${secondSale}` });
   await expect(row).toHaveAttribute('data-state', 'failed');
   await row.getByRole('button', { name: 'Already printed' }).click();
@@ -75,7 +77,7 @@ test('a page that was printed although the printer reported an error: "Already p
   await expect.poll(() => readPrintState(page, secondSale)).toEqual([{ printed: [1], confirmed: [true] }]);
 
   // When the printer works again and the kiosk restarts, these pages are not printed, and the clerk is not asked about them again.
-  await cups.mode('ok');
+  await cups.setMode('ok');
   await soloSite.close(1);
   const { page: reopenedPage } = await openSoloKiosk(soloSite);
   await sell(reopenedPage, 1);
@@ -83,7 +85,7 @@ test('a page that was printed although the printer reported an error: "Already p
   await expect(printDialog(reopenedPage).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
   await printDialog(reopenedPage).getByRole('button', { name: 'Done' }).click();
   await expect(reopenedPage.getByTestId('open-sales')).toBeHidden();
-  await go(reopenedPage, 'Printing');
+  await goToScreen(reopenedPage, 'Printing');
   await expect(reopenedPage.getByText('Needs attention')).toBeHidden();
   expect(await readPrinted(cups)).toEqual(['4']);
 });
@@ -99,12 +101,12 @@ test('the Printing screen lists questions first, then printers, jobs in progress
   };
   await sellAndPrint(1, 'printed');
   await sellAndPrint(2, 'printed');
-  await cups.mode('cancel');
+  await cups.setMode('cancel');
   await sellAndPrint(3, 'trouble');
   await waitForFailedJobs(page, 3);
-  await cups.mode('paper');
+  await cups.setMode('paper');
   await sellAndPrint(4, 'under_way');
-  await go(page, 'Printing');
+  await goToScreen(page, 'Printing');
   await expect(page.getByTestId('printer').filter({ hasText: 'The front printer' })).toHaveAttribute('data-state', 'out_of_paper');
   const rows = page.locator('[data-testid=print-row], [data-testid=printer]');
   const readRows = () =>
@@ -115,7 +117,7 @@ test('the Printing screen lists questions first, then printers, jobs in progress
     );
   // Each page of an order has its own row, in the order of the tickets. Finished ones are listed newest first.
   await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7', '8', '9', '10', '3', '2', '1']);
-  await cups.mode('ok');
+  await cups.setMode('ok');
   await expect(page.getByText('In progress')).toBeHidden();
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
 });
@@ -142,13 +144,13 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
   await expect.poll(() => readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1']);
   await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
   await printDialog(page).getByRole('button', { name: 'Done' }).click();
-  await cups.mode('cancel');
+  await cups.setMode('cancel');
   await sell(page, 1);
   await printButton(page).click();
   await expect(printDialog(page).getByRole('alert')).toContainText('Check whether the page came out');
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
-  await go(page, 'Printing');
-  await cups.mode('ok');
+  await goToScreen(page, 'Printing');
+  await cups.setMode('ok');
   await doubleTap(page.getByTestId('print-row').first().getByRole('button', { name: 'Print a copy' }));
   await expect(page.getByText('Needs attention')).toBeHidden();
   await expect(page.getByText('In progress')).toBeHidden();

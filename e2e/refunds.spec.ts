@@ -1,12 +1,12 @@
 import { expect, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
-import { eventTile, go, openOffice, refund, resize, selectSale, sell } from './helpers/clerk';
-import { checkThemes, expectTidy, inspect } from './helpers/looks';
+import { eventTile, goToScreen, openKioskWithShift, refund, resize, selectSale, sell } from './helpers/clerk';
+import { auditScreen, checkThemes, expectCleanLayout } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
 test('single tickets are refunded, and a used one only by a manager', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
+  const { page } = await openKioskWithShift(soloSite);
   await executeOk(page, { op: 'buy', id: 'three', items: [{ event: 'match', n: 3 }] });
   const details = await selectSale(page);
   const sale = (await details.getAttribute('data-sale'))!;
@@ -19,7 +19,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(dialog).toContainText('Refund $36.00');
   await expect(dialog).toContainText('One of these tickets was used.');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
-  await inspect(page, 'void');
+  await auditScreen(page, 'void');
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await expect(dialog.getByRole('button', { name: 'Refund 0 tickets' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
@@ -33,14 +33,14 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   // Maria is a manager, so she needs no approval. The used ticket is refunded, but its place does not go back on sale.
   await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
 });
 
 test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
+  const { page } = await openKioskWithShift(soloSite);
   await executeOk(page, { op: 'buy', id: 'two', items: [{ event: 'match', n: 2 }] });
   const details = await selectSale(page);
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
@@ -59,7 +59,7 @@ test('a sale that was changed while its refund was open refunds nothing until th
 });
 
 test('a cancelled event lists what is left to refund, one sale after another', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
+  const { page } = await openKioskWithShift(soloSite);
   await executeOk(page, {
     op: 'buy',
     items: [
@@ -68,21 +68,21 @@ test('a cancelled event lists what is left to refund, one sale after another', a
     ],
   });
   await executeOk(page, { op: 'buy', id: 'card', items: [{ event: 'match', n: 1 }], payment: { kind: 'card' } });
-  await go(page, 'Events');
+  await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
-  await expectTidy(page, 'event');
+  await expectCleanLayout(page, 'event');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
   await expect(page.getByRole('dialog')).toContainText('3 tickets sold so far.');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
   await expect(page.getByTestId('event-match')).toContainText('Cancelled');
 
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   const refundBanner = page.getByTestId('refunds');
   await expect(refundBanner).toContainText('2 sales with 3 tickets left to refund, $36.00.');
-  await inspect(page, 'refunds');
+  await auditScreen(page, 'refunds');
   await refundBanner.getByRole('button', { name: 'Refund' }).click();
   await expect(page.getByRole('dialog')).toContainText('$24.00 of it in cash.');
-  await inspect(page, 'refund-list');
+  await auditScreen(page, 'refund-list');
   const dueRefunds = page.getByTestId('due-refund');
   for (const [index, text] of ['Refund 2 tickets', 'Refund the sale'].entries()) {
     await dueRefunds.first().getByRole('button').click();
@@ -95,17 +95,17 @@ test('a cancelled event lists what is left to refund, one sale after another', a
 });
 
 test('a category with a quota sells no more than that', async ({ soloSite }) => {
-  const { page } = await openOffice(soloSite);
-  await go(page, 'Events');
+  const { page } = await openKioskWithShift(soloSite);
+  await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Add a category' }).click();
   await dialog.getByLabel('Name of category 2').fill('Child');
   await dialog.getByLabel('Price of category 2').fill('5');
   await dialog.getByLabel('Quota of category 2').fill('2');
-  await expectTidy(page, 'quota');
+  await expectCleanLayout(page, 'quota');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   const childButton = page.getByRole('button', { name: /^Child/ });
   await expect(childButton).toContainText('2 left');
   await childButton.click();
@@ -117,7 +117,7 @@ test('a category with a quota sells no more than that', async ({ soloSite }) => 
 });
 
 test('a drawer is counted before it is closed, and a difference asks once more', async ({ soloSite }) => {
-  const { app, page } = await openOffice(soloSite);
+  const { app, page } = await openKioskWithShift(soloSite);
   await page.getByRole('button', { name: 'Count and close' }).click();
   const dialog = page.getByRole('dialog');
   // The expected amount is hidden during the count.
@@ -128,9 +128,9 @@ test('a drawer is counted before it is closed, and a difference asks once more',
   await expect(dialog).toContainText('Counted $80.00');
   await dialog.getByRole('button', { name: 'Close the shift' }).click();
   await expect(dialog.getByRole('status')).toContainText('The count doesn’t match the expected amount.');
-  await expectTidy(page, 'count');
+  await expectCleanLayout(page, 'count');
   await resize(app, page, 1024, 600);
-  await expectTidy(page, 'count, small');
+  await expectCleanLayout(page, 'count, small');
   await checkThemes(page, 'count');
   await dialog.getByRole('button', { name: 'Count again' }).click();
   await dialog.getByRole('spinbutton', { name: '$10.00' }).focus();

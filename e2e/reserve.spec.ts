@@ -1,9 +1,18 @@
 import type { BuyResponse } from '../shared/commands/buy';
 import { Cable } from './harness/cable';
 import { test as base, expect } from './harness/cluster';
-import { ask, readWholeLog } from './helpers/books';
-import { closeShift, dollars, fillCart, type Order, type ShownSale, sellAndPrint, sellCart, signInByTouch } from './helpers/boxOffice';
-import { createManager, go, openMessages, openShift, print, printUnfinished, result } from './helpers/clerk';
+import { readWholeLog, runClientCommand } from './helpers/books';
+import {
+  closeShift,
+  fillCart,
+  formatDollars,
+  type Order,
+  type ShownSale,
+  sellAndPrint,
+  sellCart,
+  signInByTouch,
+} from './helpers/boxOffice';
+import { createManager, goToScreen, openMessages, openShift, print, printUnfinished, resultPanel } from './helpers/clerk';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
@@ -13,7 +22,7 @@ const cashOrder = (n: number): Order => ({ lines: [{ event: MATCH, category: 'Ad
 const test = base.extend<{ cable: Cable }>({
   cable: async ({ cluster }, use) => {
     const { kiosks } = await cluster.readSite();
-    const cable = await Cable.to(kiosks[0]!.port);
+    const cable = await Cable.open(kiosks[0]!.port);
     if (typeof cable === 'string') {
       base.skip(!process.env.CI, cable);
       throw new Error(cable);
@@ -28,7 +37,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   cluster,
   cable,
 }) => {
-  for (const kiosk of [2, 3]) cluster.launch(kiosk, { wrapper: cable.farEnd });
+  for (const kiosk of [2, 3]) cluster.launch(kiosk, { wrapper: cable.remotePrefix });
   let { page } = await cluster.open(1);
   const bar = () => page.getByTestId('majority-bar');
   const localSales: ShownSale[] = [];
@@ -38,7 +47,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     const remoteBuys = [2, 3].map((kiosk) => {
       // The request has a fixed id and is retried, as any client would do during an election.
       const line = `buy 2 --id rush-${kiosk}-${localSales.length}`;
-      return expect(async () => remoteSales.push(await ask(cluster, kiosk, line))).toPass();
+      return expect(async () => remoteSales.push(await runClientCommand(cluster, kiosk, line))).toPass();
     });
     const [shownSale] = await Promise.all([localSale, ...remoteBuys]);
     localSales.push(shownSale);
@@ -47,13 +56,13 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
     await createManager(page, ANN.name, ANN.pin);
     await openShift(page, FLOAT_CENTS);
-    await go(page, 'Events');
+    await goToScreen(page, 'Events');
     await page.getByRole('button', { name: 'Edit Match' }).click();
     await page.getByLabel('at each kiosk for when the network is down').fill('12');
     await page.getByRole('button', { name: 'Save' }).click();
-    await go(page, 'Kiosks');
+    await goToScreen(page, 'Kiosks');
     await expect(page.getByText(/Kiosk \d holds 12 tickets/)).toHaveCount(3);
-    await go(page, 'Sell');
+    await goToScreen(page, 'Sell');
     await serveEverywhere(sellAndPrint(page, cashOrder(1)));
     await expect(page.locator('.event')).toContainText('995 of 1,000 left');
   });
@@ -65,11 +74,11 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await print(page);
     await expect(bar()).toContainText('Cut off: 10 tickets left here');
     await serveEverywhere(sellAndPrint(page, cashOrder(4)));
-    await expect(result(page)).toContainText(/saved here, not yet reported.*Printed/);
+    await expect(resultPanel(page)).toContainText(/saved here, not yet reported.*Printed/);
     await expect(page.locator('.event')).toContainText('6 left here');
-    await go(page, 'Shift');
-    await expect(page.getByTestId('shift-report')).toContainText(`${dollars(6 * MATCH.prices.Adult)} more in cash`);
-    await go(page, 'Sell');
+    await goToScreen(page, 'Shift');
+    await expect(page.getByTestId('shift-report')).toContainText(`${formatDollars(6 * MATCH.prices.Adult)} more in cash`);
+    await goToScreen(page, 'Sell');
     await serveEverywhere(fillCart(page, cashOrder(3)).then(() => sellCart(page)));
   });
 
@@ -84,21 +93,24 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await fillCart(page, cashOrder(4));
     await expect(page.locator('.sell-button')).toBeDisabled();
     await expect(page.locator('.why')).toContainText('Not that many left here');
-    await ask(cluster, 2, 'event change match --price adult=15');
+    await runClientCommand(cluster, 2, 'event change match --price adult=15');
     await serveEverywhere(sellAndPrint(page, cashOrder(2)));
   });
 
   await test.step('connected again, it reports, and the drawer and all logs agree', async () => {
     cable.repair();
     await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
-    await expect(result(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
+    await expect(resultPanel(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
     await (await openMessages(page)).locator('.job', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
     await page.reload();
-    await go(page, 'Shift');
+    await goToScreen(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toBeVisible();
     await expect(page.getByTestId('reported')).toHaveCount(0);
     const cash = FLOAT_CENTS + localSales.reduce((sum, { total }) => sum + total, 0);
-    expect((await closeShift(page, cash)).sums).toMatchObject({ 'Expected in the drawer': dollars(cash), Difference: dollars(0) });
+    expect((await closeShift(page, cash)).sums).toMatchObject({
+      'Expected in the drawer': formatDollars(cash),
+      Difference: formatDollars(0),
+    });
     const numbers = [...localSales, ...remoteSales].flatMap((sale) => sale.tickets);
     expect(new Set(numbers).size).toBe(numbers.length);
     for (const { state, log } of await Promise.all([1, 2, 3].map((kiosk) => readWholeLog(cluster, kiosk)))) {

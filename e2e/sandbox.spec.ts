@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, onlyInElectron, START_MS, test } from './harness/cluster';
+import { expect, onlyInElectron, START_TIMEOUT_MS, test } from './harness/cluster';
 import { ROOT } from './harness/process';
 
 const TITLE = 'without user namespaces, npm start opens the demo and says once that it has no sandbox';
@@ -21,7 +21,7 @@ test(TITLE, onlyInElectron('it is about the start of Electron'), async ({ cluste
     output += data;
   });
   try {
-    await expect.poll(() => output, { timeout: START_MS }).toMatch(/Three kiosks of one site are open|could not be opened/);
+    await expect.poll(() => output, { timeout: START_TIMEOUT_MS }).toMatch(/Three kiosks of one site are open|could not be opened/);
     expect(output.match(/.*sandbox.*/g)).toEqual([expect.stringMatching(/^Running without Chromium's sandbox.*user namespaces/)]);
   } finally {
     npm.kill('SIGTERM');

@@ -2,11 +2,11 @@ import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { Request } from '../shared/api/requests';
 import type { BuyResponse } from '../shared/commands/buy';
-import { expect, SEASON, test } from './harness/cluster';
+import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute, saveSettings } from './helpers/api';
-import { createManager, go, openShift, openSoloKiosk, press, print, resize, type ScreenName, sell } from './helpers/clerk';
-import { expectTidy, inspect, SIZES, TARGET_GAP_PX, TARGET_SIZE_PX } from './helpers/looks';
+import { createManager, goToScreen, openShift, openSoloKiosk, press, print, resize, type ScreenName, sell } from './helpers/clerk';
+import { auditScreen, expectCleanLayout, TARGET_GAP_PX, TARGET_SIZE_PX, VIEWPORT_SIZES } from './helpers/looks';
 
 const SCREENS: readonly ScreenName[] = [
   'Sell',
@@ -25,13 +25,13 @@ const SCREENS: readonly ScreenName[] = [
 
 // Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text.
 
-test.use({ site: SEASON });
+test.use({ site: SEASON_ARGS });
 
 /** Creates the data of a busy evening: large amounts, a hold, a check-in, a partial refund and a pay-out. */
 async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
   await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   for (const [event, n] of [
     ['UCLA', 2],
     ['Cal Poly', 6],
@@ -72,7 +72,7 @@ test('axe finds nothing on any screen of an office, in three themes', async ({ s
   const { page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await fillWithSales(page, true);
-  for await (const name of visitScreens(page)) await inspect(page, name);
+  for await (const name of visitScreens(page)) await auditScreen(page, name);
 });
 
 test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothing is cut off, at all sizes, in German`, async ({
@@ -84,9 +84,9 @@ test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothin
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   for await (const name of visitScreens(page)) {
-    for (const [width, height] of SIZES) {
+    for (const [width, height] of VIEWPORT_SIZES) {
       await resize(app, page, width, height);
-      await expectTidy(page, `${name}, ${width}x${height}`);
+      await expectCleanLayout(page, `${name}, ${width}x${height}`);
     }
   }
 });
@@ -103,7 +103,7 @@ test.describe(() => {
     const SPARE_ROWS = 10;
     await writeSeason(soloSite, 1, ENTRY_COUNT);
     const { app, page } = await openSoloKiosk(soloSite);
-    await go(page, 'Log');
+    await goToScreen(page, 'Log');
     await expect(page.locator('.log-row').first()).toContainText(String(ENTRY_COUNT));
     const loadCounter = await app.evaluateHandle(({ ipcMain }, channel) => {
       type Handler = (event: unknown, route: string, argument: { limit: number }) => unknown;

@@ -1,11 +1,11 @@
 import { cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { freePorts } from '../scripts/ports.mjs';
+import { findFreePorts } from '../scripts/ports.mjs';
 import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
 import { runProgram } from './harness/process';
 import { execute, executeOk } from './helpers/api';
-import { eventTile, go, openSoloKiosk, press, printDialog, result, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
-import { Keys } from './helpers/keys';
+import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
+import { KeyboardUser } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
 // This is the only spec that `npm test` runs, so spread its tests over the workers.
@@ -15,17 +15,17 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   await cluster.openSite(1, 2, 3);
   const page = cluster.page(1);
   await sell(page, 2, 'match');
-  await expect(result(page)).toHaveAttribute('data-state', 'sold');
-  await expect(result(page)).toContainText('Tickets 1-2');
-  await expect(result(page)).toContainText('$24.00');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
+  await expect(resultPanel(page)).toContainText('Tickets 1-2');
+  await expect(resultPanel(page)).toContainText('$24.00');
   const dialog = printDialog(page);
   await expect(dialog.getByRole('img')).toHaveCount(2);
   await expect(dialog.getByRole('button', { name: 'Print' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
-  const files = await readdir(path.join(cluster.data(1), 'tickets'));
+  const files = await readdir(path.join(cluster.dataFolder(1), 'tickets'));
   expect(files).toEqual([expect.stringMatching(/^match-sale-\d+\.\d+-qk-1-[0-9a-f]{16}\.pdf$/)]);
-  const pdf = await readFile(path.join(cluster.data(1), 'tickets', files[0]!), 'latin1');
+  const pdf = await readFile(path.join(cluster.dataFolder(1), 'tickets', files[0]!), 'latin1');
   expect(pdf.startsWith('%PDF-')).toBe(true);
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(2);
   // 80 x 127 mm in points.
@@ -34,13 +34,13 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   await expect(dialog).toBeHidden();
   // The last sale stays visible, and a second Enter does not sell again.
   await page.keyboard.press('Enter');
-  await expect(result(page)).toContainText('Tickets 1-2');
+  await expect(resultPanel(page)).toContainText('Tickets 1-2');
   for (const id of [2, 3]) await expect(eventTile(cluster.page(id), 'match')).toContainText('98 of 100 left');
 });
 
 test("the leader's window is closed during sales: the others continue, and it catches up when reopened", async ({ cluster }) => {
   await cluster.openSite(1, 2, 3);
-  const leader = await cluster.leader(1);
+  const leader = await cluster.readLeader(1);
   const [other = 0, third = 0] = [1, 2, 3].filter((id) => id !== leader);
   expect(await sellAndDismiss(cluster.page(leader), 3)).toBe('Tickets 1-3');
   const dots = (agreement: string) => cluster.page(other).locator(`header .agreement [data-agreement=${agreement}]`);
@@ -51,10 +51,10 @@ test("the leader's window is closed during sales: the others continue, and it ca
   expect(await sellAndDismiss(cluster.page(third), 1)).toBe('Ticket 6');
   await expect(dots('has')).toHaveCount(2);
   await expect(dots('away')).toHaveCount(1);
-  const agreementBadge = result(cluster.page(other)).locator('.agreement');
+  const agreementBadge = resultPanel(cluster.page(other)).locator('.agreement');
   await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 2 of 3');
   await cluster.open(leader);
-  await cluster.selling(leader);
+  await cluster.waitUntilSelling(leader);
   await expect(dots('has')).toHaveCount(3);
   await expect(eventTile(cluster.page(leader), 'match')).toContainText('94 of 100 left');
   expect(await sellAndDismiss(cluster.page(leader), 1)).toBe('Ticket 7');
@@ -67,21 +67,21 @@ test("the leader's window is closed during sales: the others continue, and it ca
 test('two more kiosks are added from the window: one from the site file, and an unknown one that calls the others', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await sellAndDismiss(page, 4);
-  await go(page, 'Kiosks');
+  await goToScreen(page, 'Kiosks');
   const card = (id: number) => page.getByTestId(`kiosk-${id}`);
   await expect(card(1)).toBeVisible();
   await expect(card(6)).toBeHidden();
   // Kiosk 6 is on another machine, with a newer site file than the others.
   const folder = path.join(cluster.folder, 'newcomer');
   await cp(cluster.siteFolder, folder, { recursive: true });
-  const [port] = await freePorts(1);
+  const [port] = await findFreePorts(1);
   await runProgram('site', 'add', folder, '--kiosk', '6', '--port', String(port));
   await Promise.all([cluster.open(4), cluster.start(6, { args: ['--site', path.join(folder, 'site.json')] })]);
   await expect(card(6)).toContainText(`127.0.0.1:${port}`);
   for (const id of [1, 4]) await expect(card(id)).toContainText('PDF to a folder');
-  const keys = new Keys(page);
+  const keys = new KeyboardUser(page);
   for (const id of [4, 6]) {
-    await keys.use(`Add kiosk ${id}`);
+    await keys.activate(`Add kiosk ${id}`);
     await expect(card(id)).toHaveAttribute('data-standing', 'member');
     await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
   }
@@ -90,35 +90,35 @@ test('two more kiosks are added from the window: one from the site file, and an 
   await expect(changes.first()).toContainText('Add kiosk 6Members 1 2 3 4 6');
   // The new kiosks know the earlier sales. A majority is now three of five kiosks.
   expect(await cluster.askUntilOk(6, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [5] });
-  await cluster.endAll([2, 3]);
+  await cluster.killKiosks([2, 3]);
   expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 6');
-  await keys.use('Remove kiosk 2');
-  await keys.use('Remove');
+  await keys.activate('Remove kiosk 2');
+  await keys.activate('Remove');
   await expect(card(2)).not.toHaveAttribute('data-standing', 'member');
 });
 
 test('one kiosk of three refuses to sell and says why, until a second one returns', async ({ cluster }) => {
   await cluster.openSite(3);
   await sellAndDismiss(cluster.page(3), 1);
-  await cluster.endAll([1, 2]);
+  await cluster.killKiosks([1, 2]);
   const page = cluster.page(3);
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
   await expect(page.getByTestId('majority-bar')).toContainText('Cut off');
   await expect(page.getByText('this kiosk reaches 1 of 3 members')).toBeVisible();
-  await go(page, 'Kiosks');
+  await goToScreen(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('up to date');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
   for (const name of ['Remove kiosk 1', 'Make kiosk 1 the leader']) await expect(page.getByRole('button', { name })).toBeDisabled();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.sell-button')).toBeDisabled();
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   expect(await runInConsole(page, 'buy 1')).toContain('buy: no_majority: nothing was sold');
   expect(await runInConsole(page, 'show')).toContain('last known, not confirmed');
-  cluster.runHeadless(2);
-  await cluster.selling(3);
-  await go(page, 'Sell');
+  cluster.launchHeadless(2);
+  await cluster.waitUntilSelling(3);
+  await goToScreen(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 2');
 });
 
@@ -153,11 +153,11 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
     ),
   );
   await expect(async () => {
-    const states = await Promise.all(pages.map((page) => result(page).getAttribute('data-state')));
+    const states = await Promise.all(pages.map((page) => resultPanel(page).getAttribute('data-state')));
     expect(states.sort()).toEqual(['refused', 'sold']);
   }).toPass();
-  const loser = (await result(firstPage).getAttribute('data-state')) === 'refused' ? firstPage : secondPage;
-  await expect(result(loser)).toContainText('sold out');
+  const loser = (await resultPanel(firstPage).getAttribute('data-state')) === 'refused' ? firstPage : secondPage;
+  await expect(resultPanel(loser)).toContainText('sold out');
   await expect(eventTile(loser, 'final')).toContainText('Sold out');
   await expect(eventTile(loser, 'final')).toBeDisabled();
 });
@@ -176,20 +176,20 @@ test('the next event is sold first, and a past one only after a manager has reop
   await expect(names).toHaveText(['Tonight', 'Next match']);
   await expect(page.locator('.event').first()).toHaveAttribute('aria-pressed', 'true');
   await sellAndDismiss(page, 2);
-  await expect(result(page)).toContainText('Tonight');
-  await go(page, 'Events');
+  await expect(resultPanel(page)).toContainText('Tonight');
+  await goToScreen(page, 'Events');
   await expect(page.getByTestId('event-last')).toBeHidden();
   await page.getByText('Past events (1)').click();
   await press(page, 'Edit Last match', 'Cancel', 'Open Last match');
   await expect(page.getByTestId('toast')).toContainText('on sale');
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await expect(names).toHaveText(['Tonight', 'Next match', 'Last match']);
   // When tonight's event is over, the next one takes its place.
   await executeOk(page, { op: 'event', action: { kind: 'change', event: 'tonight', starts: inHours(-48) } });
   await page.reload();
   await expect(names.first()).toHaveText('Next match');
   await sell(page, 1);
-  await expect(result(page)).toContainText('Next match');
+  await expect(resultPanel(page)).toContainText('Next match');
   expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ event: 'next' });
 });
 
@@ -200,10 +200,10 @@ test('if too few tickets are left, the rest is offered and sold with one click',
   // Regression test: the second click used to crash the page.
   await page.getByRole('button', { name: '2', exact: true }).click();
   await sell(page, 5);
-  await expect(result(page)).toHaveAttribute('data-state', 'refused');
-  await expect(result(page)).toContainText('Kiosk 1 · code not_enough');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'refused');
+  await expect(resultPanel(page)).toContainText('Kiosk 1 · code not_enough');
   await page.getByRole('button', { name: 'Only 2 left. Sell 2?' }).click();
-  await expect(result(page)).toContainText('Tickets 9-10');
+  await expect(resultPanel(page)).toContainText('Tickets 9-10');
 });
 
 const CHECKING_TITLE =
@@ -216,11 +216,11 @@ test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process
   // The others are paused while the sale is in the leader's journal, so its outcome is unknown.
   await cluster.stallAtNextAction(1, others);
   await page.locator('.sell-button').click();
-  await expect(result(page)).toHaveAttribute('data-state', 'checking');
-  await expect(result(page)).toContainText('Checking');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
+  await expect(resultPanel(page)).toContainText('Checking');
   await expect(page.locator('.sell-button')).toBeDisabled();
   await page.reload();
-  await expect(result(page)).toHaveAttribute('data-state', 'checking');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
   // The page crashes with the next customer's order in the cart.
   await page.getByRole('button', { name: '3', exact: true }).click();
   await expect(page.locator('.till-amount')).toHaveText('$36.00');
@@ -247,7 +247,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   const { page } = await openSoloKiosk(soloSite);
   await sell(page, 3, 'match');
   const dialog = printDialog(page);
-  const folder = path.join(soloSite.data(1), 'tickets');
+  const folder = path.join(soloSite.dataFolder(1), 'tickets');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   const [ticketFile = ''] = await readdir(folder);

@@ -1,24 +1,24 @@
 import type { Page } from '@playwright/test';
-import { expect, SEASON, test } from './harness/cluster';
+import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { call, execute, saveSettings } from './helpers/api';
 import {
   addClerk,
   createManager,
   eventTile,
-  go,
+  goToScreen,
   openShift,
   openSoloKiosk,
   resize,
-  result,
+  resultPanel,
   sellAndDismiss,
   signIn,
   signOut,
 } from './helpers/clerk';
-import { expectTidy, SIZES } from './helpers/looks';
+import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
 
 /** Checks that the layout of the Sell screen never shifts, and that everything a sale needs is visible. */
 
-test.use({ site: SEASON });
+test.use({ site: SEASON_ARGS });
 
 /** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
 function readLayout(page: Page): Promise<readonly string[]> {
@@ -68,7 +68,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   const { app, page } = await cluster.openSite(1);
   const initialLayouts = new Map<string, readonly string[]>();
   const expectSteady = async (when: string) => {
-    for (const [width, height] of SIZES) {
+    for (const [width, height] of VIEWPORT_SIZES) {
       await resize(app, page, width, height);
       // Reset the scroll positions, as if the window had opened at this size.
       await page.evaluate(() => {
@@ -89,7 +89,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await createManager(page, 'Maria Lopez', '4711');
   await expectSteady('no shift');
   await openShift(page, 10_000);
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   for (let line = 0; line < 10; line += 1) {
     const [event, category] = [Math.floor(line / 3), line % 3];
     await page.locator('.event').nth(event).click();
@@ -109,19 +109,19 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   }
   await expectSteady('not printed');
 
-  await cluster.end(3);
+  await cluster.kill(3);
   await expect(page.getByTestId('majority-bar')).toContainText('2 of 3 kiosks');
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   await expectSteady('a kiosk has died');
   await page.getByRole('button', { name: '4', exact: true }).click();
   await cluster.stallAtNextAction(1, [2]);
   await page.locator('.sell-button').click();
-  await expect(result(page)).toHaveAttribute('data-state', 'checking');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
   await expectSteady('checking');
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
   await expectSteady('no majority');
   cluster.signal(2, 'SIGCONT');
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   await page.getByRole('button', { name: 'Later' }).click();
   await expectSteady('the majority is back');
 
@@ -133,7 +133,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   for (const { id } of events) await changeEvent(id, { starts: '2020-11-28T19:00:00-08:00' });
   await expect(page.getByText('All events are over')).toBeVisible();
   // The last sale stays on screen, because that customer may still be waiting for their change.
-  await expect(result(page)).toContainText('Sold');
+  await expect(resultPanel(page)).toContainText('Sold');
   await expectSteady('all events are over');
 });
 
@@ -173,25 +173,25 @@ test('three touches sell and print a ticket, the change is the largest on screen
   };
   await sellOneTicket();
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
-  for (const [width, height] of SIZES) {
+  for (const [width, height] of VIEWPORT_SIZES) {
     await resize(app, page, width, height);
     expect.soft(await measureChangeDue(page), `${width}x${height}`).toEqual({ largest: true, whole: true, covered: false });
-    await expectTidy(page, `print, ${width}x${height}`);
+    await expectCleanLayout(page, `print, ${width}x${height}`);
   }
   await page.getByRole('button', { name: 'Later' }).click();
-  await expect(result(page)).toContainText('Not printed');
+  await expect(resultPanel(page)).toContainText('Not printed');
 
   await saveSettings(page, { printsAtOnce: true });
   await page.reload();
   for (const ticket of ['Ticket 2', 'Ticket 3']) {
     await sellOneTicket();
-    await expect(result(page)).toContainText(ticket);
-    await expect(result(page)).toContainText('Printed');
+    await expect(resultPanel(page)).toContainText(ticket);
+    await expect(resultPanel(page)).toContainText('Printed');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.getByTestId('change-due')).toContainText('$5.00');
   }
-  await result(page).getByRole('button', { name: 'Undo' }).click();
-  await expect(result(page)).toHaveAttribute('data-state', 'undone');
+  await resultPanel(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'undone');
   await expect(page.getByTestId('change-due')).toContainText('$15.00');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(eventTile(page, 'UCLA')).toContainText('1,198 of 1,200 left');
@@ -204,7 +204,7 @@ test('a touch on Sell during a change of leader waits, and sells once', async ({
   await page.getByRole('button', { name: '3', exact: true }).click();
   cluster.signal(leader, 'SIGSTOP');
   await page.locator('.sell-button').click();
-  await expect(result(page)).toContainText('Tickets 1-3');
+  await expect(resultPanel(page)).toContainText('Tickets 1-3');
   // The old leader may still hold the first attempt, which must not sell a second time.
   cluster.signal(leader, 'SIGCONT');
   await expect(page.getByTestId('majority-bar')).toContainText('3 of 3 kiosks');

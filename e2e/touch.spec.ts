@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { go, HUMAN_PACE, openSoloKiosk, resize, result, sell, sellAndDismiss } from './helpers/clerk';
-import { checkThemes, SIZES } from './helpers/looks';
+import { goToScreen, HUMAN_PACE, openSoloKiosk, resize, resultPanel, sell, sellAndDismiss } from './helpers/clerk';
+import { checkThemes, VIEWPORT_SIZES } from './helpers/looks';
 
 async function tap(target: Locator): Promise<void> {
   const { x, y, width, height } = (await target.boundingBox())!;
@@ -22,7 +22,7 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
 
 test('a finger is enough to type, and the on-screen keyboard gives way to a real one', async ({ soloSite }, info) => {
   const { app, page } = await openSoloKiosk(soloSite);
-  await go(page, 'Holds');
+  await goToScreen(page, 'Holds');
   await tap(page.getByRole('button', { name: 'Hold tickets' }));
   const nameField = page.getByLabel('Name');
   const holdButton = page.getByRole('button', { name: 'Hold', exact: true });
@@ -30,7 +30,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(nameField).toHaveValue('Zoë McCoy');
   await page.screenshot({ path: info.outputPath('keyboard.png') });
   await checkThemes(page, 'keyboard');
-  for (const [width, height] of SIZES) {
+  for (const [width, height] of VIEWPORT_SIZES) {
     await resize(app, page, width, height);
     const { y: top } = (await keyboard(page).boundingBox())!;
     for (const part of [nameField, holdButton]) {
@@ -49,7 +49,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(keyboard(page)).toBeHidden();
 
   // A mouse click also opens the on-screen keyboard, because some touchscreens report themselves as a mouse.
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   const commandField = page.getByRole('textbox', { name: 'Command' });
   await commandField.click();
   await press(page, ...'buy', 'Space', '123', '2', 'Enter');
@@ -80,16 +80,16 @@ test('a sale, a refusal and a wrong ticket each have a sound of their own, until
   await execute(page, { op: 'buy', items: [{ event: 'final', n: 1 }] });
   await sell(page, 10, 'final');
   await expect.poll(takeNotes).toEqual([330, 220]);
-  await go(page, 'Gate');
+  await goToScreen(page, 'Gate');
   await page.getByRole('textbox').fill('4006381333931');
   await page.keyboard.press('Enter');
   await expect.poll(takeNotes).toEqual([620, 440, 620, 440]);
   await page.getByRole('button', { name: 'Language and appearance' }).click();
   await page.getByText('Off', { exact: true }).click();
   await page.getByRole('button', { name: 'Done' }).click();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   await sellAndDismiss(page, 1);
-  await expect(result(page)).toContainText('Sold');
+  await expect(resultPanel(page)).toContainText('Sold');
   expect(await takeNotes()).toEqual([]);
 });
 

@@ -7,22 +7,22 @@ import { type Cluster, expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import {
   button,
-  closeFinished,
+  closeMessagesWhenDone,
   eventTile,
-  go,
+  goToScreen,
   openMessages,
   press,
   print,
   printDialog,
   resize,
-  result,
+  resultPanel,
   runInConsole,
   sell,
   sellAndDismiss,
 } from './helpers/clerk';
-import { Keys } from './helpers/keys';
-import { expectAccessible, expectTidy } from './helpers/looks';
-import { pdfsIn } from './helpers/paper';
+import { KeyboardUser } from './helpers/keys';
+import { expectAccessible, expectCleanLayout } from './helpers/looks';
+import { listPdfs } from './helpers/paper';
 
 /** Checks what the window shows while an outcome is unknown and afterwards, and what it offers after data or members are lost. */
 
@@ -35,7 +35,7 @@ function statusStrip(page: Page) {
 }
 
 function printedFiles(cluster: Cluster): Promise<readonly string[]> {
-  return pdfsIn(path.join(cluster.data(1), 'tickets'));
+  return listPdfs(path.join(cluster.dataFolder(1), 'tickets'));
 }
 
 async function makeEarlierSales(page: Page): Promise<void> {
@@ -53,7 +53,7 @@ async function sellDuringStall(cluster: Cluster, role: 'follower' | 'leader', be
   await beforeStall?.(page);
   await cluster.stallAtNextAction(1, OTHER_KIOSKS);
   await sell(page, 4);
-  await expect(result(page)).toHaveAttribute('data-state', 'checking');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
   return page;
 }
 
@@ -64,7 +64,7 @@ function resume(cluster: Cluster): void {
 /** Sells two tickets at kiosk 1, and fails to print them, because a file is in the place of the ticket folder. */
 async function sellAndFailToPrint(cluster: Cluster): Promise<void> {
   const page = cluster.page(1);
-  await writeFile(path.join(cluster.data(1), 'tickets'), '');
+  await writeFile(path.join(cluster.dataFolder(1), 'tickets'), '');
   await sell(page, 2);
   await press(printDialog(page), 'Print');
   await expect(printDialog(page).getByRole('alert')).toContainText('could not be saved');
@@ -81,7 +81,7 @@ async function printOriginals(page: Page): Promise<void> {
   await expect(button(printDialog(page), 'Print')).toBeEnabled();
   await expect(printDialog(page)).not.toContainText('COPY');
   await print(page);
-  await closeFinished(messages);
+  await closeMessagesWhenDone(messages);
   await expect(statusStrip(page)).toBeHidden();
 }
 
@@ -102,14 +102,14 @@ for (const role of ['follower', 'leader'] as const) {
     // The row stays in this state until the log decides.
     await expect(row).toHaveAttribute('data-state', 'checking');
     resume(cluster);
-    await cluster.selling(1);
+    await cluster.waitUntilSelling(1);
     // The others may have received the sale before the power cut. If not, it is sent again. In both cases it is sold once.
     await expect(row).toHaveAttribute('data-state', 'done');
     await expect(row).toContainText('tickets 2-5');
     await row.getByRole('button', { name: 'Print' }).click();
     await print(page);
     await row.getByRole('button', { name: 'OK' }).click();
-    await closeFinished(dialog);
+    await closeMessagesWhenDone(dialog);
     await expect(statusStrip(page)).toBeHidden();
     await expect(eventTile(page, 'match')).toContainText('95 of 100 left');
     expect(await printedFiles(cluster)).toHaveLength(1);
@@ -120,11 +120,11 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   cluster,
 }) => {
   const page = await sellDuringStall(cluster, 'follower');
-  await result(page).getByRole('button', { name: 'Cancel this sale' }).click();
-  await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
-  await expect(result(page)).toContainText('may still count');
+  await resultPanel(page).getByRole('button', { name: 'Cancel this sale' }).click();
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
+  await expect(resultPanel(page)).toContainText('may still count');
   await page.reload();
-  await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
   const { page: reopenedPage } = await cluster.restart(1);
   const dialog = await openMessages(reopenedPage);
   const row = dialog.getByTestId('delayed-action');
@@ -133,7 +133,7 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   await expect(row).toHaveAttribute('data-state', 'refused');
   await expect(row).toContainText(/nothing was sold/i);
   await row.getByRole('button', { name: 'OK' }).click();
-  await closeFinished(dialog);
+  await closeMessagesWhenDone(dialog);
   await expect(eventTile(reopenedPage, 'match')).toContainText('100 of 100 left');
   expect(await cluster.askUntilOk(2, { op: 'buy', id: 'elsewhere', items: [{ n: 4 }] })).toMatchObject({ tickets: [1, 2, 3, 4] });
   expect(await printedFiles(cluster)).toEqual([]);
@@ -141,11 +141,11 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
 
 test('S22: the leader cancels its own sale while it is cut off', async ({ cluster }) => {
   const page = await sellDuringStall(cluster, 'leader');
-  await result(page).getByRole('button', { name: 'Cancel this sale' }).click();
-  await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
+  await resultPanel(page).getByRole('button', { name: 'Cancel this sale' }).click();
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
   resume(cluster);
-  await expect(result(page)).toHaveAttribute('data-state', 'cancelled');
-  await expect(result(page)).toContainText('Not sold');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelled');
+  await expect(resultPanel(page)).toContainText('Not sold');
   await expect(page.getByRole('dialog')).toBeHidden();
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
   expect(await sellAndDismiss(page, 2)).toBe('Tickets 1-2');
@@ -159,8 +159,8 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   await sellAndDismiss(otherPage, 1);
   const { page } = await cluster.restart(1);
   await expect(statusStrip(page)).toContainText('1 sale is not printed');
-  await cluster.selling(1);
-  await go(otherPage, 'Log');
+  await cluster.waitUntilSelling(1);
+  await goToScreen(otherPage, 'Log');
   const rows = otherPage.locator('.log-row');
   await expect(otherPage.locator('.log-state')).toContainText('match 97 of 100 left');
   await expect(rows.first()).toContainText('Buy 1 × match, Adult → sale');
@@ -183,9 +183,9 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
   await press(firstPage, 'Later');
   await expect(statusStrip(firstPage)).toContainText('1 sale is not printed');
   await cluster.close(1);
-  await rm(path.join(cluster.data(1), 'tickets'));
+  await rm(path.join(cluster.dataFolder(1), 'tickets'));
   const { page } = await cluster.open(1);
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   await printOriginals(page);
   expect(await printedFiles(cluster)).toHaveLength(1);
 });
@@ -195,11 +195,11 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await sellAndFailToPrint(cluster);
   await cluster.close(1);
   await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an offline kiosk is not printed');
-  await cluster.selling(2);
+  await cluster.waitUntilSelling(2);
   await printOriginals(cluster.page(2));
   // The print is confirmed in the log, so no kiosk asks about it any more.
   const { page } = await cluster.open(1);
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   await expect(statusStrip(page)).toBeHidden();
 });
 
@@ -207,23 +207,23 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
   await cluster.openSite(1, 3);
   await sellAndDismiss(cluster.page(1), 3);
   await cluster.close(3);
-  await cluster.loseData(3);
+  await cluster.deleteData(3);
   const { page } = await cluster.open(3);
   await expect(page.getByTestId('lost-3')).toContainText('it has no vote');
   await expect(cluster.page(1).getByText('Kiosk 3 lost its data')).toBeVisible();
-  await go(cluster.page(1), 'Kiosks');
+  await goToScreen(cluster.page(1), 'Kiosks');
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'lost');
-  await cluster.selling(3);
-  const keys = new Keys(page);
-  await keys.use('View');
-  await keys.use('Readmit kiosk 3');
+  await cluster.waitUntilSelling(3);
+  const keys = new KeyboardUser(page);
+  await keys.activate('View');
+  await keys.activate('Readmit kiosk 3');
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 can vote again. Members now: 1 2 3');
   await expect(page.getByText('This kiosk lost its data')).toBeHidden();
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'member');
   // Its vote counts again: two of three can sell without kiosk 1.
   await cluster.close(1);
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 4');
 });
 
@@ -231,8 +231,8 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   const [leader, nextLeader] = [2, 3];
   const { page } = await cluster.openSite(1, leader);
   await cluster.makeLeader(leader);
-  await go(page, 'Kiosks');
-  await new Keys(page).use(`Make kiosk ${nextLeader} the leader`);
+  await goToScreen(page, 'Kiosks');
+  await new KeyboardUser(page).activate(`Make kiosk ${nextLeader} the leader`);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
   await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-leader')).toHaveText('Leader');
   await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
@@ -251,14 +251,14 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   await expect(removedPage.getByRole('alert')).toContainText(/at slot \d+/);
   await expect(removedPage.getByTestId('majority-bar')).toContainText('no longer part of the site');
   await expect(removedPage.locator('.sell-button')).toBeDisabled();
-  await go(page, 'Sell');
+  await goToScreen(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
 });
 
 test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(2);
-  await go(page, 'Kiosks');
+  await goToScreen(page, 'Kiosks');
   const changeResult = page.getByTestId('change-result');
   await page.getByRole('button', { name: 'Add kiosk 4' }).click();
   await expect(changeResult).toContainText('Contacting');
@@ -267,17 +267,17 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
   await page.getByRole('button', { name: 'Add kiosk 5' }).click();
   await expect(changeResult).toContainText('Adding kiosk 5');
   await page.reload();
-  await go(page, 'Kiosks');
+  await goToScreen(page, 'Kiosks');
   const otherChange = page.getByTestId('other-change');
   await otherChange.getByRole('button', { name: 'Withdraw' }).click();
   await expect(otherChange).toBeHidden();
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Add kiosk 5 → refused: withdrawn/);
 });
 
 test('S12: a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
   const { page } = await cluster.openSite(2, 1);
-  const journal = path.join(cluster.data(2), 'journal-000001.db');
+  const journal = path.join(cluster.dataFolder(2), 'journal-000001.db');
   await rename(journal, `${journal}.away`);
   await sellAndDismiss(cluster.page(1), 1);
   await expect(page.getByRole('alert')).toContainText('This kiosk has stopped');
@@ -289,39 +289,39 @@ test('S12: a failing disk stops the kiosk with a message, and the others continu
 
 test('the log describes every kind of entry, and shows its age without a majority', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   expect(await runInConsole(page, 'buy 3 --id first')).toContain('sold tickets 1-3');
   expect(await runInConsole(page, 'cancel first')).toContain('back in the pool');
   expect(await runInConsole(page, 'cancel never-asked')).toContain('nothing was sold, and nothing will be');
   expect(await runInConsole(page, 'buy 2 --id second')).toContain('sold tickets 1-2');
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   const row = (text: string) => page.locator('.log-row', { hasText: text });
   await expect(row('Cancel first')).toContainText(/sale \d+\.1 undone, tickets 1-3 back in the pool/);
   await expect(row('Cancel first').getByRole('button')).toHaveCount(0);
   await expect(row('Cancel never-asked')).toContainText('never sold');
   const sale = /sale (\d+\.\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   expect(await runInConsole(page, `void ${sale} --reason wrong day`)).toContain('for tickets 1-2');
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   await expect(row(`Refund sale ${sale}`)).toContainText('(wrong day) → tickets 1-2 refunded');
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   expect(await runInConsole(page, 'change address 3 127.0.0.1:1')).toContain('kiosk 3: done');
   const inForce = /in force from slot (\d+)/.exec((await page.locator('.console-entry').last().textContent()) ?? '')![1];
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(Number(inForce) - ALPHA));
   await page.keyboard.press('Enter');
   await expect(row('Kiosk 3 moves to 127.0.0.1:1')).toContainText(/members 1 2 3, in force from slot \d+/);
   const state = page.locator('.log-state');
   await expect(state).toContainText('Confirmed');
-  await cluster.endAll([2, 3]);
+  await cluster.killKiosks([2, 3]);
   await expect(state).toContainText(/Not confirmed, \d+ s old/);
   await expect(page.getByTestId('why')).toContainText(/\d+ s old and not confirmed/);
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   expect(await runInConsole(page, 'recover e2e nothing-since')).toContain('generation 2 of the site has begun');
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   await expect(row('Recovery: generation 2')).toContainText('begins with kiosk 1 alone');
   await expect(state).toContainText('Confirmed');
-  await go(page, 'Kiosks');
+  await goToScreen(page, 'Kiosks');
   await expect(page.locator('.chip', { hasText: 'Generation 2 of the site' })).toBeVisible();
 });
 
@@ -341,7 +341,7 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
   const checkLayout = async (name: string, check?: (height: number) => Promise<void>) => {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
-      await expectTidy(page, `${name}, ${width}x${height}`);
+      await expectCleanLayout(page, `${name}, ${width}x${height}`);
       await check?.(height);
     }
     // The theme setting is "system" here, so emulating the colour scheme switches it.
@@ -363,7 +363,7 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
   await page.keyboard.press('Escape');
   await expect(statusStrip(page)).toContainText('1 delayed action has finished');
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   await sellAndDismiss(page, 2);
   await openMessages(page);
   await checkLayout('not-sold');
@@ -372,12 +372,12 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
     const box = (await page.locator('.sell-button').boundingBox())!;
     expect(box.y + box.height).toBeLessThanOrEqual(height);
   });
-  await cluster.end(2);
-  await cluster.loseData(2);
-  cluster.runHeadless(2);
-  await go(page, 'Kiosks');
+  await cluster.kill(2);
+  await cluster.deleteData(2);
+  cluster.launchHeadless(2);
+  await goToScreen(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-2')).toHaveAttribute('data-standing', 'lost');
   await checkLayout('lost');
-  await go(page, 'Log');
+  await goToScreen(page, 'Log');
   await checkLayout('log');
 });

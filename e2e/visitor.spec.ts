@@ -4,12 +4,12 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
-import { expect, onlyInElectron, SEASON, START_MS } from './harness/cluster';
+import { expect, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { execute } from './helpers/api';
-import { result, sell } from './helpers/clerk';
-import { checkThemes, expectTidy } from './helpers/looks';
+import { resultPanel, sell } from './helpers/clerk';
+import { checkThemes, expectCleanLayout } from './helpers/looks';
 
 /** Runs the real `npm start`, as a first-time visitor would. */
 
@@ -25,7 +25,7 @@ require('node:module').syncBuiltinESMExports();`;
 const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise<Page> }>({
   desktop: ['1366x768', { option: true }],
   windowOf: async ({ desktop }, use) => {
-    const files = await Site.create({ name: 'demo', args: SEASON });
+    const files = await Site.create({ name: 'demo', args: SEASON_ARGS });
     const home = files.folder;
     const site = path.join(home, 'demo');
     await rename(files.siteFolder, site);
@@ -43,7 +43,7 @@ const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise
         page = browser.contexts()[0]!.pages()[0]!;
         await expect(demoButton(page, 'Buy')).toBeVisible();
         await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
-      }).toPass({ timeout: START_MS });
+      }).toPass({ timeout: START_TIMEOUT_MS });
       return page;
     });
     startProcess.kill('SIGTERM');
@@ -65,7 +65,7 @@ async function expectSideBySide(pages: readonly Page[], width: number, zoom: num
       .poll(() => page.evaluate(() => [screenX, outerWidth, devicePixelRatio]))
       .toEqual([index * width, width, expect.closeTo(zoom)]);
     for (const button of await page.locator('.tab, .demo-bar button').all()) await expect(button).toBeInViewport({ ratio: 0.99 });
-    await expectTidy(page, `window ${index + 1}`);
+    await expectCleanLayout(page, `window ${index + 1}`);
   }
 }
 
@@ -109,7 +109,7 @@ test(
     await expect(dialog).toBeHidden();
     await expect(nextEvent).toHaveAttribute('aria-pressed', 'true');
     await buyPage.locator('.event').first().click();
-    await expect(result(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+    await expect(resultPanel(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
     await savePicture(pages, info.outputPath('start.png'));
     await checkThemes(kiosksPage, 'the demo');
 
@@ -125,7 +125,7 @@ test(
       .catch(() => undefined);
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
     await sell(buyPage, 1);
-    await expect(result(buyPage)).toContainText('Ticket 3');
+    await expect(resultPanel(buyPage)).toContainText('Ticket 3');
     const laterButton = dialog.getByRole('button', { name: 'Later' });
     await laterButton.click();
     await demoButton(kiosksPage, 'Restart').click();
@@ -138,7 +138,7 @@ test(
     await expect(buyPage.locator('.event').first()).toContainText('None left here');
     await nextEvent.click();
     await sell(buyPage, 1);
-    await expect(result(buyPage)).toContainText('not yet reported');
+    await expect(resultPanel(buyPage)).toContainText('not yet reported');
     await laterButton.click();
     await savePicture([buyPage, restartedPage, kiosksPage], info.outputPath('unplugged.png'));
     await demoButton(buyPage, 'Plug in').click();
@@ -147,10 +147,10 @@ test(
     const addButton = kiosksPage.getByRole('button', { name: 'Add kiosk 4' });
     await expect(addButton).toBeInViewport({ ratio: 0.99 });
     await addButton.click();
-    await expect(activity).toContainText('Kiosk 4 joined', { timeout: START_MS });
+    await expect(activity).toContainText('Kiosk 4 joined', { timeout: START_TIMEOUT_MS });
     const fourthPage = await windowOf(4);
     await sell(fourthPage, 1);
-    await expect(result(fourthPage)).toContainText('Ticket 4');
+    await expect(resultPanel(fourthPage)).toContainText('Ticket 4');
     await demoButton(kiosksPage, 'Show').click();
     await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
   },

@@ -3,7 +3,7 @@ import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { runProgram } from './harness/process';
 import { call } from './helpers/api';
-import { eventTile, go, HUMAN_PACE, openSoloKiosk, print, result, runInConsole, sellAndDismiss } from './helpers/clerk';
+import { eventTile, goToScreen, HUMAN_PACE, openSoloKiosk, print, resultPanel, runInConsole, sellAndDismiss } from './helpers/clerk';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
@@ -13,21 +13,21 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     await page.keyboard.type(code);
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
-    await expect(result(page)).toHaveAttribute('data-state', 'idle');
+    await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
   }
   // Reload first, because keys that follow a scan this closely would count as part of it.
   await page.reload();
-  await soloSite.selling(1);
+  await soloSite.waitUntilSelling(1);
   await page.keyboard.type('12', HUMAN_PACE);
   await expect(page.getByTestId('quantity')).toHaveText('12');
   await page.keyboard.press('Enter');
-  await expect(result(page)).toContainText('Tickets 1-12');
+  await expect(resultPanel(page)).toContainText('Tickets 1-12');
   await print(page);
   // The code of a screen is loaded when it is opened. The page's head lists the modules.
   const script = (name: string) => page.locator(`head [src*="/${name}-"], head [href*="/${name}-"]`).first();
   await expect(script('index')).toBeAttached();
   await expect(script('commandLine')).not.toBeAttached();
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   await expect(script('commandLine')).toBeAttached();
   expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
   expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
@@ -46,7 +46,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     'nonsense',
   ]) {
     const output = await runInConsole(page, line);
-    expect(output.trimEnd(), line).toBe((await soloSite.client(1, line.split(' '), { json: false })).stdout.trimEnd());
+    expect(output.trimEnd(), line).toBe((await soloSite.runClient(1, line.split(' '), { json: false })).stdout.trimEnd());
   }
   // Up brings back earlier lines without losing the current one. Tab completes a word.
   const field = page.getByRole('textbox', { name: 'Command' });
@@ -76,7 +76,7 @@ test(RESUME_TITLE, onlyInElectron('it is about the main process and its window')
   const ballotBefore = await readBallot();
   await app.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
   await expect.poll(readBallot).not.toBe(ballotBefore);
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
 
   const windowFocused = app.evaluate(
     ({ BrowserWindow }) =>
@@ -85,7 +85,7 @@ test(RESUME_TITLE, onlyInElectron('it is about the main process and its window')
         window.focus = () => resolve();
       }),
   );
-  const secondStart = await cluster.startAgain(1);
+  const secondStart = await cluster.startSecondInstance(1);
   expect(secondStart).toEqual({ status: 1, stderr: expect.stringContaining('is already open with the data folder') });
   await windowFocused;
   await sellAndDismiss(page, 1);
@@ -122,7 +122,7 @@ test('exit in the console kills the process; a reloaded page connects to its kio
   await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
   const child = app.process();
   const exitSignal = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
-  await go(page, 'Console');
+  await goToScreen(page, 'Console');
   await page.getByRole('textbox', { name: 'Command' }).fill('exit');
   await page.keyboard.press('Enter').catch(() => undefined);
   expect(await exitSignal).toBe('SIGKILL');

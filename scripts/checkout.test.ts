@@ -45,7 +45,7 @@ describe('npm run kiosk', () => {
   it.each(['SIGTERM', 'SIGINT'] as const)('stops the kiosk in order when npm gets %s', async (signal) => {
     const site = await Site.create({ kiosks: 1 });
     onTestFinished(() => site.remove());
-    const npm = spawn('npm', ['run', '-s', 'kiosk', '--', '1', '--headless', '--site', site.siteFile, '--data', site.data(1)], {
+    const npm = spawn('npm', ['run', '-s', 'kiosk', '--', '1', '--headless', '--site', site.siteFile, '--data', site.dataFolder(1)], {
       cwd: ROOT,
     });
     const [readyLine] = await once(npm.stdout, 'data');

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { hasDisplay } from './setup/libraries.mjs';
 import { parseOptions } from './setup/options.mjs';
-import { fromCaller, ROOT } from './setup/paths.mjs';
+import { ROOT, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
@@ -20,7 +20,7 @@ const DEMO_MAX_MS = 240_000;
 
 async function main() {
   const { values } = parseOptions('npm run demo', HELP, { options: { pictures: { type: 'string' }, fast: { type: 'boolean' } } });
-  const pictureFolder = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : fromCaller(values.pictures);
+  const pictureFolder = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : resolveFromInitCwd(values.pictures);
   const isHeadless = !hasDisplay();
   await setup({ window: true, virtualDisplay: isHeadless });
   if (values.pictures === undefined) rmSync(pictureFolder, { recursive: true, force: true });

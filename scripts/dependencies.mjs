@@ -20,7 +20,7 @@ const execute = promisify(execFile);
  * @param {unknown} licence
  * @param {readonly string[]} allowed
  */
-export function allows(licence, allowed) {
+export function isLicenceAllowed(licence, allowed) {
   const text = String(licence ?? '').replace(/[()]/g, '');
   return text.split(' OR ').some((choice) => choice.split(' AND ').every((part) => allowed.includes(part.trim())));
 }
@@ -50,7 +50,7 @@ export function findProblems(manifest, lock, findLicence) {
       problems.push(`${folder} runs a script when it is installed: look at it, and say in allowScripts that it must not`);
     const licence = entry.license ?? findLicence(folder) ?? LICENCE_OVERRIDES[name];
     const allowed = entry.dev || entry.devOptional ? TOOL_LICENCES : SHIPPED_LICENCES;
-    if (!allows(licence, allowed))
+    if (!isLicenceAllowed(licence, allowed))
       problems.push(`${folder} has the licence ${licence ?? 'that it does not name'}: it is not on the list of scripts/dependencies.mjs`);
   }
   return problems;

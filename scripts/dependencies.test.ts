@@ -6,7 +6,7 @@ import path from 'node:path';
 // @ts-expect-error The package has no typings.
 import { minVersion, satisfies } from 'semver';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { allows, findProblems, findVulnerabilities, installedLicence } from './dependencies.mjs';
+import { findProblems, findVulnerabilities, installedLicence, isLicenceAllowed } from './dependencies.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
 const readJson = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
@@ -61,9 +61,9 @@ describe('what the project installs', () => {
   });
 
   it('reads SPDX expressions', () => {
-    expect(allows('(MIT OR GPL-3.0)', ['MIT'])).toBe(true);
-    expect(allows('MIT AND GPL-3.0', ['MIT'])).toBe(false);
-    expect(allows(undefined, ['MIT'])).toBe(false);
+    expect(isLicenceAllowed('(MIT OR GPL-3.0)', ['MIT'])).toBe(true);
+    expect(isLicenceAllowed('MIT AND GPL-3.0', ['MIT'])).toBe(false);
+    expect(isLicenceAllowed(undefined, ['MIT'])).toBe(false);
   });
 });
 

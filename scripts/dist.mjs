@@ -3,11 +3,11 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { makePackageFiles } from './dist/papers.mjs';
 import { prepareSite } from './dist/site.mjs';
-import { chooseTargets, findObstacle } from './dist/targets.mjs';
+import { chooseTargets, whyUnbuildable } from './dist/targets.mjs';
 import { parseOptions } from './setup/options.mjs';
-import { fromCaller, ROOT } from './setup/paths.mjs';
+import { ROOT, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log, SetupError, step } from './setup/report.mjs';
-import { isFallback, runtimeVersion } from './setup/runtime.mjs';
+import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 
 const HELP = `npm run dist -- [package] ...                  make packages for this system, in release/
@@ -32,7 +32,7 @@ const GENERATED_FOLDER = path.join(RELEASE_FOLDER, '.made');
 async function filterTargets(targets, wereRequested) {
   const targetNames = [];
   for (const target of targets) {
-    const reason = await findObstacle(target);
+    const reason = await whyUnbuildable(target);
     if (reason === null) targetNames.push(target.name);
     else if (wereRequested) throw new SetupError(reason);
     else log(`Left out: ${reason}.`);
@@ -45,7 +45,7 @@ async function main() {
     options: { site: { type: 'string' } },
     allowPositionals: true,
   });
-  const siteFolder = values.site === undefined ? null : fromCaller(values.site);
+  const siteFolder = values.site === undefined ? null : resolveFromInitCwd(values.site);
   const targets = await filterTargets(chooseTargets(requestedNames, process.platform), requestedNames.length > 0);
   await setup({ window: true });
   process.chdir(ROOT);
@@ -59,8 +59,8 @@ async function main() {
   if (existsSync('/usr/bin/dpkg-deb')) process.env.CUSTOM_FPM_PATH ??= path.join(ROOT, 'scripts', 'dist', 'fpm-deb.mjs');
   const electronVersion = runtimeVersion();
   const { version: baseVersion } = require(path.join(ROOT, 'package.json'));
-  const version = isFallback() ? `${baseVersion}-fallback` : baseVersion;
-  if (isFallback()) log(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
+  const version = isFallbackRuntime() ? `${baseVersion}-fallback` : baseVersion;
+  if (isFallbackRuntime()) log(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
   await step('icons and papers', () => makePackageFiles(GENERATED_FOLDER, version));
   const siteFiles = siteFolder === null ? null : await step("the site's own files", () => prepareSite(siteFolder, RELEASE_FOLDER));
   await build({

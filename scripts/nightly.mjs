@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { exitWithUsage, parseOptions } from './setup/options.mjs';
-import { builtProgram, PLAYWRIGHT, ROOT } from './setup/paths.mjs';
+import { builtProgramPath, PLAYWRIGHT, ROOT } from './setup/paths.mjs';
 import { runNode } from './setup/processes.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
@@ -24,18 +24,18 @@ Long versions of the tests and the benches, one after another. They take about 1
  */
 function listParts(minutes) {
   return [
-    ['simulation', builtProgram('simulate'), '--minutes', minutes],
-    ['simulation with reserves', builtProgram('simulate'), '--reserves', '--minutes', minutes],
-    ['nemesis', builtProgram('nemesis'), '--runs', '20', '--seconds', '20'],
-    ['cuts of three', builtProgram('nemesis'), '--cuts', '3'],
-    ['cuts of five', builtProgram('nemesis'), '--cuts', '5'],
-    ['reserves', builtProgram('nemesis'), '--reserves', '--runs', '10'],
-    ['fuzz', builtProgram('fuzz')],
+    ['simulation', builtProgramPath('simulate'), '--minutes', minutes],
+    ['simulation with reserves', builtProgramPath('simulate'), '--reserves', '--minutes', minutes],
+    ['nemesis', builtProgramPath('nemesis'), '--runs', '20', '--seconds', '20'],
+    ['cuts of three', builtProgramPath('nemesis'), '--cuts', '3'],
+    ['cuts of five', builtProgramPath('nemesis'), '--cuts', '5'],
+    ['reserves', builtProgramPath('nemesis'), '--reserves', '--runs', '10'],
+    ['fuzz', builtProgramPath('fuzz')],
     ['random clicks', PLAYWRIGHT, 'test', 'clicking', '--repeat-each', '45'],
     ['demo', path.join(ROOT, 'scripts', 'demo.mjs'), '--fast'],
-    ['bench against etcd', builtProgram('bench'), 'compare'],
-    ['bench of a long history', builtProgram('bench'), 'growth'],
-    ['bench of the window', builtProgram('bench'), 'window'],
+    ['bench against etcd', builtProgramPath('bench'), 'compare'],
+    ['bench of a long history', builtProgramPath('bench'), 'growth'],
+    ['bench of the window', builtProgramPath('bench'), 'window'],
   ];
 }
 

@@ -12,7 +12,7 @@ const [PORT_MIN, PORT_END] = [10_000, 32_768];
  * @param {number} count
  * @returns {Promise<number[]>}
  */
-export async function freePorts(count) {
+export async function findFreePorts(count) {
   const servers = new Map();
   while (servers.size < count) {
     const port = randomInt(PORT_MIN, PORT_END);
@@ -32,9 +32,9 @@ export async function freePorts(count) {
  * Gives each kiosk in a site file a free port, so that several sites can run on one machine.
  * @param {string} siteFile
  */
-export async function placeAtFreePorts(siteFile) {
+export async function assignFreePorts(siteFile) {
   const site = JSON.parse(await readFile(siteFile, 'utf8'));
-  const ports = await freePorts(site.kiosks.length);
+  const ports = await findFreePorts(site.kiosks.length);
   const kiosks = ports.map((port, index) => ({ ...site.kiosks[index], port }));
   await writeFile(siteFile, JSON.stringify({ ...site, kiosks }));
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { hasDisplay } from './setup/libraries.mjs';
-import { builtProgram, fromCaller } from './setup/paths.mjs';
+import { builtProgramPath, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { DEMO_KIOSKS, demoFolder } from './start/demo.mjs';
@@ -19,7 +19,7 @@ const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz'];
 /** Runs the program in this process, so that it gets all signals and standard streams. */
 async function runInProcess() {
   const [name, programArgs] = DEVELOPER_PROGRAMS.includes(program) ? [program, args] : ['cli', [program, ...args]];
-  const file = builtProgram(name);
+  const file = builtProgramPath(name);
   process.argv = [process.execPath, file, ...programArgs];
   await import(pathToFileURL(file).href);
 }
@@ -57,7 +57,7 @@ function findWindowKiosk() {
       options: { site: stringOption, data: stringOption, metrics: stringOption, rejoin: { type: 'boolean' } },
       allowPositionals: true,
     });
-    const siteFile = fromCaller(values.site ?? path.join(demoFolder(), 'site.json'));
+    const siteFile = resolveFromInitCwd(values.site ?? path.join(demoFolder(), 'site.json'));
     return positionals[0] === undefined ? null : { id: positionals[0], siteFile };
   } catch {
     return null;

@@ -11,11 +11,11 @@ import { chooseTargets } from './dist/targets.mjs';
 import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
-import { runtimeName } from './setup/runtime.mjs';
+import { toRuntimePath } from './setup/runtime.mjs';
 import { lockDemo } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
-import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sum, type TestOutcome } from './test/counts.mjs';
+import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts, type TestOutcome } from './test/counts.mjs';
 
 const scriptsFolder = import.meta.dirname;
 
@@ -45,9 +45,9 @@ describe('the set-up', () => {
   });
 
   it('only takes the runtime from the fallback package', () => {
-    expect(runtimeName('Cypress/Cypress')).toBe('electron');
-    expect(runtimeName('Cypress/LICENSE.electron.txt')).toBe('LICENSE');
-    expect(runtimeName('Cypress/locales/en-US.pak')).toBe('locales/en-US.pak');
+    expect(toRuntimePath('Cypress/Cypress')).toBe('electron');
+    expect(toRuntimePath('Cypress/LICENSE.electron.txt')).toBe('LICENSE');
+    expect(toRuntimePath('Cypress/locales/en-US.pak')).toBe('locales/en-US.pak');
     for (const other of [
       'Cypress/',
       'Cypress/resources/app/index.js',
@@ -55,7 +55,7 @@ describe('the set-up', () => {
       'Cypress/browser_v8_context_snapshot.bin',
       'Cypress/../../etc/passwd',
     ]) {
-      expect(runtimeName(other)).toBeNull();
+      expect(toRuntimePath(other)).toBeNull();
     }
   });
 
@@ -246,7 +246,7 @@ describe('the count of tests', () => {
       failed: [{ name: 'nemesis, seed 2', reason: 'sold twice: 7' }],
       skipped: [{ name: 'nemesis', reason: 'no tc' }],
     });
-    const total = sum([unit, e2e, nemesis]);
+    const total = sumCounts([unit, e2e, nemesis]);
     expect(total).toMatchObject({ passed: 3, failed: { length: 5 }, skipped: { length: 4 } });
   });
 
@@ -280,7 +280,7 @@ describe('the count of tests', () => {
       failed: [otherFailure],
       flaky: [timeoutFailure],
     });
-    expect(sum([mergeRetry(createCounts(timeoutFailure), createCounts()), createCounts()])).toEqual({
+    expect(sumCounts([mergeRetry(createCounts(timeoutFailure), createCounts()), createCounts()])).toEqual({
       passed: 18,
       failed: [],
       flaky: [timeoutFailure],

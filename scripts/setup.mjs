@@ -13,7 +13,7 @@ import {
 import { withLock } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
-import { installRuntime, isFallback, isRuntimeFresh } from './setup/runtime.mjs';
+import { installRuntime, isFallbackRuntime, isRuntimeFresh } from './setup/runtime.mjs';
 import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
 
 /**
@@ -43,7 +43,7 @@ export async function setup({
   }
   if (faults) await installFaultTools();
   if (printing) await installPrintTools();
-  if (browser && isFallback()) await installBrowser();
+  if (browser && isFallbackRuntime()) await installBrowser();
   if (platforms && process.platform === 'linux' && process.arch === 'x64') {
     await installWine();
     for (const tool of [WINDOWS_NODE, ACTIONLINT]) await installTool(tool);

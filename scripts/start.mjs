@@ -7,9 +7,9 @@ import { hasDisplay } from './setup/libraries.mjs';
 import { parseOptions } from './setup/options.mjs';
 import { isRunning, wasKilled } from './setup/processes.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
-import { isFallback, runtimeVersion } from './setup/runtime.mjs';
+import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
-import { ALL_KIOSKS, busyKiosks, DEMO_KIOSKS, demoFolder, fetchMembers, lockDemo, makeDemoSite, renewSeason } from './start/demo.mjs';
+import { ALL_KIOSKS, DEMO_KIOSKS, demoFolder, fetchMembers, findBusyPorts, lockDemo, makeDemoSite, renewSeason } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -201,7 +201,7 @@ The buttons at the bottom of each window lead the way:
   Command line   npm run -s client -- 1 buy 2    or show, status, help
 
 Data: ${demoFolder()}
-Runtime: Electron ${runtimeVersion()}${isFallback() ? ' (the fallback: for development and tests, not for production)' : ''}
+Runtime: Electron ${runtimeVersion()}${isFallbackRuntime() ? ' (the fallback: for development and tests, not for production)' : ''}
 Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
   if (pictures.length > 0)
     log(
@@ -217,7 +217,7 @@ async function waitForPictures(pictures) {
 
 /** @param {string} site */
 async function assertPortsFree(site, kiosks = DEMO_KIOSKS) {
-  const busyPorts = await busyKiosks(site, kiosks);
+  const busyPorts = await findBusyPorts(site, kiosks);
   if (busyPorts.length === 0) return;
   const portList = busyPorts.map(({ id, host, port }) => `port ${port} on ${host}, of kiosk ${id}`).join('; ');
   throw new SetupError(
@@ -283,7 +283,7 @@ async function main() {
       await stopKiosks(kiosks);
       await display?.stop();
       log('Stopped. Their data is kept; npm start opens them again.');
-      const busyPorts = await busyKiosks(site, ALL_KIOSKS);
+      const busyPorts = await findBusyPorts(site, ALL_KIOSKS);
       if (busyPorts.length > 0)
         log(`Still running in other terminals: ${busyPorts.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
       process.exit(0);

@@ -2,13 +2,13 @@ import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { findChromium, hasDisplay, isDebianRoot } from './setup/libraries.mjs';
 import { exitWithUsage, parseOptions } from './setup/options.mjs';
-import { builtProgram, PLAYWRIGHT, ROOT, readJson } from './setup/paths.mjs';
+import { builtProgramPath, PLAYWRIGHT, ROOT, readJson } from './setup/paths.mjs';
 import { runNode } from './setup/processes.mjs';
 import { errorMessage, exitWithError, log } from './setup/report.mjs';
-import { isFallback } from './setup/runtime.mjs';
+import { isFallbackRuntime } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
-import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sum } from './test/counts.mjs';
+import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts } from './test/counts.mjs';
 
 /** @typedef {import('./test/counts.mjs').Counts} Counts */
 
@@ -117,7 +117,7 @@ async function runPlaywright(...filters) {
     const counts = await runWithRetry((files) =>
       runWithReport([...args, ...(files.length === 0 ? filters : ['--last-failed'])], file, countPlaywright, env),
     );
-    if (isFallback() && findChromium() === null)
+    if (isFallbackRuntime() && findChromium() === null)
       counts.skipped.push({ name: 'the page in a current Chromium', reason: 'there is no Chromium here, and the runtime is an old one' });
     return counts;
   } finally {
@@ -128,7 +128,7 @@ async function runPlaywright(...filters) {
 /** @param {string[]} args */
 function runNemesis(args) {
   const file = path.join(RESULTS_FOLDER, `nemesis${args.join('')}.json`);
-  return runWithReport([builtProgram('nemesis'), ...args, '--report', file], file, countNemesis);
+  return runWithReport([builtProgramPath('nemesis'), ...args, '--report', file], file, countNemesis);
 }
 
 const RUNNERS = {
@@ -137,12 +137,12 @@ const RUNNERS = {
   unit: () => runVitest('unit'),
   live: () => runVitest('live'),
   platforms: () => runVitest('platforms'),
-  selling: () => runPlaywright('selling.spec', '--project', isFallback() && findChromium() !== null ? 'chromium' : 'electron'),
+  selling: () => runPlaywright('selling.spec', '--project', isFallbackRuntime() && findChromium() !== null ? 'chromium' : 'electron'),
   e2e: () => runPlaywright(),
   nemesis: async () => {
     const results = [];
     for (const group of NEMESIS_RUNS) results.push(...(await Promise.all(group.map(runNemesis))));
-    return sum(results);
+    return sumCounts(results);
   },
 };
 
@@ -174,7 +174,7 @@ async function main() {
     );
     results.push(counts);
   }
-  const total = sum(results);
+  const total = sumCounts(results);
   for (const { name, reason } of total.failed) log(`failed: ${name}: ${reason}`);
   for (const { name, reason } of total.flaky) log(`flaky: ${name}: ${reason}`);
   for (const { name, reason } of total.skipped) log(`skipped: ${name}: ${reason}`);

@@ -37,7 +37,7 @@ export function compareBallots(a: Ballot, b: Ballot): number {
   return a.incarnation < b.incarnation ? -1 : 1;
 }
 
-export function sameBallot(a: Ballot, b: Ballot): boolean {
+export function isSameBallot(a: Ballot, b: Ballot): boolean {
   return compareBallots(a, b) === 0;
 }
 

@@ -11,9 +11,9 @@ export function isKioskId(value: unknown): value is number {
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '1234', float: 10_000 };
 
 /** The format of site, event and category ids. These ids are also used as file names. */
-export const NAME_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
+export const NAME_ID_PATTERN = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
-export const REQUEST_ID = /^[A-Za-z0-9._:-]{1,64}$/;
+export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 
 /** The maximum number of bytes of JSON in one message between kiosks. Anything larger is split into pages. */
 export const PAGE_BYTES = 256 * 1024;
@@ -35,9 +35,9 @@ export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;
 export const MAX_CAPACITY = 1_000_000;
 export const MAX_PRICE_CENTS = 10_000_000;
 
-/** The maximum number of tickets in a kiosk's reserve: `MAX_KEEP` per event, and `MAX_RESERVE` across all events. */
-export const MAX_KEEP = 500;
-export const MAX_RESERVE = 999;
+/** The maximum number of tickets in a kiosk's reserve: `MAX_RESERVE_PER_EVENT` per event, and `MAX_RESERVE_TOTAL` across all events. */
+export const MAX_RESERVE_PER_EVENT = 500;
+export const MAX_RESERVE_TOTAL = 999;
 
 export const MAX_TICKETS_PER_BUY = 100;
 export const MAX_ITEMS_PER_BUY = 20;
@@ -53,7 +53,7 @@ export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'even
 export type Permission = (typeof PERMISSIONS)[number];
 
 /** For this long, clerks can undo their own sale or scan without a manager. */
-export const UNDO_MS = 60_000;
+export const UNDO_WINDOW_MS = 60_000;
 
 /** At most this many unprinted sales are listed for each kiosk. */
 export const UNPRINTED_LISTED_MAX = 100;

@@ -127,10 +127,10 @@ export const ATTACKS: Readonly<Record<string, Attack>> = {
   'a bad request under TLS': (random, target) => sendOverTls(target, true, random.pick(BAD_HTTP_REQUESTS)),
   'noise under TLS': (random, target) => sendOverTls(target, true, noise(random, random.int(1, 9_000))),
   'a bad frame': (random, target) => attackLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
-  'a bad packet': (random, target) => attackLink(target, random.chance(0.5), (link) => link.text(random.pick(BAD_PACKETS))),
-  'a bad greeting': (random, target) => attackLink(target, false, (link) => link.text(random.pick(BAD_GREETINGS))),
+  'a bad packet': (random, target) => attackLink(target, random.chance(0.5), (link) => link.sendText(random.pick(BAD_PACKETS))),
+  'a bad greeting': (random, target) => attackLink(target, false, (link) => link.sendText(random.pick(BAD_GREETINGS))),
   'a message of more than a megabyte': (_random, target) =>
-    attackLink(target, true, (link) => link.text(`42["m","${'x'.repeat(1_100_000)}"]`)),
+    attackLink(target, true, (link) => link.sendText(`42["m","${'x'.repeat(1_100_000)}"]`)),
 };
 
 /** Opens a link, with or without the greeting, runs one attack on it, and closes it. */

@@ -5,7 +5,7 @@ const LENGTH_7BIT_MAX = 125;
 const LENGTH_16BIT_MAX = 0xffff;
 const MASK_BYTES = 4;
 
-export interface FrameShape {
+export interface FrameOptions {
   readonly fin: boolean;
   /** The three reserved bits. They are 0 in a valid frame. */
   readonly reserved: number;
@@ -15,7 +15,7 @@ export interface FrameShape {
   readonly length: number;
 }
 
-export function frame(payload: Buffer, shape: Partial<FrameShape> = {}): Buffer {
+export function frame(payload: Buffer, shape: Partial<FrameOptions> = {}): Buffer {
   const { fin = true, reserved = 0, opcode = OPCODES.text, masked = true, length = payload.length } = shape;
   const extendedLengthBytes = length <= LENGTH_7BIT_MAX ? 0 : length <= LENGTH_16BIT_MAX ? 2 : 8;
   const head = Buffer.alloc(2 + extendedLengthBytes);

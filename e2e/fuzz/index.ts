@@ -1,5 +1,5 @@
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
-import { wholeNumber } from '../../main/cli/options';
+import { integerParser } from '../../main/cli/options';
 import { type FuzzResult, fuzz, type Latencies, openSite } from './run';
 
 const DEFAULT_COUNT = 1_000_000;
@@ -49,8 +49,8 @@ const program = createProgram('npm run fuzz --')
     'Starts three kiosks that sell, and sends malformed frames and messages to the leader, both without a certificate and with that ' +
       'of a fourth kiosk. It fails if a kiosk dies, a sale is refused, or a response takes 5 s.',
   )
-  .option('--count <n>', 'how many frames and messages to send', wholeNumber('--count', 1), DEFAULT_COUNT)
-  .option('--seed <n>', 'decides what is sent (default: random)', wholeNumber('--seed', 0))
+  .option('--count <n>', 'how many frames and messages to send', integerParser('--count', 1), DEFAULT_COUNT)
+  .option('--seed <n>', 'decides what is sent (default: random)', integerParser('--seed', 0))
   .option('--json', 'print the result as JSON')
   .action(main);
 

@@ -42,13 +42,13 @@ export class KioskLink {
         const onText = (text: string) => {
           // Packet types: 0 is engine.io's "open" and 2 its "ping"; 40 is socket.io's "connected" and 44 its "refused".
           if (text.startsWith('0')) {
-            if (sendHello) link.text(`40${JSON.stringify(hello)}`);
+            if (sendHello) link.sendText(`40${JSON.stringify(hello)}`);
             else resolve();
           }
-          if (text === '2') link.text('3');
+          if (text === '2') link.sendText('3');
           if (text.startsWith('40')) {
             // Tell the kiosk to keep this connection. Of two kiosks, the one with the lower id makes that choice, and ours is lower.
-            link.text('42["chosen"]');
+            link.sendText('42["chosen"]');
             resolve();
           }
           if (text.startsWith('44')) reject(new Error(text));
@@ -78,17 +78,17 @@ export class KioskLink {
     return this.socket.writable;
   }
 
-  /** Returns false if the caller should wait for `drained` before it writes more. */
+  /** Returns false if the caller should wait for `waitForDrain` before it writes more. */
   write(bytes: Buffer): boolean {
     return this.socket.writable && this.socket.write(bytes);
   }
 
-  text(text: string): boolean {
+  sendText(text: string): boolean {
     return this.write(frame(Buffer.from(text)));
   }
 
   /** Resolves when everything was sent or the link is closed. */
-  async drained(): Promise<void> {
+  async waitForDrain(): Promise<void> {
     if (this.socket.writable && this.socket.writableNeedDrain)
       await Promise.race([once(this.socket, 'drain').catch(() => undefined), this.closed]);
   }

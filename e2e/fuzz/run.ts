@@ -74,7 +74,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   const sender = new Sender(target, random, site, victim);
   const underAttack = await measureSales(site, failures, async () => {
     while (sender.sent < count) {
-      await sender.batch(Math.min(BATCH_SIZE, count - sender.sent));
+      await sender.sendBatch(Math.min(BATCH_SIZE, count - sender.sent));
       onProgress(sender.sent);
     }
     sender.close();
@@ -139,7 +139,7 @@ class Sender {
     private readonly victim: number,
   ) {}
 
-  async batch(count: number): Promise<void> {
+  async sendBatch(count: number): Promise<void> {
     const targetCount = this.sent + count;
     while (this.sent < targetCount) {
       if ((this.handshakes + 2) * ATTACKS_PER_HANDSHAKE <= this.sent && this.random.chance(0.02)) {
@@ -152,11 +152,11 @@ class Sender {
       }
       const link = await this.ensureLink();
       // One time in ten, the socket.io event name is malformed too, not just the message.
-      link.text(
+      link.sendText(
         `42${JSON.stringify(this.random.chance(0.9) ? ['m', randomMalformed(this.random)] : [randomMalformed(this.random), randomMalformed(this.random)])}`,
       );
       this.recordAttack('a malformed message');
-      await link.drained();
+      await link.waitForDrain();
     }
     // Time a status request. Its response shows that the kiosk has read all of the batch, or nearly all.
     const requestedAt = performance.now();

@@ -23,7 +23,7 @@ export class Cable {
   }
 
   /** Connects the host to the kiosk at this port. Returns the reason as a string if this machine can't create the host. */
-  static async to(port: number): Promise<Cable | string> {
+  static async open(port: number): Promise<Cable | string> {
     const hosts = await Hosts.open([HOST]);
     if (typeof hosts === 'string') return hosts;
     const listen = `const server = require('node:net').createServer().listen(${port}, '127.0.0.1', () => process.send('server', server));`;
@@ -31,7 +31,7 @@ export class Cable {
   }
 
   /** The command prefix that runs a program at the other end of the cable, in the network namespace. */
-  get farEnd(): readonly string[] {
+  get remotePrefix(): readonly string[] {
     return this.hosts.on(HOST);
   }
 

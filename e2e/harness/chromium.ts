@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Browser, chromium, type ElectronApplication, expect, type LaunchOptions, type Page, test } from '@playwright/test';
-import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, pageFile } from '../../main/window/pages';
+import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, resolvePageFile } from '../../main/window/pages';
 import type { Bridge } from '../../shared/api/ipc';
 
 const RENDERER_FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');
@@ -21,7 +21,7 @@ interface Globals {
 let browser: Promise<Browser> | undefined;
 
 /** Returns the page to test: Electron's own or, if the Playwright project has launch options, the same page in a separate Chromium. */
-export async function pageOf(app: ElectronApplication, electronPage: Page): Promise<Page> {
+export async function resolveTestPage(app: ElectronApplication, electronPage: Page): Promise<Page> {
   // The demo also calls this, but outside a test, where `test.info()` would throw.
   const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
   if (launchOptions === undefined) return electronPage;
@@ -49,7 +49,7 @@ async function showInChromium(electronPage: Page, options: LaunchOptions): Promi
   electronPage.once('close', () => void context.close());
   const page = await context.newPage();
   await page.route(`${ORIGIN}/**`, async (route) => {
-    const asset = pageFile(route.request().url().replace(ORIGIN, 'app://kiosk'), RENDERER_FOLDER);
+    const asset = resolvePageFile(route.request().url().replace(ORIGIN, 'app://kiosk'), RENDERER_FOLDER);
     if (asset === null) return route.abort();
     const headers = { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' };
     await route.fulfill({ body: await readFile(asset.file), contentType: asset.type, headers });

@@ -10,15 +10,15 @@ export function findClockLibrary(): string | null {
 }
 
 /** A fake wall clock for one process, which a test can make jump at any time. The process's monotonic clock stays real. */
-export class Clock {
+export class FakeClock {
   private constructor(
     private readonly library: string,
     private readonly file: string,
   ) {}
 
-  static async make(library: string, file: string): Promise<Clock> {
-    const clock = new Clock(library, file);
-    await clock.jump(0);
+  static async create(library: string, file: string): Promise<FakeClock> {
+    const clock = new FakeClock(library, file);
+    await clock.setOffset(0);
     return clock;
   }
 
@@ -33,7 +33,7 @@ export class Clock {
   }
 
   /** Sets the clock's offset from the real time. */
-  async jump(seconds: number): Promise<void> {
+  async setOffset(seconds: number): Promise<void> {
     // Write and rename, so that libfaketime never reads a half-written file.
     await writeFile(`${this.file}.new`, `${seconds < 0 ? '' : '+'}${seconds}s\n`);
     await rename(`${this.file}.new`, this.file);

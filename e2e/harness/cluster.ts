@@ -2,18 +2,18 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { test as base, expect as baseExpect, type ElectronApplication, type Page } from '@playwright/test';
-import { missingTools, PrivateCups } from '../../main/printing/testing/cups';
+import { cupsSkipReason, TestCupsServer } from '../../main/printing/testing/cups';
 import { isRunning, killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
 import { hasSandbox } from '../../scripts/start/sandbox.mjs';
-import { seasonFile } from '../../scripts/start/season.mjs';
-import { pageOf } from './chromium';
+import { writeSeasonFile } from '../../scripts/start/season.mjs';
+import { resolveTestPage } from './chromium';
 import { runInKioskThread } from './kioskThread';
 import { launch } from './launch';
 import { ROOT, TestProcess } from './process';
 import { removeFolder, Site } from './site';
 
 /** The time limit for a window to start. It is long because three may start at once on a busy machine with a cold disk cache. */
-export const START_MS = 60_000;
+export const START_TIMEOUT_MS = 60_000;
 
 /** An `expect` with the same timeout as in playwright.config.ts. It is set here too, because the demo runs without that file. */
 export const expect = baseExpect.configure({ timeout: 60_000 });
@@ -71,28 +71,28 @@ export class Cluster extends Site {
     const electronPage = await app.firstWindow();
     // Register the window before waiting for its page, so that `remove` kills it even if the wait fails.
     this.windows.set(id, { id, app, page: electronPage, child });
-    const page = await pageOf(app, electronPage);
+    const page = await resolveTestPage(app, electronPage);
     const kiosk = { id, app, page, child };
     this.windows.set(id, kiosk);
-    await expect(page.getByTestId('majority-bar')).toBeVisible({ timeout: START_MS });
+    await expect(page.getByTestId('majority-bar')).toBeVisible({ timeout: START_TIMEOUT_MS });
     return kiosk;
   }
 
   /** Starts kiosks that only have to vote. Without a window they start much faster. */
-  runHeadless(...ids: number[]): void {
+  launchHeadless(...ids: number[]): void {
     for (const id of ids) this.launch(id);
   }
 
   /** Starts kiosks 1 to 3, but only the given ones with a window, and waits until those sell. Returns the first window. */
   async openSite(...windows: number[]): Promise<KioskWindow> {
-    this.runHeadless(...[1, 2, 3].filter((id) => !windows.includes(id)));
+    this.launchHeadless(...[1, 2, 3].filter((id) => !windows.includes(id)));
     await Promise.all(windows.map((id) => this.open(id)));
-    await this.selling(...windows);
+    await this.waitUntilSelling(...windows);
     return this.kiosk(windows[0]!);
   }
 
   /** Starts the app for a kiosk whose window is open already. Resolves when the new process has ended. */
-  async startAgain(id: number): Promise<{ readonly status: number | string; readonly stderr: string }> {
+  async startSecondInstance(id: number): Promise<{ readonly status: number | string; readonly stderr: string }> {
     const { executablePath, args, sandbox } = this.electron;
     const command = [executablePath, ...args, ...this.kioskArgs(id), ...(sandbox ? [] : ['--no-sandbox'])];
     const secondProcess = new TestProcess(command, { env: { ...process.env, TMPDIR: this.folder } });
@@ -123,8 +123,8 @@ export class Cluster extends Site {
   }
 
   /** Deletes the data of a closed kiosk, retrying while its Chromium is still writing. */
-  async loseData(id: number): Promise<void> {
-    await removeFolder(this.data(id));
+  async deleteData(id: number): Promise<void> {
+    await removeFolder(this.dataFolder(id));
   }
 
   /** Pauses or continues a kiosk's process. On Windows it skips the rest of the test. */
@@ -156,7 +156,7 @@ export class Cluster extends Site {
     );
   }
 
-  async leader(observer: number): Promise<number> {
+  async readLeader(observer: number): Promise<number> {
     const bar = this.page(observer).getByTestId('majority-bar');
     await expect(bar).toContainText(/kiosk \d+ leads/);
     return Number(/kiosk (\d+) leads/.exec((await bar.textContent()) ?? '')![1]);
@@ -165,14 +165,14 @@ export class Cluster extends Site {
   /** Hands the leadership to a kiosk, and waits until the window of kiosk 1 shows that. */
   async makeLeader(id: number): Promise<void> {
     await expect(async () => {
-      if ((await this.leader(1)) !== id) await this.ask(1, { op: 'change', change: 'leader', kiosk: id });
-      expect(await this.leader(1)).toBe(id);
+      if ((await this.readLeader(1)) !== id) await this.ask(1, { op: 'change', change: 'leader', kiosk: id });
+      expect(await this.readLeader(1)).toBe(id);
     }).toPass();
-    await this.selling(1);
+    await this.waitUntilSelling(1);
   }
 
   /** Waits until the windows of these kiosks say that they can sell. */
-  async selling(...ids: number[]): Promise<void> {
+  async waitUntilSelling(...ids: number[]): Promise<void> {
     for (const id of ids) await expect(this.page(id).getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
   }
 
@@ -191,9 +191,9 @@ export async function killApp(child: ChildProcess): Promise<void> {
 }
 
 /** Arguments for `site create` that define a whole season of events, for screenshots and for screens that scroll. */
-export const SEASON = ['--from', seasonFile()];
+export const SEASON_ARGS = ['--from', writeSeasonFile()];
 
-export const test = base.extend<{ cluster: Cluster; soloSite: Cluster; cups: PrivateCups; site: readonly string[] }>({
+export const test = base.extend<{ cluster: Cluster; soloSite: Cluster; cups: TestCupsServer; site: readonly string[] }>({
   /** Options of `site create`. */
   site: [['--event', 'match=100:1200', '--event', 'final=10:0'], { option: true }],
   cluster: async ({ site }, use, info) => {
@@ -216,8 +216,8 @@ export const test = base.extend<{ cluster: Cluster; soloSite: Cluster; cups: Pri
   /** A printing system with the printer `front`, for the windows that the test opens. */
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern.
   cups: async ({}, use) => {
-    base.skip(missingTools() !== null, `needs a printer: ${missingTools()}`);
-    const cups = await PrivateCups.start(['front']);
+    base.skip(cupsSkipReason() !== null, `needs a printer: ${cupsSkipReason()}`);
+    const cups = await TestCupsServer.start(['front']);
     process.env.CUPS_SERVER = cups.socket;
     await use(cups);
     delete process.env.CUPS_SERVER;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { highWaterMarkFolder } from '../../main/site/folders';
 import { scan } from '../../main/storage/line';
 import { type Ballot, compareBallots, ZERO_BALLOT } from '../../shared/ballot';
-import { CUT_POWER, DISKS, type Failure } from './disks';
+import { DISK_SCRIPTS, type DiskFailure, POWER_CUT_SCRIPT } from './disks';
 import { LiveSite } from './liveSite';
 import type { Namespace } from './namespace';
 
@@ -19,7 +19,7 @@ export class DiskSite extends LiveSite {
 
   private constructor(private readonly mounts: Namespace | null) {
     super();
-    if (mounts !== null) this.wrapper = () => mounts.enter;
+    if (mounts !== null) this.wrapper = () => mounts.commandPrefix;
   }
 
   /**
@@ -31,46 +31,46 @@ export class DiskSite extends LiveSite {
   }
 
   /** Puts a kiosk's data folder on a disk that can fail. Returns why that is impossible here, or null. */
-  async mount(kiosk: number, failure: Failure): Promise<string | null> {
-    await Promise.all([mkdir(this.backingFolder(kiosk)), mkdir(this.data(kiosk))]);
+  async mount(kiosk: number, failure: DiskFailure): Promise<string | null> {
+    await Promise.all([mkdir(this.backingFolder(kiosk)), mkdir(this.dataFolder(kiosk))]);
     try {
-      await this.mounts!.run(DISKS[failure].make, this.backingFolder(kiosk), this.data(kiosk));
+      await this.mounts!.run(DISK_SCRIPTS[failure].make, this.backingFolder(kiosk), this.dataFolder(kiosk));
       return null;
     } catch (error) {
       return `needs a small disk of its own, which can't be made here: ${(error as Error).message}`;
     }
   }
 
-  async failDisk(kiosk: number, failure: Failure): Promise<void> {
-    await this.mounts!.run(DISKS[failure].fail, this.backingFolder(kiosk), this.data(kiosk));
+  async failDisk(kiosk: number, failure: DiskFailure): Promise<void> {
+    await this.mounts!.run(DISK_SCRIPTS[failure].fail, this.backingFolder(kiosk), this.dataFolder(kiosk));
   }
 
   /** From now on writes to a kiosk's disk hang, as on a network drive without its server. */
   async freezeDisk(kiosk: number): Promise<void> {
     this.frozenKiosk = kiosk;
-    await this.mounts!.run('fsfreeze --freeze $1', this.data(kiosk));
+    await this.mounts!.run('fsfreeze --freeze $1', this.dataFolder(kiosk));
   }
 
   async thawDisk(): Promise<void> {
-    if (this.frozenKiosk !== null) await this.mounts!.run('fsfreeze --unfreeze $1', this.data(this.frozenKiosk));
+    if (this.frozenKiosk !== null) await this.mounts!.run('fsfreeze --unfreeze $1', this.dataFolder(this.frozenKiosk));
     this.frozenKiosk = null;
   }
 
   /** Undoes `failDisk`, which may involve remounting the data folder. The kiosk must not be running. */
-  async repairDisk(kiosk: number, failure: Failure): Promise<void> {
-    await this.mounts!.run(DISKS[failure].repair, this.backingFolder(kiosk), this.data(kiosk));
+  async repairDisk(kiosk: number, failure: DiskFailure): Promise<void> {
+    await this.mounts!.run(DISK_SCRIPTS[failure].repair, this.backingFolder(kiosk), this.dataFolder(kiosk));
   }
 
   /** Kills a kiosk whose disk is an ext4 image, and drops everything that had not reached that image. */
   async cutPower(kiosk: number): Promise<void> {
-    await this.end(kiosk);
-    await this.mounts!.run(CUT_POWER, this.backingFolder(kiosk), this.data(kiosk));
+    await this.kill(kiosk);
+    await this.mounts!.run(POWER_CUT_SCRIPT, this.backingFolder(kiosk), this.dataFolder(kiosk));
   }
 
   /** Kills a kiosk, deletes its data folder, and forgets all sales that were recorded for this site. */
-  async forget(kiosk: number): Promise<void> {
-    await this.end(kiosk);
-    await rm(this.data(kiosk), { recursive: true, force: true });
+  async wipe(kiosk: number): Promise<void> {
+    await this.kill(kiosk);
+    await rm(this.dataFolder(kiosk), { recursive: true, force: true });
     const { uid } = await this.readSite();
     await rm(path.join(highWaterMarkFolder(), `sales-${uid}`), { force: true });
     this.sold.clear();
@@ -80,14 +80,14 @@ export class DiskSite extends LiveSite {
   /** Saves a stopped kiosk's folder and the recorded sales. The returned function restores them. */
   async save(kiosk: number): Promise<() => Promise<void>> {
     const copy = path.join(this.folder, `saved-${kiosk}`);
-    await cp(this.data(kiosk), copy, { recursive: true, filter: (file) => !file.endsWith('.sock') });
+    await cp(this.dataFolder(kiosk), copy, { recursive: true, filter: (file) => !file.endsWith('.sock') });
     const { incarnation } = JSON.parse(await readFile(path.join(copy, 'journal.exists'), 'utf8')) as { incarnation: string };
     const highWaterMark = path.join(highWaterMarkFolder(), incarnation);
     const savedMark = await readFile(highWaterMark);
     const [sold, unknown] = [[...this.sold], [...this.unknown]];
     return async () => {
-      for (const name of await readdir(this.data(kiosk))) await rm(path.join(this.data(kiosk), name), { recursive: true });
-      await cp(copy, this.data(kiosk), { recursive: true });
+      for (const name of await readdir(this.dataFolder(kiosk))) await rm(path.join(this.dataFolder(kiosk), name), { recursive: true });
+      await cp(copy, this.dataFolder(kiosk), { recursive: true });
       // Restore the high-water mark too. Otherwise the kiosk would notice that its data was rolled back.
       await writeFile(highWaterMark, savedMark);
       this.sold.clear();
@@ -97,10 +97,10 @@ export class DiskSite extends LiveSite {
     };
   }
 
-  async promised(kiosk: number): Promise<Ballot> {
+  async readPromisedBallot(kiosk: number): Promise<Ballot> {
     let highest = ZERO_BALLOT;
-    for (const name of (await readdir(this.data(kiosk))).filter((file) => /^journal-\d+\.db$/.test(file))) {
-      for (const payload of scan(await readFile(path.join(this.data(kiosk), name))).payloads) {
+    for (const name of (await readdir(this.dataFolder(kiosk))).filter((file) => /^journal-\d+\.db$/.test(file))) {
+      for (const payload of scan(await readFile(path.join(this.dataFolder(kiosk), name))).payloads) {
         const { h, r } = JSON.parse(payload) as JournalDocument;
         const ballot = h?.promised ?? (r?.t === 'promise' || r?.t === 'accept' ? r.ballot : undefined);
         if (ballot !== undefined && compareBallots(ballot, highest) > 0) highest = ballot;
@@ -118,7 +118,7 @@ export class DiskSite extends LiveSite {
   }
 
   protected override dataForClients(kiosk: number): string {
-    return this.mounts?.fromOutside(this.data(kiosk)) ?? this.data(kiosk);
+    return this.mounts?.toHostPath(this.dataFolder(kiosk)) ?? this.dataFolder(kiosk);
   }
 
   private backingFolder(kiosk: number): string {

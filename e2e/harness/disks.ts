@@ -1,5 +1,5 @@
 /** How a disk fails: the error code of the system. */
-export type Failure = 'ENOSPC' | 'EIO' | 'EROFS';
+export type DiskFailure = 'ENOSPC' | 'EIO' | 'EROFS';
 
 /** Scripts that create, break and repair a disk. $1 is the folder of its image, $2 the mount point. */
 interface DiskScripts {
@@ -26,9 +26,9 @@ const MAKE_IMAGE = `
   sync -f $2; rm $2/room; sync -f $2`;
 
 /** Simulates a power cut: copies the image before the unmount can flush anything to it, and then mounts the copy. */
-export const CUT_POWER = 'cp --sparse=always $1/image $1/copy; umount $2; mv $1/copy $1/image; mount -o loop,commit=300 $1/image $2';
+export const POWER_CUT_SCRIPT = 'cp --sparse=always $1/image $1/copy; umount $2; mv $1/copy $1/image; mount -o loop,commit=300 $1/image $2';
 
-export const DISKS: Readonly<Record<Failure, DiskScripts>> = {
+export const DISK_SCRIPTS: Readonly<Record<DiskFailure, DiskScripts>> = {
   ENOSPC: {
     make: 'mount -t tmpfs -o size=4M,mode=0700 none $1; mkdir $1/data; mount --bind $1/data $2',
     fail: FILL_DISK,

@@ -45,7 +45,7 @@ export class Hosts {
 
   /** Returns the command prefix that runs a program on a host. */
   on(id: number): Command {
-    return this.namespaces.get(id)!.enter;
+    return this.namespaces.get(id)!.commandPrefix;
   }
 
   /** Runs a shell script on a host. Throws if one of its commands fails. */

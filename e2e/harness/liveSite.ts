@@ -8,7 +8,7 @@ import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
 import { type LaunchOptions, Site, type SiteOptions } from './site';
 
-export const THREE = [1, 2, 3] as const;
+export const THREE_KIOSKS = [1, 2, 3] as const;
 /** A short timeout keeps sales flowing while a kiosk is killed. A request that times out is recorded as unknown. */
 const SHORT_TIMEOUT_MS = 500;
 /** The time limit for a membership change. It is long enough for a new kiosk to catch up on a busy machine. */
@@ -17,7 +17,7 @@ const CHANGE_TIMEOUT_MS = 60_000;
 export type Role = 'leader' | 'follower';
 
 /** Returns `value`. If it is a string, it is the reason why the test can't run on this machine, and the test is skipped instead. */
-export function orSkip<T>(context: TestContext, value: T | string): T {
+export function valueOrSkip<T>(context: TestContext, value: T | string): T {
   return typeof value === 'string' ? skipBecause(context, value) : value;
 }
 
@@ -49,8 +49,8 @@ export class LiveSite extends Site {
   }
 
   async startSelling(options?: LaunchOptions): Promise<this> {
-    await this.startAll(THREE, options);
-    for (const kiosk of THREE) await this.sellsAt(kiosk);
+    await this.startAll(THREE_KIOSKS, options);
+    for (const kiosk of THREE_KIOSKS) await this.sellWithRetry(kiosk);
     return this;
   }
 
@@ -60,19 +60,19 @@ export class LiveSite extends Site {
   }
 
   /** Runs a line with the command-line client. Returns the last response, with the client's exit status as `exit`. */
-  async command(kiosk: number, line: string): Promise<Record<string, unknown>> {
-    const { responses, status } = await this.client(kiosk, line.split(' '));
+  async runJsonCommand(kiosk: number, line: string): Promise<Record<string, unknown>> {
+    const { responses, status } = await this.runClient(kiosk, line.split(' '));
     return { ...responses.at(-1), exit: status };
   }
 
   /** Runs a line with the command-line client, and returns its human-readable output. */
-  async text(kiosk: number, line: string): Promise<string> {
-    const { stdout, stderr } = await this.client(kiosk, line.split(' '), { json: false });
+  async runTextCommand(kiosk: number, line: string): Promise<string> {
+    const { stdout, stderr } = await this.runClient(kiosk, line.split(' '), { json: false });
     return stdout + stderr;
   }
 
   /** Asks the kiosk `at` to add, remove or readmit `kiosk`, or to make it the leader. */
-  change(at: number, change: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Response> {
+  changeMembership(at: number, change: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Response> {
     return this.ask(at, { op: 'change', change, kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
   }
 
@@ -91,7 +91,7 @@ export class LiveSite extends Site {
   }
 
   /** Repeats one request for `n` tickets until the kiosk sells them. Returns their numbers. */
-  async sellsAt(kiosk: number, id = this.newId(), n = 1): Promise<readonly number[]> {
+  async sellWithRetry(kiosk: number, id = this.newId(), n = 1): Promise<readonly number[]> {
     await expect.poll(() => this.buy(kiosk, id, { n })).toMatchObject({ ok: true });
     return this.sold.get(id)!;
   }
@@ -110,7 +110,7 @@ export class LiveSite extends Site {
       const ids = Array.from({ length: Math.min(total - this.sold.size, concurrency) }, () => this.newId());
       await Promise.all(ids.map((id) => this.buy(kiosk, id)));
       // On a busy machine some requests get no answer. They are repeated with the same ids.
-      for (const id of ids.filter((saleId) => !this.sold.has(saleId))) await this.sellsAt(kiosk, id);
+      for (const id of ids.filter((saleId) => !this.sold.has(saleId))) await this.sellWithRetry(kiosk, id);
     }
   }
 
@@ -136,7 +136,7 @@ export class LiveSite extends Site {
   }
 
   /** Waits until the first of the kiosks knows a leader. Returns the kiosks, beginning with one that has this role. */
-  async byRole(role: Role, kiosks: readonly number[] = THREE): Promise<readonly [number, number, number]> {
+  async orderByRole(role: Role, kiosks: readonly number[] = THREE_KIOSKS): Promise<readonly [number, number, number]> {
     let leader: number | null = null;
     while (!kiosks.includes(leader ?? 0)) {
       await this.expectStatus(kiosks[0]!, { leader: expect.toBeOneOf([...kiosks]) });
@@ -153,7 +153,7 @@ export class LiveSite extends Site {
     return response as ShowResponse;
   }
 
-  async event(kiosk: number) {
+  async firstEvent(kiosk: number) {
     return (await this.show(kiosk)).state.events[0]!;
   }
 
@@ -172,8 +172,8 @@ export class LiveSite extends Site {
    * Repeats the requests with an unknown outcome. Then checks that the kiosks reach the same state and log, that no acknowledged sale is
    * missing, and that no ticket was sold twice. Returns the log.
    */
-  async checkLogs(kiosks: readonly number[] = THREE): ReturnType<LiveSite['log']> {
-    for (const id of this.unknown) await this.sellsAt(kiosks[0]!, id);
+  async checkLogs(kiosks: readonly number[] = THREE_KIOSKS): ReturnType<LiveSite['log']> {
+    for (const id of this.unknown) await this.sellWithRetry(kiosks[0]!, id);
     const showAll = () => Promise.all(kiosks.map((kiosk) => this.show(kiosk)));
     await expect
       .poll(async () => (await showAll()).every(({ confirmed, state }, _, [first]) => confirmed && state.applied === first!.state.applied))

@@ -2,7 +2,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { type Command, output } from './process';
+import { type Command, execOutput } from './process';
 
 /**
  * A Linux mount namespace, optionally with a network namespace. An idle process keeps it alive until `close` is called or the test
@@ -33,18 +33,18 @@ export class Namespace {
   }
 
   /** The command prefix that runs a program in the namespace. */
-  get enter(): Command {
+  get commandPrefix(): Command {
     return ['nsenter', `--target=${this.pid}`, ...this.flags, '--'];
   }
 
   /** Returns the path under which a file in the namespace is visible from outside. */
-  fromOutside(file: string): string {
+  toHostPath(file: string): string {
     return path.join(`/proc/${this.pid}/root`, file);
   }
 
   /** Runs a shell script in the namespace, with `args` as $1, $2 and so on. Throws if one of its commands fails. */
   async run(script: string, ...args: readonly string[]): Promise<void> {
-    await output(...this.enter, 'bash', '-eu', '-c', script, 'bash', ...args);
+    await execOutput(...this.commandPrefix, 'bash', '-eu', '-c', script, 'bash', ...args);
   }
 
   async close(): Promise<void> {

@@ -4,17 +4,17 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 
 export const ROOT = path.resolve(import.meta.dirname, '../..');
-export const PROGRAMS = path.join(ROOT, 'out/main');
+export const BUILD_FOLDER = path.join(ROOT, 'out/main');
 
 /** The line that a kiosk prints when it accepts clients. */
-export const READY = /^ready \{/;
+export const READY_PATTERN = /^ready \{/;
 
 const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
 
 export type Command = readonly string[];
 
 /** Returns the command that starts a subcommand of the command-line program, such as `kiosk`, `client` or `site`. */
-export function programCommand(name: string, programs = PROGRAMS): Command {
+export function programCommand(name: string, programs = BUILD_FOLDER): Command {
   return [process.execPath, path.join(programs, 'cli.js'), name];
 }
 
@@ -22,12 +22,12 @@ export function programCommand(name: string, programs = PROGRAMS): Command {
  * Runs a command to its end, and returns its standard output.
  * @throws Error with the properties `stdout` and `stderr` if the exit status is not 0
  */
-export async function output(...[program = '', ...args]: Command): Promise<string> {
+export async function execOutput(...[program = '', ...args]: Command): Promise<string> {
   return (await promisify(execFile)(program, args, { maxBuffer: OUTPUT_MAX_BYTES })).stdout;
 }
 
 export function runProgram(name: string, ...args: readonly string[]): Promise<string> {
-  return output(...programCommand(name), ...args);
+  return execOutput(...programCommand(name), ...args);
 }
 
 export class TestProcess {
@@ -77,7 +77,7 @@ export class TestProcess {
 
   /** Waits until a kiosk accepts clients. Throws, with its standard error, if it exits first. */
   async waitUntilReady(): Promise<this> {
-    if ((await this.waitForLine(READY)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
+    if ((await this.waitForLine(READY_PATTERN)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
     return this;
   }
 

@@ -25,7 +25,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
   if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
   const self = kiosks.find(({ id }) => id === kiosk)!;
-  const store = await Store.open({ folder: path.resolve(files.data(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
+  const store = await Store.open({ folder: path.resolve(files.dataFolder(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
   try {
     const { id: _, ...address } = self;
     const bootstrap: Bootstrap = {

@@ -5,15 +5,15 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findEndpoint } from '../../main/client/address';
 import { Connection } from '../../main/client/connection';
-import { DISK_SILENT_MS } from '../../main/engine';
-import { placeAtFreePorts } from '../../scripts/ports.mjs';
+import { DISK_STALL_MS } from '../../main/engine';
+import { assignFreePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { OkResponse } from '../../shared/commands';
 import type { StatusResponse } from '../../shared/commands/status';
 import type { SiteFile } from '../../shared/domain/site';
 import type { Hosts } from './hosts';
-import { type Command, output, PROGRAMS, programCommand, TestProcess } from './process';
+import { BUILD_FOLDER, type Command, execOutput, programCommand, TestProcess } from './process';
 
 const ATTEMPTS_MAX = 20;
 const CONVERGE_TIMEOUT_MS = 60_000;
@@ -61,7 +61,7 @@ export class Site {
   constructor(
     readonly folder = mkdtempSync(path.join(os.tmpdir(), 'qk-site-')),
     /** The folder of the build to run. A change takes effect at the next start. */
-    public programs = PROGRAMS,
+    public programs = BUILD_FOLDER,
   ) {}
 
   /** Creates a site in a new temporary folder. It starts no kiosk. */
@@ -74,8 +74,8 @@ export class Site {
     const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100:1200'] } = options;
     const { args = events.flatMap((event) => ['--event', event]) } = options;
     const sizeArgs = ['--kiosks', String(kiosks), '--members', String(members)];
-    await output(...programCommand('site', this.programs), 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args);
-    await placeAtFreePorts(this.siteFile);
+    await execOutput(...programCommand('site', this.programs), 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args);
+    await assignFreePorts(this.siteFile);
     return this;
   }
 
@@ -87,12 +87,12 @@ export class Site {
     return path.join(this.siteFolder, 'site.json');
   }
 
-  data(kiosk: number): string {
+  dataFolder(kiosk: number): string {
     return path.join(this.folder, `k${kiosk}`);
   }
 
   /** Returns the arguments that select a kiosk of this site, for the kiosk itself, its window or its client. */
-  kioskArgs(kiosk: number, data = this.data(kiosk)): readonly string[] {
+  kioskArgs(kiosk: number, data = this.dataFolder(kiosk)): readonly string[] {
     return [String(kiosk), '--site', this.siteFile, '--data', data];
   }
 
@@ -147,16 +147,16 @@ export class Site {
   }
 
   /** Ends a kiosk with a signal, by default SIGKILL. Resolves with its exit status or the name of the signal. */
-  end(kiosk: number, signal?: NodeJS.Signals): Promise<number | string> {
+  kill(kiosk: number, signal?: NodeJS.Signals): Promise<number | string> {
     return this.process(kiosk).end(signal);
   }
 
-  async endAll(kiosks: readonly number[], signal?: NodeJS.Signals): Promise<void> {
-    await Promise.all(kiosks.map((kiosk) => this.end(kiosk, signal)));
+  async killKiosks(kiosks: readonly number[], signal?: NodeJS.Signals): Promise<void> {
+    await Promise.all(kiosks.map((kiosk) => this.kill(kiosk, signal)));
   }
 
   /** Runs one of the product's programs to its end, whatever its exit status is. */
-  async program(name: string, args: readonly string[], input = ''): Promise<ProgramResult> {
+  async runProgram(name: string, args: readonly string[], input = ''): Promise<ProgramResult> {
     const child = new TestProcess([...programCommand(name, this.programs), ...args], { input });
     const status = await child.ended;
     const responses = child.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []));
@@ -164,8 +164,12 @@ export class Site {
   }
 
   /** Runs the command-line client with one command. If `command` is empty, the client reads its commands from `input`. */
-  client(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
-    return this.program('client', [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command], input);
+  runClient(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
+    return this.runProgram(
+      'client',
+      [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command],
+      input,
+    );
   }
 
   /** Connects to a kiosk's local socket. Rejects with the system's error if the kiosk is not running. */
@@ -173,7 +177,7 @@ export class Site {
     return Connection.open(await findEndpoint(this.dataForClients(kiosk)));
   }
 
-  /** Sends one request as the operator, over a new connection. This is much faster than `client`, and rejects like `connect`. */
+  /** Sends one request as the operator, over a new connection. This is much faster than `runClient`, and rejects like `connect`. */
   async ask(kiosk: number, request: Request): Promise<Response> {
     const connection = await this.connect(kiosk);
     return connection.execute(request).finally(() => connection.close());
@@ -188,14 +192,14 @@ export class Site {
     for (let attempts = 1; ; attempts += 1) {
       const response = await this.ask(kiosk, request);
       if (response.ok) return response as R;
-      if (attempts < ATTEMPTS_MAX && response.said?.code === 'disk_silent') await sleep(DISK_SILENT_MS);
+      if (attempts < ATTEMPTS_MAX && response.said?.code === 'disk_silent') await sleep(DISK_STALL_MS);
       else if (attempts === ATTEMPTS_MAX || (response.reason !== 'no_majority' && response.reason !== 'timeout'))
         throw new Error(`${JSON.stringify(request)} at kiosk ${kiosk}: ${response.message}`);
     }
   }
 
   /** Waits until these kiosks have applied the same log, and returns what the first one shows. Throws after a minute. */
-  async converge(kiosks: readonly number[]): Promise<ShowResponse> {
+  async waitForConvergence(kiosks: readonly number[]): Promise<ShowResponse> {
     for (const deadline = performance.now() + CONVERGE_TIMEOUT_MS; ; await sleep(POLL_INTERVAL_MS)) {
       const responses = await Promise.all(kiosks.map((kiosk) => this.askUntilOk<ShowResponse>(kiosk, { op: 'show' })));
       const states = new Set(responses.map(({ state }) => `${state.applied} ${state.hash}`));
@@ -215,7 +219,7 @@ export class Site {
 
   /** Returns the path under which a client finds a kiosk's data folder. */
   protected dataForClients(kiosk: number): string {
-    return this.data(kiosk);
+    return this.dataFolder(kiosk);
   }
 
   private processesOf(kiosk: number): readonly TestProcess[] {

@@ -84,11 +84,11 @@ export class SlowNetwork {
     return this.hosts.on(kiosk);
   }
 
-  set(kiosk: number, quality: LinkQuality, directions: readonly ('from' | 'to')[] = ['from', 'to']): void {
+  setQuality(kiosk: number, quality: LinkQuality, directions: readonly ('from' | 'to')[] = ['from', 'to']): void {
     for (const direction of directions) this.queue(direction, kiosk).quality = quality;
   }
 
-  received(kiosk: number): number {
+  receivedBytes(kiosk: number): number {
     return this.queue('to', kiosk).deliveredBytes;
   }
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { output, type TestProcess } from './process';
+import { execOutput, type TestProcess } from './process';
 import type { LaunchOptions } from './site';
 
 /** strace counts calls per thread, so the kiosk does all file work in one thread. */
@@ -28,17 +28,17 @@ export interface CrashPoint {
 }
 
 /** One system call: the n-th of this name since the kiosk started. `file` is the file's name, with each number replaced by `#`. */
-export interface Step {
+export interface SyscallStep {
   readonly call: string;
   readonly n: number;
   readonly file: string;
 }
 
 /** Returns the reason why strace can't be used here, or null if it can. */
-export async function withoutStrace(): Promise<string | null> {
+export async function whyNoStrace(): Promise<string | null> {
   if (process.platform !== 'linux') return 'needs Linux: it kills kiosks at chosen system calls by strace';
   try {
-    await output('strace', '-f', '-qq', '-o', '/dev/null', 'true');
+    await execOutput('strace', '-f', '-qq', '-o', '/dev/null', 'true');
     return null;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT'
@@ -47,23 +47,23 @@ export async function withoutStrace(): Promise<string | null> {
   }
 }
 
-/** Launch options for a kiosk that `crash` or `killAtCall` will attach to. */
+/** Launch options for a kiosk that `crashAt` or `killAtCall` will attach to. */
 export const TRACEABLE: LaunchOptions = { env: ONE_DISK_THREAD };
 
 /** Returns launch options that kill the kiosk on entry to the nth call of a system call. */
-export function killedAt({ call, n }: Pick<Step, 'call' | 'n'>): LaunchOptions {
+export function withKillAt({ call, n }: Pick<SyscallStep, 'call' | 'n'>): LaunchOptions {
   return underStrace(['-qq', '-o', '/dev/null', '-e', `trace=${call}`, '-e', `inject=${call}:signal=KILL:when=${n}`]);
 }
 
 /** Returns launch options that delay writes to `file` by `ms`. `when` selects writes in strace's syntax: `3` is only the third. */
-export function slowFile(file: string, ms: number, when = '1+'): LaunchOptions {
+export function withSlowFile(file: string, ms: number, when = '1+'): LaunchOptions {
   const calls = 'write,pwrite64';
   const inject = `inject=${calls}:delay_enter=${1_000 * ms}:when=${when}`;
   return underStrace(['-qq', '-o', '/dev/null', '-P', file, '-e', `trace=${calls}`, '-e', inject]);
 }
 
 /** Returns launch options that record the kiosk's `STEP_CALLS` in a file. */
-export function recorded(file: string): LaunchOptions {
+export function withSyscallLog(file: string): LaunchOptions {
   return underStrace(['-qq', '-y', '-o', file, '-e', `trace=${STEP_CALLS.join(',')}`]);
 }
 
@@ -72,10 +72,10 @@ function underStrace(args: readonly string[]): LaunchOptions {
   return { wrapper: ['strace', '-D', '-f', '--seccomp-bpf', ...args], env: ONE_DISK_THREAD };
 }
 
-/** Reads the steps that `recorded` wrote. A run of the same call on the same kind of file is reduced to its first and last. */
-export async function readSteps(file: string): Promise<readonly Step[]> {
+/** Reads the steps that `withSyscallLog` wrote. A run of the same call on the same kind of file is reduced to its first and last. */
+export async function readSteps(file: string): Promise<readonly SyscallStep[]> {
   const counts = new Map<string, number>();
-  const steps: Step[] = [];
+  const steps: SyscallStep[] = [];
   for (const line of (await readFile(file, 'utf8')).split('\n')) {
     const [, call, pathArgument] = /^\d+ +([a-z0-9]+)\((?:"([^"]*)"|\d+<[^>]*>)/.exec(line) ?? [];
     if (call === undefined) continue;
@@ -83,7 +83,7 @@ export async function readSteps(file: string): Promise<readonly Step[]> {
     const n = (counts.get(call) ?? 0) + 1;
     counts.set(call, n);
     const step = { call, n, file: path.basename(target).replace(/\d+/g, '#') };
-    const isSameStep = (other: Step | undefined) => other?.call === step.call && other.file === step.file;
+    const isSameStep = (other: SyscallStep | undefined) => other?.call === step.call && other.file === step.file;
     if (isSameStep(steps.at(-1)) && isSameStep(steps.at(-2))) steps.pop();
     steps.push(step);
   }
@@ -91,12 +91,12 @@ export async function readSteps(file: string): Promise<readonly Step[]> {
 }
 
 /** Kills a running kiosk the n-th time from now that it makes this system call. Resolves when it has ended. */
-export async function killAtCall(victim: TestProcess, { call, n }: Pick<Step, 'call' | 'n'>): Promise<void> {
+export async function killAtCall(victim: TestProcess, { call, n }: Pick<SyscallStep, 'call' | 'n'>): Promise<void> {
   await trace(victim, call, [], `signal=KILL:when=${n}`);
 }
 
 /** Kills a kiosk at the next matching crash point. The caller must keep selling, or the kiosk never reaches it. */
-export async function crash(victim: TestProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
+export async function crashAt(victim: TestProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
   const files = on === 'journal' ? [await newestSegment(folder)] : await listSockets(victim.pid, on);
   const inject = at === 'enter' ? `delay_enter=${KILL_DELAY_US}:signal=KILL` : `delay_exit=${EXIT_DELAY_US}`;
   const filter = files.flatMap((file) => ['-P', file]);

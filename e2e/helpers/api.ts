@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, type Page } from '@playwright/test';
 import type { Arguments, Result, RouteName } from '../../renderer/api/call';
-import { isChanging, type Request } from '../../shared/api/requests';
+import { isMutating, type Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Settings } from '../../shared/api/settings';
 import { AppError } from '../../shared/i18n/messages';
@@ -15,7 +15,7 @@ export async function call<N extends RouteName>(page: Page, route: N, ...[argume
 
 /** Makes a request as the signed-in clerk, and acknowledges its outcome. */
 export async function execute(page: Page, request: Request): Promise<Response> {
-  if (!isChanging(request)) return call(page, 'execute', request);
+  if (!isMutating(request)) return call(page, 'execute', request);
   const { id = randomUUID() } = request;
   const response = await call(page, 'execute', { ...request, id });
   await call(page, 'acknowledge', id);

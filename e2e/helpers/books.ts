@@ -24,7 +24,7 @@ export interface LoggedSale {
 }
 
 /** Runs a line with the command-line client, and returns its JSON response. Rejects if the kiosk refuses. */
-export async function ask<A>(cluster: Cluster, kiosk: number, line: string): Promise<A> {
+export async function runClientCommand<A>(cluster: Cluster, kiosk: number, line: string): Promise<A> {
   return JSON.parse(await runProgram('client', ...cluster.kioskArgs(kiosk), '--json', ...line.split(' '))) as A;
 }
 
@@ -35,7 +35,7 @@ export async function readWholeLog(
 ): Promise<{ state: ShowResponse['state']; log: readonly LogEntryView[] }> {
   const log: LogEntryView[] = [];
   for (let from = 1; ; ) {
-    const response = await ask<ShowResponse>(cluster, kiosk, `show --from ${from}`);
+    const response = await runClientCommand<ShowResponse>(cluster, kiosk, `show --from ${from}`);
     expect(response).toMatchObject({ ok: true, confirmed: true, firstSlot: 1 });
     log.push(...response.log);
     if (response.nextSlot === undefined) return { state: response.state, log };

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
 import { suggestCashAmounts } from '../../renderer/sell/tender';
-import { countAndClose, go, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
+import { countAndClose, goToScreen, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
 
 /** The number of suggested cash amounts on the Sell screen. */
 
@@ -42,12 +42,12 @@ export interface ShownSale {
   readonly tickets: readonly number[];
 }
 
-export function totalOf({ lines }: Order): number {
+export function orderTotal({ lines }: Order): number {
   return lines.reduce((sum, { event, category, n }) => sum + event.prices[category]! * n, 0);
 }
 
 /** An amount as on the screen: 1250 is $12.50. */
-export function dollars(cents: number): string {
+export function formatDollars(cents: number): string {
   return new Intl.NumberFormat('en-US', { style: 'currency', currency: 'USD' }).format(cents / 100);
 }
 
@@ -71,7 +71,7 @@ export interface ShiftReport {
 
 /** Counts the drawer and closes the shift. Resolves with the Z report. */
 export async function closeShift(page: Page, countedCents: number): Promise<ShiftReport> {
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, countedCents);
   const report = page.getByTestId('shift-report');
@@ -94,7 +94,7 @@ export async function disableAutoLock(page: Page): Promise<void> {
 }
 
 export async function selectPrinter(page: Page, printer: string): Promise<void> {
-  await go(page, 'Printing');
+  await goToScreen(page, 'Printing');
   const choice = page.getByTestId('printer').filter({ hasText: printer });
   await choice.getByRole('button').click();
   await expect(choice.getByRole('button', { name: 'Selected' })).toBeVisible();
@@ -109,20 +109,20 @@ export async function fillCart(page: Page, order: Order): Promise<void> {
     else await page.keyboard.type(String(n));
     await expect(page.getByTestId('quantity')).toHaveText(String(n));
   }
-  await expect(page.locator('.till-amount')).toHaveText(dollars(totalOf(order)));
+  await expect(page.locator('.till-amount')).toHaveText(formatDollars(orderTotal(order)));
   if (order.pay === 'card') await page.locator('.payment-kinds').getByRole('button', { name: 'Card' }).click();
-  if (order.given !== undefined) await enterCash(page, order.given, totalOf(order));
+  if (order.given !== undefined) await enterCash(page, order.given, orderTotal(order));
 }
 
 async function enterCash(page: Page, givenCents: number, total: number): Promise<void> {
   if (suggestCashAmounts(total, 'USD', CASH_SUGGESTION_COUNT).includes(givenCents)) {
-    await page.getByRole('button', { name: `${dollars(givenCents)} received` }).click();
+    await page.getByRole('button', { name: `${formatDollars(givenCents)} received` }).click();
   } else {
     await page.getByRole('button', { name: 'Other amount' }).click();
     await typeAmount(page, 'Cash received', givenCents);
     await page.getByRole('button', { name: 'Apply' }).click();
   }
-  await expect(page.locator('.till-change')).toHaveText(`Change ${dollars(givenCents - total)}`);
+  await expect(page.locator('.till-change')).toHaveText(`Change ${formatDollars(givenCents - total)}`);
 }
 
 /** Sells the cart. The print dialog stays open. */
@@ -151,12 +151,12 @@ async function readShownSale(page: Page): Promise<ShownSale> {
     sale: texts.sale.replace('Sale ', ''),
     total: parseCents(texts.total),
     change: parseCents(texts.change),
-    tickets: texts.tickets.flatMap(numbersIn),
+    tickets: texts.tickets.flatMap(parseTicketNumbers),
   };
 }
 
 /** Reads ticket numbers: "Tickets 1-3, 7" is 1 2 3 7. */
-export function numbersIn(text: string): number[] {
+export function parseTicketNumbers(text: string): number[] {
   return [...text.matchAll(/(\d+)(?:[-–](\d+))?/g)].flatMap(([, from, to = from]) =>
     Array.from({ length: Number(to) - Number(from) + 1 }, (_, at) => Number(from) + at),
   );
@@ -169,7 +169,7 @@ export async function sellAndPrint(page: Page, order: Order): Promise<ShownSale>
   return shownSale;
 }
 
-export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<ShownSale> {
+export async function sellInConsole(page: Page, { lines, pay, given }: Order): Promise<ShownSale> {
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
   const answer = await runInConsole(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
   const [, tickets = '', sale = '', total = ''] = /sold (.*?) -> sale ([\d.]+), total ([\d.]+)/.exec(answer) ?? [];
@@ -179,7 +179,7 @@ export async function typeSale(page: Page, { lines, pay, given }: Order): Promis
     sale,
     total: parseCents(total),
     change: parseCents(change),
-    tickets: tickets.split(' + ').flatMap((part) => numbersIn(/tickets? ([\d, -]+)/.exec(part)![1]!)),
+    tickets: tickets.split(' + ').flatMap((part) => parseTicketNumbers(/tickets? ([\d, -]+)/.exec(part)![1]!)),
   };
 }
 
@@ -198,7 +198,7 @@ export async function dismissOutcomes(page: Page): Promise<void> {
 }
 
 export async function findSale(page: Page, sale: string) {
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await page.getByRole('textbox', { name: 'Ticket or sale number' }).fill(sale);
   const details = page.getByTestId('sale-details');
   await expect(details).toHaveAttribute('data-sale', sale);

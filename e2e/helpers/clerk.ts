@@ -4,7 +4,7 @@ import { type Cluster, expect } from '../harness/cluster';
 export type ScreenName =
   'Sell' | 'Holds' | 'Sales' | 'Printing' | 'Gate' | 'Shift' | 'Reports' | 'Events' | 'Clerks' | 'Kiosks' | 'Log' | 'Console';
 
-export async function go(page: Page, screen: ScreenName): Promise<void> {
+export async function goToScreen(page: Page, screen: ScreenName): Promise<void> {
   await page.getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
 }
 
@@ -21,7 +21,7 @@ export function eventTile(page: Page, name: string): Locator {
   return page.locator('.event', { hasText: name });
 }
 
-export function result(page: Page): Locator {
+export function resultPanel(page: Page): Locator {
   return page.getByTestId('result');
 }
 
@@ -35,7 +35,7 @@ export async function sell(page: Page, n: number, event?: string): Promise<void>
 export async function sellAndDismiss(page: Page, n: number, event?: string): Promise<string> {
   await sell(page, n, event);
   await press(page, 'Later');
-  await expect(result(page)).toHaveAttribute('data-state', 'sold');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
   return (await page.locator('.result-tickets').textContent()) ?? '';
 }
 
@@ -82,14 +82,14 @@ export async function printUnfinished(page: Page, messages: Locator, sale: strin
   await expect(row).toHaveCount(0);
 }
 
-export async function closeFinished(messages: Locator): Promise<void> {
+export async function closeMessagesWhenDone(messages: Locator): Promise<void> {
   await expect(messages).toContainText('All done');
   await messages.getByRole('button', { name: 'Close' }).click();
 }
 
 /** Selects a sale on the Sales screen, by default the newest. Returns its details. */
 export async function selectSale(page: Page, index = 0): Promise<Locator> {
-  await go(page, 'Sales');
+  await goToScreen(page, 'Sales');
   await page.getByTestId('sales').getByRole('button').nth(index).click();
   return page.getByTestId('sale-details');
 }
@@ -107,16 +107,16 @@ export async function createManager(page: Page, name: string, pin: string): Prom
   await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
   await dialog.getByLabel('Repeat the PIN').fill(pin);
   await dialog.getByRole('button', { name: 'Create', exact: true }).click();
-  await expect(chip(page, name)).toBeVisible();
+  await expect(clerkChip(page, name)).toBeVisible();
 }
 
-export function chip(page: Page, name: string) {
+export function clerkChip(page: Page, name: string) {
   return page.getByRole('button', { name: `${name}: shift, lock and sign out` });
 }
 
 /** Opens a shift with a float, in cents. Returns its number. */
 export async function openShift(page: Page, cents: number): Promise<number> {
-  await go(page, 'Shift');
+  await goToScreen(page, 'Shift');
   await press(page, 'Open a shift');
   await typeAmount(page, 'Float', cents);
   await press(page.getByRole('dialog'), 'Open');
@@ -144,7 +144,7 @@ export async function countAndClose(page: Page, cents: number): Promise<void> {
 }
 
 export async function signOut(page: Page, name: string): Promise<void> {
-  await chip(page, name).click();
+  await clerkChip(page, name).click();
   await press(page.getByRole('dialog'), /^Sign out/);
   await expect(page.getByRole('heading', { name: 'Who is selling?' })).toBeVisible();
 }
@@ -155,7 +155,7 @@ export async function signIn(page: Page, name: string, pin: string): Promise<voi
 }
 
 export async function lockScreen(page: Page, name: string): Promise<void> {
-  await chip(page, name).click();
+  await clerkChip(page, name).click();
   await press(page, /^Lock the screen/);
 }
 
@@ -167,7 +167,7 @@ export async function enterPin(page: Page, name: string, pin: string): Promise<v
 
 /** Adds a clerk with the permissions that have these labels, or else with the default ones. */
 export async function addClerk(page: Page, name: string, pin: string, permissions?: readonly string[]): Promise<void> {
-  await go(page, 'Clerks');
+  await goToScreen(page, 'Clerks');
   await page.getByRole('button', { name: 'New clerk' }).click();
   const dialog = page.getByRole('dialog', { name: 'New clerk' });
   await dialog.getByLabel('Name').fill(name);
@@ -191,12 +191,12 @@ export async function resize(app: ElectronApplication, page: Page, width: number
 /** Opens the window of kiosk 1, the only member of its site, and waits until it sells. */
 export async function openSoloKiosk(cluster: Cluster) {
   const kiosk = await cluster.open(1);
-  await cluster.selling(1);
+  await cluster.waitUntilSelling(1);
   return kiosk;
 }
 
 /** Like `openSoloKiosk`. The manager Maria, whose PIN is 4711, then opens a shift with a float of 100.00, and stays on the Shift screen. */
-export async function openOffice(cluster: Cluster) {
+export async function openKioskWithShift(cluster: Cluster) {
   const kiosk = await openSoloKiosk(cluster);
   await createManager(kiosk.page, 'Maria', '4711');
   await openShift(kiosk.page, 10_000);
@@ -204,7 +204,7 @@ export async function openOffice(cluster: Cluster) {
 }
 
 /** Simulates a US-layout barcode scanner on a machine with a German keyboard layout, where Y and Z are swapped. */
-export async function scanInGerman(page: Page, code: string): Promise<void> {
+export async function scanWithGermanLayout(page: Page, code: string): Promise<void> {
   const keyboard = await page.context().newCDPSession(page);
   const swappedKeys: Readonly<Record<string, string>> = { Y: 'Z', Z: 'Y' };
   const keystrokes = [...code].map((letter) => ({

@@ -14,7 +14,7 @@ interface TabStop {
 }
 
 /** A clerk who only uses the keyboard. At every stop the test checks that the focus is visible. */
-export class Keys {
+export class KeyboardUser {
   constructor(private readonly page: Page) {}
 
   press(...keys: readonly string[]): Promise<void> {
@@ -50,7 +50,7 @@ export class Keys {
   }
 
   /** Tabs to an element and presses Enter. */
-  async use(name: string | RegExp): Promise<void> {
+  async activate(name: string | RegExp): Promise<void> {
     await this.tabTo(name);
     await this.page.keyboard.press('Enter');
   }

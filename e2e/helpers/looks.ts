@@ -5,7 +5,7 @@ import { expect, type Page, test } from '@playwright/test';
 
 export const THEMES = ['light', 'dark', 'contrast'] as const;
 /** Viewport sizes in CSS pixels, from a third of a small screen to the widest. A larger window is zoomed to one of these. */
-export const SIZES = [
+export const VIEWPORT_SIZES = [
   [560, 860],
   [640, 800],
   [800, 1280],
@@ -21,10 +21,10 @@ export const TARGET_GAP_PX = 8;
 const AMOUNT_SELECTOR =
   '.till-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .details-amount, .row-amount';
 
-/** Saves a picture of the page as `name`.png among the test's results, and applies `expectTidy` and `checkThemes`. */
-export async function inspect(page: Page, name: string): Promise<void> {
+/** Saves a picture of the page as `name`.png among the test's results, and applies `expectCleanLayout` and `checkThemes`. */
+export async function auditScreen(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-  await expectTidy(page, name);
+  await expectCleanLayout(page, name);
   await checkThemes(page, name);
 }
 
@@ -58,7 +58,7 @@ async function applyTheme(page: Page, theme: string): Promise<void> {
 }
 
 /** Checks that nothing is cut off, that no texts touch, and that touch targets are large enough and far enough apart. */
-export async function expectTidy(page: Page, name: string): Promise<void> {
+export async function expectCleanLayout(page: Page, name: string): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
   expect.soft(await page.evaluate(findCrowding, { target: TARGET_SIZE_PX, minGap: TARGET_GAP_PX }), name).toEqual([]);
   expect.soft(await page.evaluate(findTouchingTexts), name).toEqual([]);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { output, runProgram } from '../harness/process';
+import { execOutput, runProgram } from '../harness/process';
 
 const TOOLS = ['/usr/bin/pdftoppm', '/usr/bin/pdftotext', '/usr/bin/zbarimg'];
 /** The resolution of thermal printers. */
@@ -20,15 +20,15 @@ export interface PrintedTicket {
   readonly copy: number;
 }
 
-export async function pdfsIn(folder: string): Promise<readonly string[]> {
+export async function listPdfs(folder: string): Promise<readonly string[]> {
   const names = await readdir(folder).catch(() => []);
   return names.filter((name) => name.endsWith('.pdf')).map((name) => path.join(folder, name));
 }
 
-export async function readPages(files: readonly string[]): Promise<readonly PrintedTicket[]> {
+export async function readPrintedTickets(files: readonly string[]): Promise<readonly PrintedTicket[]> {
   const pages: PrintedTicket[] = [];
   for (const file of files) {
-    const texts = (await output('pdftotext', '-raw', file, '-')).split('\f');
+    const texts = (await execOutput('pdftotext', '-raw', file, '-')).split('\f');
     for (const text of texts.filter((page) => page.trim() !== '')) pages.push(readPage(file, text));
   }
   return pages;
@@ -53,8 +53,8 @@ function readPage(file: string, text: string): PrintedTicket {
 export async function scanFirstCode(file: string, folder: string): Promise<string> {
   await mkdir(folder, { recursive: true });
   const picture = path.join(folder, 'page');
-  await output('pdftoppm', '-r', String(DPI), '-png', '-singlefile', file, picture);
-  const stdout = await output('zbarimg', '--quiet', '--raw', `${picture}.png`);
+  await execOutput('pdftoppm', '-r', String(DPI), '-png', '-singlefile', file, picture);
+  const stdout = await execOutput('zbarimg', '--quiet', '--raw', `${picture}.png`);
   await rm(folder, { recursive: true });
   return stdout.trim();
 }
@@ -66,7 +66,7 @@ export function whyNoPdfTools(): string | null {
 }
 
 export function readText(pdf: string): Promise<string> {
-  return output('pdftotext', '-layout', pdf, '-');
+  return execOutput('pdftotext', '-layout', pdf, '-');
 }
 
 /** The main colours on a PDF's first page, sorted. */
@@ -89,8 +89,8 @@ export async function readColours(pdf: string): Promise<readonly string[]> {
 /** Renders a PDF's pages and decodes the barcodes on them, as a scanner would. */
 export async function scanCodes(pdf: string): Promise<readonly string[]> {
   const picture = pdf.replace(/\.pdf$/, '');
-  await output('pdftoppm', '-r', String(DPI), '-png', pdf, picture);
-  const stdout = await output('sh', '-c', `zbarimg --raw -q "${picture}"-*.png 2>/dev/null`);
+  await execOutput('pdftoppm', '-r', String(DPI), '-png', pdf, picture);
+  const stdout = await execOutput('sh', '-c', `zbarimg --raw -q "${picture}"-*.png 2>/dev/null`);
   return stdout.trim().split('\n');
 }
 

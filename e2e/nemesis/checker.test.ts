@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { loggedCommand } from '../../shared/api/log';
+import { toLoggedCommand } from '../../shared/api/log';
 import type { CommandResult } from '../../shared/commands/results';
-import { check, type Evidence } from './checker';
-import type { Code } from './findings';
+import { checkHistory, type Evidence } from './checker';
+import type { ViolationCode } from './findings';
 import { type Attempt, type CommandCall, isAttempt, isCommand, listAttempts } from './history';
 import type { LogEntryView } from './logs';
 import { toCommand } from './replay';
@@ -24,7 +24,7 @@ const print = (requestId: string): CommandCall => ({
   sale: '2.1',
   tickets: [1, 2].map((number) => ({ event: 'match', number })),
 });
-const findCodes = (evidence: Evidence) => check(evidence, NO_MINIMUMS).violations.map(({ code }) => code);
+const findCodes = (evidence: Evidence) => checkHistory(evidence, NO_MINIMUMS).violations.map(({ code }) => code);
 
 /** A correct history with an example of everything that can happen to a request. */
 function buildSample(): Evidence {
@@ -110,7 +110,7 @@ class Sample {
       sale: `${slot}.1`,
       ...makeItems(tickets),
     } as unknown as CommandResult;
-    const commands = [loggedCommand(toCommand(buy(id, tickets.length), kiosk), result)];
+    const commands = [toLoggedCommand(toCommand(buy(id, tickets.length), kiosk), result)];
     for (const log of this.logs) log.push({ slot, ballot: '1.0.1', kind: 'batch', commands });
   }
 
@@ -135,7 +135,7 @@ const makeCounts = (sold: number, remaining: number) => ({
 });
 
 /** For each kind of violation, the ways to corrupt the sample so that it has one. The compiler checks that no kind is missing. */
-const CORRUPTIONS: Record<Code, Record<string, (s: Sample) => unknown>> = {
+const CORRUPTIONS: Record<ViolationCode, Record<string, (s: Sample) => unknown>> = {
   malformed: {
     'a response before its request': (s) => Object.assign(s.attempt('r1'), { end: 0 }),
     'two attempts of a client at once': (s) => Object.assign(s.attempt('r2'), { end: s.attempt('c1').start + 1 }),
@@ -248,7 +248,7 @@ const CORRUPTIONS: Record<Code, Record<string, (s: Sample) => unknown>> = {
 
 describe('the checker', () => {
   it('accepts a correct history', () => {
-    const { violations, figures } = check(buildSample(), NO_MINIMUMS);
+    const { violations, figures } = checkHistory(buildSample(), NO_MINIMUMS);
     expect(violations).toEqual([]);
     expect(figures).toMatchObject({ sold: 5, cancelled: 2, voided: 1, printed: 2, changed: 1, unknown: 2 });
   });
@@ -265,7 +265,7 @@ describe('the checker', () => {
   it('reports a history in which too little happened', () => {
     const evidence = buildSample();
     const dumps = evidence.dumps.map((dump) => ({ ...dump, complete: false }));
-    expect(check({ ...evidence, dumps }, { sold: 6, confirmedShows: 4 }).shortfalls).toEqual([
+    expect(checkHistory({ ...evidence, dumps }, { sold: 6, confirmedShows: 4 }).shortfalls).toEqual([
       'sold is 5, but must be at least 6',
       'confirmedShows is 3, but must be at least 4',
       'no log was read to its end',
@@ -294,12 +294,12 @@ describe('a print claim that kiosk 1 refuses without the log, because it is canc
     const builder = new HistoryBuilder().send(buy('r1', 2));
     if (firstClaim !== undefined) builder.send(print('p1'), firstClaim);
     builder.send(cancel('c1', 'r1'), cancelOptions);
-    for (let time = 0; time < 2; time += 1)
+    for (let attempt = 0; attempt < 2; attempt += 1)
       Object.assign(builder.send(print('p1'), { fate: 'lost' }).history.at(-1)!, { outcome: { kind: 'refused', reason: 'cancelled' } });
     return builder;
   }
 
-  it.each<[string, Code[], SendOptions, SendOptions?]>([
+  it.each<[string, ViolationCode[], SendOptions, SendOptions?]>([
     ['the cancellation is lost', [], { fate: 'lost' }],
     ['the response to the cancellation is lost', [], { fate: 'response-lost' }],
     ['the claim succeeded at another kiosk', [], { fate: 'lost' }, { kiosk: 2 }],

@@ -1,6 +1,6 @@
 import type { RequestId } from '../../shared/domain/ids';
 import type { EventSpec } from '../../shared/domain/site';
-import { computeFigures } from './figures';
+import { computeStats } from './figures';
 import { Findings } from './findings';
 import {
   type Attempt,
@@ -12,14 +12,14 @@ import {
   listAttempts,
   wasDecidedOffline,
 } from './history';
-import { checkMembership, compareDumps, type Dump } from './logs';
-import { misplacedReads, writesOutOfOrder } from './order';
+import { checkMembership, compareDumps, type LogDump } from './logs';
+import { findMisplacedReads, findOutOfOrderWrites } from './order';
 import { findSentCommand, Replay } from './replay';
 import { type AttemptsById, checkPrints, checkResponses, checkShows, listWrites } from './responses';
 
 export interface Evidence {
   readonly history: readonly HistoryLine[];
-  readonly dumps: readonly Dump[];
+  readonly dumps: readonly LogDump[];
   readonly events: readonly EventSpec[];
 }
 
@@ -37,7 +37,7 @@ const MAX_SLOTS = 50_000;
  * must be those of the reference model, and every response must fit into that order at a time when its client was waiting.
  * @returns the violations; in `shortfalls`, the reasons why even a clean run would prove nothing; and statistics
  */
-export function check({ history, dumps, events }: Evidence, minimums: Minimums) {
+export function checkHistory({ history, dumps, events }: Evidence, minimums: Minimums) {
   const findings = new Findings();
   const attempts = history.filter(isAttempt).sort((a, b) => a.start - b.start);
   checkRecording(attempts, findings);
@@ -60,16 +60,16 @@ export function check({ history, dumps, events }: Evidence, minimums: Minimums) 
     ...checkResponses(attemptsById, replay, findings),
     ...checkShows(listAttempts(history, 'show'), entries, replay, findings),
   ];
-  for (const { first, second } of writesOutOfOrder(writes)) {
+  for (const { first, second } of findOutOfOrderWrites(writes)) {
     const message = `${describe(second.subject)} was answered before ${describe(first.subject)} was sent, but is later in the log`;
     findings.add('realtime-order', message, second.subject, first.subject);
   }
-  for (const { kind, read, other } of misplacedReads(reads, writes))
+  for (const { kind, read, other } of findMisplacedReads(reads, writes))
     findings.add(kind, `the response to ${describe(read.subject)} does not fit into the log at that time`, read.subject, other?.subject);
   checkPrints(listAttempts(history, 'print'), replay, findings);
   for (const line of history) if (line.type === 'isolation') checkIsolation(line, attempts, attemptsById, findings);
 
-  const figures = { ...computeFigures(history), slots: entries.length };
+  const figures = { ...computeStats(history), slots: entries.length };
   const shortfalls = (['sold', 'confirmedShows'] as const)
     .filter((name) => figures[name] < minimums[name])
     .map((name) => `${name} is ${figures[name]}, but must be at least ${minimums[name]}`);

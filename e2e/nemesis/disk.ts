@@ -1,7 +1,7 @@
 import { mkdir, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { mountMemory } from './sandbox';
+import { mountTmpfs } from './sandbox';
 
 /** The size of the disk, which is enough for a whole run. */
 const SIZE = '48m';
@@ -17,7 +17,7 @@ export class SmallDisk {
 
   static async mount(kiosk: KioskId, folder: string): Promise<SmallDisk> {
     await mkdir(folder);
-    await mountMemory(folder, SIZE);
+    await mountTmpfs(folder, SIZE);
     return new SmallDisk(kiosk, folder);
   }
 

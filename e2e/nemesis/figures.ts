@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { type CommandCall, type HistoryLine, isAttempt, listAttempts } from './history';
 
 /** Returns statistics about a history, which show whether enough happened for a clean check to mean something. Times are in ms. */
-export function computeFigures(history: readonly HistoryLine[]) {
+export function computeStats(history: readonly HistoryLine[]) {
   const attempts = history.filter(isAttempt);
   const countOutcomes = (kind: string) => attempts.filter(({ call, outcome }) => call.op !== 'show' && outcome.kind === kind).length;
   const sales = listAttempts(history, 'buy').filter(({ outcome }) => outcome.kind === 'ok');

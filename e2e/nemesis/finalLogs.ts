@@ -2,9 +2,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import { LARGE_EVENT } from './clients';
-import type { Dump, LogEntryView } from './logs';
+import type { LogDump, LogEntryView } from './logs';
 import { now } from './requester';
-import { type TestSite, until } from './scenario';
+import { type TestSite, waitUntil } from './scenario';
 
 /** How long the site may take to agree and sell after the faults, including a restart of all kiosks. */
 const AGREE_TIMEOUT_MS = 90_000;
@@ -19,7 +19,7 @@ const BUY_TIMEOUT_MS = 5_000;
  * Reads all logs, restarts all kiosks at once, waits until they agree and sell, and reads all logs again. Call it after all faults are undone.
  * @throws Error if the site does not recover in time
  */
-export async function collectFinalLogs(site: TestSite): Promise<readonly Dump[]> {
+export async function collectFinalLogs(site: TestSite): Promise<readonly LogDump[]> {
   const dumpsBeforeRestart = await readLogs(site, 1, []);
   await site.kiosks.killAll();
   await site.kiosks.startAll();
@@ -39,7 +39,7 @@ export async function waitUntilSelling(site: TestSite): Promise<readonly KioskId
     const slots = new Set(statuses.filter(({ kiosk }) => members.includes(kiosk)).map(({ applied }) => applied));
     return findAgreedMembers(statuses).join() === members.join() && slots.size === 1;
   };
-  await until(site, 'the kiosks agree and sell', isSelling, AGREE_TIMEOUT_MS);
+  await waitUntil(site, 'the kiosks agree and sell', isSelling, AGREE_TIMEOUT_MS);
   return members;
 }
 
@@ -62,9 +62,9 @@ async function sellEverywhere({ requester }: TestSite, members: readonly KioskId
 }
 
 /** Reads the log of every kiosk that can show it from slot 1 on. The kiosks in `required` must do so within a time limit. */
-async function readLogs(site: TestSite, sequence: number, required: readonly KioskId[]): Promise<readonly Dump[]> {
+async function readLogs(site: TestSite, sequence: number, required: readonly KioskId[]): Promise<readonly LogDump[]> {
   const deadline = now() + HISTORY_TIMEOUT_MS;
-  const read = async (kiosk: KioskId): Promise<Dump[]> => {
+  const read = async (kiosk: KioskId): Promise<LogDump[]> => {
     const complete = required.includes(kiosk);
     const entries: LogEntryView[] = [];
     for (let from: number | undefined = 1; from !== undefined; ) {

@@ -1,5 +1,5 @@
 /** The kinds of violations. The checker's own test has a bad history for each. */
-export type Code =
+export type ViolationCode =
   /** The recording is invalid, for example because a client has two attempts open at once. */
   | 'malformed'
   // The kiosks' logs and states are compared with each other.
@@ -29,7 +29,7 @@ export type Code =
   | 'minority-sold'
   | 'minority-read';
 
-export interface Violation<C extends string = Code> {
+export interface Violation<C extends string = ViolationCode> {
   readonly code: C;
   readonly message: string;
   /** The parts of the history or the logs that show the violation. */
@@ -41,9 +41,9 @@ const MAX_EVIDENCE_LENGTH = 700;
 
 /** Collects violations. `Extra` is the type of the codes that another checker adds. */
 export class Findings<Extra extends string = never> {
-  readonly violations: Violation<Code | Extra>[] = [];
+  readonly violations: Violation<ViolationCode | Extra>[] = [];
 
-  add(code: Code | Extra, message: string, ...evidence: readonly unknown[]): void {
+  add(code: ViolationCode | Extra, message: string, ...evidence: readonly unknown[]): void {
     this.violations.push({ code, message, evidence: evidence.filter((item) => item !== undefined) });
   }
 }

@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { Option } from 'commander';
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
-import { wholeNumber } from '../../main/cli/options';
+import { integerParser } from '../../main/cli/options';
 import { type RunMode, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 
@@ -109,20 +109,24 @@ const program = createProgram('npm run nemesis --')
       'sold twice, no cancelled sale came back, and all responses fit one order of events (linearizability).\n\n' +
       'Cuts, losses, delays and the full disk need Linux namespaces, iproute2 and iptables. Clock jumps need libfaketime.',
   )
-  .option('--runs <n>', `the number of runs (default: ${DEFAULT_RUNS}; 1 with --cuts or --reserves)`, wholeNumber('--runs', 1, SECONDS_MAX))
+  .option(
+    '--runs <n>',
+    `the number of runs (default: ${DEFAULT_RUNS}; 1 with --cuts or --reserves)`,
+    integerParser('--runs', 1, SECONDS_MAX),
+  )
   .option(
     '--seconds <n>',
     'the length of a run; its faults are repeated if too little got done',
-    wholeNumber('--seconds', 1, SECONDS_MAX),
+    integerParser('--seconds', 1, SECONDS_MAX),
     DEFAULT_SECONDS,
   )
   .option(
     '--seed <n>',
     'the seed of the first run; the next ones count up. It repeats the faults, not the timing',
-    wholeNumber('--seed', 0),
+    integerParser('--seed', 0),
   )
-  .option('--cuts <n>', 'instead: n kiosks, with every minority cut off in one or both directions', wholeNumber('--cuts', 3, 5))
-  .option('--most <n>', 'at most this many of those cuts', wholeNumber('--most', 1, SECONDS_MAX))
+  .option('--cuts <n>', 'instead: n kiosks, with every minority cut off in one or both directions', integerParser('--cuts', 3, 5))
+  .option('--most <n>', 'at most this many of those cuts', integerParser('--most', 1, SECONDS_MAX))
   .addOption(
     new Option(
       '--reserves',

@@ -2,8 +2,8 @@ import { appendFileSync } from 'node:fs';
 import path from 'node:path';
 import { withTimeout } from '../../main/timeout';
 import type { KioskId } from '../../shared/ballot';
-import type { Clock } from '../harness/clock';
-import { READY, type TestProcess } from '../harness/process';
+import type { FakeClock } from '../harness/clock';
+import { READY_PATTERN, type TestProcess } from '../harness/process';
 import type { Site } from '../harness/site';
 
 /** The time limit for a kiosk's start, which only reads the journal and opens the socket, and so needs no majority. */
@@ -20,7 +20,7 @@ export class Kiosks {
   constructor(
     readonly site: Site,
     readonly all: readonly KioskId[],
-    private readonly clocks: ReadonlyMap<KioskId, Clock>,
+    private readonly clocks: ReadonlyMap<KioskId, FakeClock>,
   ) {}
 
   /**
@@ -37,7 +37,7 @@ export class Kiosks {
       this.running.delete(kiosk);
       this.unexpectedExits.push(`kiosk ${kiosk} ended by itself (${status}): ${child.stderr.slice(-TAIL_CHARS).trim()}`);
     });
-    await withTimeout(child.waitForLine(READY), START_TIMEOUT_MS, `the start of kiosk ${kiosk}`);
+    await withTimeout(child.waitForLine(READY_PATTERN), START_TIMEOUT_MS, `the start of kiosk ${kiosk}`);
   }
 
   async kill(kiosk: KioskId): Promise<void> {
@@ -52,7 +52,7 @@ export class Kiosks {
 
   /** @param seconds the offset from the real time */
   async setClock(kiosk: KioskId, seconds: number): Promise<void> {
-    await this.clocks.get(kiosk)?.jump(seconds);
+    await this.clocks.get(kiosk)?.setOffset(seconds);
   }
 
   async killAll(): Promise<void> {

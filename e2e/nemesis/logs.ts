@@ -12,7 +12,7 @@ type Merged<Union> = Pick<Union, keyof Union> & { readonly [Key in Exclude<AnyKe
 export type LoggedCommand = Omit<Merged<api.LoggedCommand>, 'result'> & { readonly result: Merged<api.LoggedCommand['result']> };
 export type LogEntryView = Omit<api.LogEntryView, 'commands'> & { readonly commands: readonly LoggedCommand[] };
 
-export interface Dump {
+export interface LogDump {
   readonly kiosk: KioskId;
   /** The number of this dump among those of the same kiosk, starting at 1. */
   readonly sequence: number;
@@ -22,14 +22,14 @@ export interface Dump {
 }
 
 /** Checks that the dumps have no gaps, agree with each other, and never shrink. Returns the entries of the longest. */
-export function compareDumps(dumps: readonly Dump[], findings: Pick<Findings, 'add'>): readonly LogEntryView[] {
+export function compareDumps(dumps: readonly LogDump[], findings: Pick<Findings, 'add'>): readonly LogEntryView[] {
   const longest = [...dumps].sort((a, b) => b.entries.length - a.entries.length)[0]?.entries ?? [];
-  const signatures = longest.map(signature);
+  const signatures = longest.map(entryFingerprint);
   for (const { kiosk, sequence, complete, entries } of dumps) {
     const name = `dump ${sequence} of kiosk ${kiosk}`;
     const gapIndex = entries.findIndex(({ slot }, index) => slot !== index + 1);
     if (gapIndex >= 0) findings.add('log-gap', `${name} lacks slot ${gapIndex + 1}`, entries[gapIndex]);
-    const mismatchIndex = entries.findIndex((entry, index) => signature(entry) !== signatures[index]);
+    const mismatchIndex = entries.findIndex((entry, index) => entryFingerprint(entry) !== signatures[index]);
     if (mismatchIndex >= 0)
       findings.add(
         'log-diverged',
@@ -46,7 +46,7 @@ export function compareDumps(dumps: readonly Dump[], findings: Pick<Findings, 'a
 }
 
 /** Returns the part of an entry that must be the same at every kiosk, as text. The ballot may differ. */
-export function signature({ ballot: _, ...entry }: LogEntryView): string {
+export function entryFingerprint({ ballot: _, ...entry }: LogEntryView): string {
   return canonicalJson(entry);
 }
 

@@ -43,7 +43,7 @@ export class Nemesis {
         await (PROCESS_FAULTS.has(planned.fault.kind) ? this.enqueue(planned, isOverdue) : this.execute(planned));
       }),
     );
-    await this.deps.operator.done();
+    await this.deps.operator.waitUntilIdle();
   }
 
   /**
@@ -56,11 +56,11 @@ export class Nemesis {
   }
 
   private execute({ fault, lastsMs }: PlannedFault): Promise<void> {
-    return this.during(fault, () => pause(lastsMs));
+    return this.withFault(fault, () => pause(lastsMs));
   }
 
   /** Injects a fault and undoes it when the action has ended. Errors from either are added to `problems`. */
-  async during(fault: Fault, action: () => Promise<unknown>): Promise<void> {
+  async withFault(fault: Fault, action: () => Promise<unknown>): Promise<void> {
     const start = now();
     try {
       const heal = await this.inject(fault);
@@ -99,7 +99,7 @@ export class Nemesis {
       case 'full-disk':
         return disk === null ? null : this.fillDisk(disk);
       case 'members':
-        return operator.change() ? async () => {} : null;
+        return operator.tryStartChange() ? async () => {} : null;
       case 'isolate':
       case 'split':
       case 'cut-off':
@@ -175,7 +175,7 @@ export class Nemesis {
 
   private async resolve(target: Target): Promise<KioskId> {
     if (target !== 'leader') return target;
-    return (await this.deps.operator.leader()) ?? this.deps.kiosks.all[0]!;
+    return (await this.deps.operator.findLeader()) ?? this.deps.kiosks.all[0]!;
   }
 
   private otherKiosks(kiosks: readonly KioskId[]): readonly KioskId[] {

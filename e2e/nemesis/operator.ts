@@ -38,13 +38,13 @@ export class Operator {
   }
 
   /** Returns the leader as any kiosk reports it, or null if none knows one. */
-  async leader(): Promise<KioskId | null> {
+  async findLeader(): Promise<KioskId | null> {
     const statuses = await this.statuses();
     return statuses.find(({ role }) => role === 'leader')?.kiosk ?? statuses.find(({ leader }) => leader !== null)?.leader ?? null;
   }
 
   /** Begins a membership change. Returns false if the previous one is still pending. */
-  change(): boolean {
+  tryStartChange(): boolean {
     if (!this.isIdle) return false;
     this.isIdle = false;
     this.pendingChange = this.execute().finally(() => {
@@ -53,7 +53,7 @@ export class Operator {
     return true;
   }
 
-  done(): Promise<void> {
+  waitUntilIdle(): Promise<void> {
     return this.pendingChange;
   }
 

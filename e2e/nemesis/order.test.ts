@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
-import { misplacedReads, type Read, type Span, type Write, writesOutOfOrder } from './order';
+import { findMisplacedReads, findOutOfOrderWrites, type Read, type Span, type Write } from './order';
 import { isLinearizable } from './testing/search';
 
 const SEED_COUNT = 4_000;
@@ -38,7 +38,7 @@ describe('the order that real time allows', () => {
     for (let seed = 0; seed < SEED_COUNT; seed += 1) {
       const { reads, writes } = randomOrder(new Random(seed));
       const expected = isLinearizable(reads, writes);
-      const actual = writesOutOfOrder(writes).length === 0 && misplacedReads(reads, writes).length === 0;
+      const actual = findOutOfOrderWrites(writes).length === 0 && findMisplacedReads(reads, writes).length === 0;
       expect(actual, `seed ${seed}: ${JSON.stringify({ reads, writes })}`).toBe(expected);
       if (!expected) invalidCount += 1;
     }
@@ -48,26 +48,28 @@ describe('the order that real time allows', () => {
   });
 
   it('finds an inversion across another write', () => {
-    const inversions = writesOutOfOrder([write(1, 100, 110), write(2, 0, 200), write(3, 50, 60)]);
+    const inversions = findOutOfOrderWrites([write(1, 100, 110), write(2, 0, 200), write(3, 50, 60)]);
     expect(inversions).toEqual([{ first: write(1, 100, 110), second: write(3, 50, 60) }]);
   });
 
   it('reports what a read misses, knows too early, or forgets', () => {
     const writes = [write(1, 0, 10), write(2, 20, 90)];
     const earlierRead = read([[2, 2]], 30, 40);
-    expect(misplacedReads([read([[0, 0]], 12, 15)], writes)).toMatchObject([{ kind: 'stale-read', other: writes[0] }]);
-    expect(misplacedReads([read([[2, 2]], 12, 15)], writes)).toMatchObject([{ kind: 'future-read', other: writes[1] }]);
-    expect(misplacedReads([earlierRead, read([[1, 1]], 50, 60)], writes)).toMatchObject([{ kind: 'read-went-back', other: earlierRead }]);
-    expect(misplacedReads([read([], 12, 15)], writes)).toMatchObject([{ kind: 'impossible-read' }]);
+    expect(findMisplacedReads([read([[0, 0]], 12, 15)], writes)).toMatchObject([{ kind: 'stale-read', other: writes[0] }]);
+    expect(findMisplacedReads([read([[2, 2]], 12, 15)], writes)).toMatchObject([{ kind: 'future-read', other: writes[1] }]);
+    expect(findMisplacedReads([earlierRead, read([[1, 1]], 50, 60)], writes)).toMatchObject([
+      { kind: 'read-went-back', other: earlierRead },
+    ]);
+    expect(findMisplacedReads([read([], 12, 15)], writes)).toMatchObject([{ kind: 'impossible-read' }]);
   });
 
   it('lets an unconfirmed read be old, but not know the future', () => {
     const writes = [write(1, 0, 10), write(2, 20, 30)];
     const staleRead = read([[0, 0]], 50, 60, true);
-    expect(misplacedReads([staleRead, read([[2, 2]], 70, 80)], writes)).toEqual([]);
-    expect(misplacedReads([read([[2, 2]], 12, 15, true)], writes)).toMatchObject([{ kind: 'future-read' }]);
+    expect(findMisplacedReads([staleRead, read([[2, 2]], 70, 80)], writes)).toEqual([]);
+    expect(findMisplacedReads([read([[2, 2]], 12, 15, true)], writes)).toMatchObject([{ kind: 'future-read' }]);
     // An unconfirmed read does not constrain later reads: they may see an older state.
     const earlyRead = read([[2, 2]], 22, 23, true);
-    expect(misplacedReads([earlyRead, read([[1, 1]], 24, 25)], writes)).toEqual([]);
+    expect(findMisplacedReads([earlyRead, read([[1, 1]], 24, 25)], writes)).toEqual([]);
   });
 });

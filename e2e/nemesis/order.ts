@@ -29,7 +29,7 @@ export interface Read<T> {
 }
 
 /** Returns the pairs of writes in which `second` is later in the log, but was answered before `first` was requested. */
-export function writesOutOfOrder<T>(writes: readonly Write<T>[]): { readonly first: Write<T>; readonly second: Write<T> }[] {
+export function findOutOfOrderWrites<T>(writes: readonly Write<T>[]): { readonly first: Write<T>; readonly second: Write<T> }[] {
   const violations = [];
   let lastStartedWrite: Write<T> | null = null;
   for (const write of [...writes].sort((a, b) => a.position - b.position)) {
@@ -50,7 +50,7 @@ export interface MisplacedRead<T> {
   readonly other?: Write<T> | Read<T>;
 }
 
-export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): MisplacedRead<T>[] {
+export function findMisplacedReads<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): MisplacedRead<T>[] {
   // For each read, find the first write in the log that was requested after the read had ended.
   const firstUnseen = new Map<Read<T>, Write<T> | undefined>();
   const byStart = [...writes].sort((a, b) => a.start - b.start);

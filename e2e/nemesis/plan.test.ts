@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
-import { type Capabilities, describeFault, drawPlan, type FaultKind } from './plan';
+import { type Capabilities, describeFault, type FaultKind, generatePlan } from './plan';
 
 const KIOSKS = [1, 2, 3, 4, 5];
 const ALL_CAPABILITIES: Capabilities = { network: true, clock: true, smallDisk: 2 };
 const LENGTH_MS = 20_000;
 
 function drawFaultKinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
-  const plans = Array.from({ length: 40 }, (_, seed) => drawPlan(new Random(seed), KIOSKS, capabilities, LENGTH_MS));
+  const plans = Array.from({ length: 40 }, (_, seed) => generatePlan(new Random(seed), KIOSKS, capabilities, LENGTH_MS));
   return new Set(plans.flat().map(({ fault }) => fault.kind));
 }
 
 describe('the plan of a run', () => {
   it('is the same for the same seed', () => {
-    const plan = drawPlan(new Random(7), KIOSKS, ALL_CAPABILITIES, LENGTH_MS);
-    expect(drawPlan(new Random(7), KIOSKS, ALL_CAPABILITIES, LENGTH_MS)).toEqual(plan);
-    expect(drawPlan(new Random(8), KIOSKS, ALL_CAPABILITIES, LENGTH_MS)).not.toEqual(plan);
+    const plan = generatePlan(new Random(7), KIOSKS, ALL_CAPABILITIES, LENGTH_MS);
+    expect(generatePlan(new Random(7), KIOSKS, ALL_CAPABILITIES, LENGTH_MS)).toEqual(plan);
+    expect(generatePlan(new Random(8), KIOSKS, ALL_CAPABILITIES, LENGTH_MS)).not.toEqual(plan);
   });
 
   it('has every kind of fault if all are possible', () => {
@@ -29,7 +29,7 @@ describe('the plan of a run', () => {
   });
 
   it('begins every fault within the run, in order', () => {
-    const plan = drawPlan(new Random(3), KIOSKS, ALL_CAPABILITIES, LENGTH_MS);
+    const plan = generatePlan(new Random(3), KIOSKS, ALL_CAPABILITIES, LENGTH_MS);
     expect(plan.length).toBeGreaterThan(15);
     expect(plan.every(({ at, lastsMs }) => at >= 0 && at < LENGTH_MS && lastsMs >= 0)).toBe(true);
     expect(plan.map(({ at }) => at)).toEqual([...plan].map(({ at }) => at).sort((a, b) => a - b));

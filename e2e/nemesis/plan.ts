@@ -109,7 +109,7 @@ function pickTarget(random: Random, kiosks: readonly KioskId[]): Target {
  * Picks the faults of a run at random. Process faults, network faults and membership changes form three sequences, which run in parallel.
  * The same seed on the same machine gives the same plan.
  */
-export function drawPlan(
+export function generatePlan(
   random: Random,
   kiosks: readonly KioskId[],
   capabilities: Capabilities,
@@ -132,7 +132,7 @@ const CUT_MS = 2_600;
 export const GAP_AFTER_CUT_MS = 900;
 
 /** Plans up to `maxCuts` cuts in random order. Each cuts off a minority, in one direction or both. */
-export function cuts(random: Random, kiosks: readonly KioskId[], maxCuts: number): readonly PlannedFault[] {
+export function planCuts(random: Random, kiosks: readonly KioskId[], maxCuts: number): readonly PlannedFault[] {
   const sides = subsets(kiosks).filter(({ length }) => length > 0 && length * 2 < kiosks.length);
   const faults = sides.flatMap((side) =>
     ([['in', 'out'], ['in'], ['out']] as const).map((directions): Fault => ({ kind: 'cut-off', side, directions })),

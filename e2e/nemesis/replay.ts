@@ -1,6 +1,6 @@
 import { Violation } from '../../main/simulator/violation';
-import { type Expected, Model, matches, type Position } from '../../main/tickets/testing/model';
-import { commandView, loggedCommand } from '../../shared/api/log';
+import { type ExpectedResult, Model, matches, type Position } from '../../main/tickets/testing/model';
+import { toCommandView, toLoggedCommand } from '../../shared/api/log';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
@@ -12,7 +12,7 @@ import type { LogEntryView, LoggedCommand } from './logs';
 /** Runs a log through the reference model, and reports every result that differs from the model's. */
 export class Replay {
   readonly model: Model;
-  readonly executed: { readonly command: Command; readonly position: Position; readonly result: Expected }[] = [];
+  readonly executed: { readonly command: Command; readonly position: Position; readonly result: ExpectedResult }[] = [];
   /** The numbers of sold and lent tickets of each event after each slot, from slot 0 on. */
   readonly countsAfter: { readonly id: string; readonly capacity: number; readonly sold: number; readonly lent: number }[][] = [];
 
@@ -45,7 +45,7 @@ export class Replay {
       if (!result.duplicate) this.executed.push({ command, position, result });
       // The model validates `lend` and `settle` itself, and predicts only that they succeed, not their full results.
       const isPredicted = command.op !== 'lend' && command.op !== 'settle';
-      const expected = isPredicted ? loggedCommand(command, { op: command.op, ...result } as CommandResult).result : result;
+      const expected = isPredicted ? toLoggedCommand(command, { op: command.op, ...result } as CommandResult).result : result;
       if (!matches(logged.result, { duplicate: undefined, sale: undefined, ...expected }))
         this.findings.add('wrong-result', `${label} should have the result ${JSON.stringify(expected)}`, logged);
     } catch (error) {
@@ -76,7 +76,7 @@ export function toCommand(call: CommandCall, kiosk: KioskId): Command {
 export function findSentCommand(logged: LoggedCommand, attempts: readonly CommandAttempt[], findings: Findings): Command | null {
   const { op, requestId, kiosk, clerk, at, result, offline } = logged;
   const matchingAttempts = attempts.filter((attempt) =>
-    matches(logged, { ...commandView(toCommand(attempt.call, attempt.kiosk)), requestId, clerk, at }),
+    matches(logged, { ...toCommandView(toCommand(attempt.call, attempt.kiosk)), requestId, clerk, at }),
   );
   if (matchingAttempts[0] === undefined) {
     findings.add('phantom', `${op} ${requestId} is in the log, but no client sent it to kiosk ${kiosk}`, logged);

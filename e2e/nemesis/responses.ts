@@ -1,9 +1,9 @@
-import { type Expected, fingerprint, listTickets, matches, type Position } from '../../main/tickets/testing/model';
+import { type ExpectedResult, fingerprint, listTickets, matches, type Position } from '../../main/tickets/testing/model';
 import type { RequestId } from '../../shared/domain/ids';
 import type { SoldItem } from '../../shared/domain/sales';
 import type { Findings } from './findings';
 import { type Attempt, type CommandAttempt, isSettled, type PrintAttempt, type ShowAttempt, wasDecidedOffline } from './history';
-import { type LogEntryView, signature } from './logs';
+import { entryFingerprint, type LogEntryView } from './logs';
 import type { Read, Span, Write } from './order';
 import { type Replay, toCommand } from './replay';
 
@@ -52,7 +52,7 @@ export function checkResponses(attemptsById: AttemptsById, replay: Replay, findi
   });
 }
 
-function hasResult({ call, outcome }: CommandAttempt, result: Expected): boolean {
+function hasResult({ call, outcome }: CommandAttempt, result: ExpectedResult): boolean {
   if (outcome.kind !== 'ok') return matches({ ok: false, ...outcome }, result);
   const tickets = result.items && listTickets(result.items as SoldItem[]).map(({ number }) => number);
   return matches(outcome.answer, { ...result, requestId: call.requestId, tickets });
@@ -122,7 +122,7 @@ export function checkShows(
       if (!events.some((event) => matches(event, expected)))
         findings.add('wrong-counts', `kiosk ${show.kiosk} should show ${JSON.stringify(expected)} after slot ${applied}`, show);
     for (const entry of log)
-      if (signature(entry) !== signature(entries[entry.slot - 1] ?? entry))
+      if (entryFingerprint(entry) !== entryFingerprint(entries[entry.slot - 1] ?? entry))
         findings.add('log-diverged', `kiosk ${show.kiosk} showed another entry in slot ${entry.slot}`, entry, entries[entry.slot - 1]);
     const position = toNumber({ slot: applied, index: SLOT_SIZE - 1 });
     const spans: Span[] = applied > entries.length ? [] : [[position, position]];

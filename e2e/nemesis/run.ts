@@ -4,14 +4,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { Clock, findClockLibrary } from '../harness/clock';
+import { FakeClock, findClockLibrary } from '../harness/clock';
 import { Connections } from '../harness/connections';
 import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
-import { check } from './checker';
+import { checkHistory } from './checker';
 import { LARGE_EVENT, runClients, SCARCE_EVENT } from './clients';
 import { SmallDisk } from './disk';
-import { computeFigures, hasMajoritySold } from './figures';
+import { computeStats, hasMajoritySold } from './figures';
 import { collectFinalLogs, waitUntilSelling } from './finalLogs';
 import { formatViolations } from './findings';
 import { Kiosks } from './kiosks';
@@ -20,18 +20,18 @@ import { Operator } from './operator';
 import {
   type Capabilities,
   computeDuration,
-  cuts,
   describePlannedFault,
-  drawPlan,
   type FaultKind,
   GAP_AFTER_CUT_MS,
+  generatePlan,
   type PlannedFault,
+  planCuts,
 } from './plan';
 import { now, Requester } from './requester';
 import { RESERVE_EVENT } from './reserves/clients';
 import { reservesScenario } from './reserves/scenario';
 import { firstLine } from './sandbox';
-import { type Scenario, type ScenarioResult, type TestSite, until } from './scenario';
+import { type Scenario, type ScenarioResult, type TestSite, waitUntil } from './scenario';
 
 const SECOND_MS = 1_000;
 /** With fewer sales per planned second, a run proves nothing. */
@@ -83,8 +83,8 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const baseSite = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
   await baseSite.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
   if (hosts !== null) await baseSite.placeOn(hosts);
-  const clocks = new Map<KioskId, Clock>();
-  if (clockLibrary !== null) for (const id of ids) clocks.set(id, await Clock.make(clockLibrary, path.join(folder, `clock-${id}`)));
+  const clocks = new Map<KioskId, FakeClock>();
+  if (clockLibrary !== null) for (const id of ids) clocks.set(id, await FakeClock.create(clockLibrary, path.join(folder, `clock-${id}`)));
   const kiosks = new Kiosks(baseSite, ids, clocks);
   const connections = new Connections(baseSite);
   const requester = new Requester(connections, path.join(folder, 'history.jsonl'));
@@ -124,7 +124,8 @@ function timedScenario(
   ids: readonly KioskId[],
   capabilities: Capabilities,
 ): Scenario {
-  const plan = mode.kind === 'random' ? drawPlan(random, ids, capabilities, mode.seconds * SECOND_MS) : cuts(random, ids, mode.most);
+  const plan =
+    mode.kind === 'random' ? generatePlan(random, ids, capabilities, mode.seconds * SECOND_MS) : planCuts(random, ids, mode.most);
   const seconds = mode.kind === 'random' ? mode.seconds : computeDuration(plan) / SECOND_MS;
   return {
     plan: plan.map(describePlannedFault),
@@ -132,7 +133,7 @@ function timedScenario(
       const { kiosks, requester, nemesis, history } = site;
       const minimums = { sold: seconds * MIN_SOLD_PER_S, confirmedShows: seconds * MIN_SHOWS_PER_S };
       const isEnough = () => {
-        const { sold, confirmedShows } = computeFigures(history);
+        const { sold, confirmedShows } = computeStats(history);
         return sold >= minimums.sold && confirmedShows >= minimums.confirmedShows && checkFaultCount(plan, nemesis, seconds).length === 0;
       };
       const injectFaults = async () => {
@@ -145,7 +146,7 @@ function timedScenario(
       await Promise.all([runClients(ids, requester, random, stopClients.signal), injectFaults().finally(() => stopClients.abort())]);
       const dumps = await collectFinalLogs(site);
       const problems = [...checkFaultCount(plan, nemesis, seconds)];
-      const verdict = check({ history, dumps, events: (await kiosks.site.readSite()).events }, minimums);
+      const verdict = checkHistory({ history, dumps, events: (await kiosks.site.readSite()).events }, minimums);
       problems.push(...formatViolations(verdict.violations), ...verdict.shortfalls.map((reason) => `TOO LITTLE ${reason}`));
       return { problems, figures: verdict.figures };
     },
@@ -210,10 +211,10 @@ async function runCuts(site: TestSite, plan: readonly PlannedFault[]): Promise<v
   for (const { fault, lastsMs } of plan) {
     invariant(fault.kind === 'cut-off', 'a plan of cuts has another fault');
     await pause(GAP_AFTER_CUT_MS);
-    await site.nemesis.during(fault, async () => {
+    await site.nemesis.withFault(fault, async () => {
       const start = now();
       await pause(lastsMs);
-      await until(site, 'the majority has sold', () => hasMajoritySold(site.history, fault.side, start));
+      await waitUntil(site, 'the majority has sold', () => hasMajoritySold(site.history, fault.side, start));
     });
     if (site.nemesis.problems.length > 0) return;
   }

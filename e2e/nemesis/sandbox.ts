@@ -1,4 +1,4 @@
-import { output } from '../harness/process';
+import { execOutput } from '../harness/process';
 
 /** Creates namespaces for mounts, network and processes. The system removes them all when the first process ends, even after kill -9. */
 const UNSHARE = ['unshare', '--mount', '--net', '--pid', '--fork', '--mount-proc', '--kill-child', '--propagation', 'private'];
@@ -14,7 +14,7 @@ export async function findSandbox(): Promise<Sandbox> {
   if (process.platform !== 'linux') return { ok: false, why: 'only Linux has namespaces' };
   const command = process.getuid?.() === 0 ? UNSHARE : [...UNSHARE, ...AS_USER];
   try {
-    await output(...command, 'true');
+    await execOutput(...command, 'true');
     return { ok: true, command };
   } catch (error) {
     return { ok: false, why: `no namespaces for this user (${firstLine(error)})` };
@@ -23,13 +23,13 @@ export async function findSandbox(): Promise<Sandbox> {
 
 /** Mounts a private /run and brings up the loopback device. Call it first inside the sandbox. */
 export async function prepareSandbox(): Promise<void> {
-  await mountMemory(RUN_FOLDER);
-  await output('ip', 'link', 'set', 'lo', 'up');
+  await mountTmpfs(RUN_FOLDER);
+  await execOutput('ip', 'link', 'set', 'lo', 'up');
 }
 
 /** Mounts a tmpfs. `size` is in mount's format, for example 32m. */
-export async function mountMemory(folder: string, size?: string): Promise<void> {
-  await output('mount', '-t', 'tmpfs', ...(size === undefined ? [] : ['-o', `size=${size}`]), 'tmpfs', folder);
+export async function mountTmpfs(folder: string, size?: string): Promise<void> {
+  await execOutput('mount', '-t', 'tmpfs', ...(size === undefined ? [] : ['-o', `size=${size}`]), 'tmpfs', folder);
 }
 
 export function firstLine(error: unknown): string {

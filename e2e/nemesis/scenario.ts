@@ -36,7 +36,7 @@ export interface Scenario {
  * Waits until a condition holds.
  * @throws Error with `what` and the state of each kiosk, if it does not hold in time
  */
-export async function until(
+export async function waitUntil(
   site: TestSite,
   what: string,
   condition: () => boolean | Promise<boolean>,

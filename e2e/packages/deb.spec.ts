@@ -5,8 +5,8 @@ import { expect, test } from '@playwright/test';
 import { withTimeout } from '../../main/timeout';
 import type { SiteFile } from '../../shared/domain/site';
 import { Hosts } from '../harness/hosts';
-import { output, runProgram, TestProcess } from '../harness/process';
-import { BUILD_MS, dist, RELEASE } from './release';
+import { execOutput, runProgram, TestProcess } from '../harness/process';
+import { BUILD_TIMEOUT_MS, RELEASE_FOLDER, runDist } from './release';
 import { asRoot, CLEAN_ROOT, toHostPath, withUsers } from './root';
 import { TemporaryUser, whyNoUser } from './user';
 
@@ -36,7 +36,7 @@ class Installation {
   static async make(): Promise<Installation> {
     const hosts = await Hosts.open([1, 2, 3, 4]);
     if (typeof hosts === 'string') throw new Error(hosts);
-    const user = await TemporaryUser.make();
+    const user = await TemporaryUser.create();
     const installation = new Installation(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
     await installation.site('create', '--site', SITE, '--kiosks', '3', '--members', '3', '--event', 'match=100:1200');
     const file = path.join(installation.folder, 'site.json');
@@ -83,7 +83,7 @@ class Installation {
 
   /** Runs one of the operator's programs as the kiosk's user, and returns its output. */
   tool(id: number, ...args: readonly string[]): Promise<string> {
-    return output('env', '-u', 'DISPLAY', ...this.command(id, '/usr/bin/quorum-kiosk-tool', args));
+    return execOutput('env', '-u', 'DISPLAY', ...this.command(id, '/usr/bin/quorum-kiosk-tool', args));
   }
 
   async kill(id: number): Promise<void> {
@@ -119,13 +119,13 @@ class Installation {
     extraEnv: Readonly<Record<string, string>> = {},
   ): readonly string[] {
     const environment = { QUORUM_HOME: path.join(this.home(id), 'data'), XDG_CONFIG_HOME: path.join(this.home(id), 'config'), ...extraEnv };
-    return [...this.hosts.on(id), ...withUsers(this.user.command(program, args, environment))];
+    return [...this.hosts.on(id), ...withUsers(this.user.wrapCommand(program, args, environment))];
   }
 }
 
 /** Runs a command as root in the system where the package is installed. */
 async function runAsRoot(...command: readonly string[]): Promise<string> {
-  return output(...asRoot(...command));
+  return execOutput(...asRoot(...command));
 }
 
 test.describe.configure({ mode: 'serial' });
@@ -137,12 +137,12 @@ const codes = new Map<number, string>();
 
 test.beforeAll(async () => {
   if (SKIP_REASON !== null) return;
-  test.setTimeout(BUILD_MS);
+  test.setTimeout(BUILD_TIMEOUT_MS);
   const installedVersion = await runAsRoot('sh', '-c', 'dpkg-query -W quorum-kiosk 2>/dev/null || true');
   if (installedVersion !== '') throw new Error('quorum-kiosk is installed there already; purge it first');
-  releaseFolder = path.join(RELEASE, SITE);
+  releaseFolder = path.join(RELEASE_FOLDER, SITE);
   site = await Installation.make();
-  await dist('--site', site.folder, 'deb');
+  await runDist('--site', site.folder, 'deb');
 });
 test.afterAll(async () => {
   if (site === undefined) return;
@@ -163,7 +163,7 @@ test("a site's installer only has public files; each kiosk's provisioning file i
   const secrets = ['authority/ca.key', 'authority/tickets.key', ...[1, 2, 3].map((id) => `certificates/kiosk-${id}/kiosk.key`)];
   for (const secret of secrets) {
     const [, line] = (await readFile(path.join(site.folder, secret), 'utf8')).split('\n');
-    const matches = await output(
+    const matches = await execOutput(
       'sh',
       '-c',
       'grep -rlF -- "$0" "$1" "$2" || true',

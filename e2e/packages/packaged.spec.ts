@@ -3,9 +3,9 @@ import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { Cluster, expect, test } from '../harness/cluster';
-import { output, TestProcess } from '../harness/process';
+import { execOutput, TestProcess } from '../harness/process';
 import { eventTile, sellAndDismiss } from '../helpers/clerk';
-import { BUILD_MS, dist, findRelease, RELEASE, TestedCopy, UNPACKED } from './release';
+import { BUILD_TIMEOUT_MS, findRelease, PackagedAppCopy, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 
 /** The state of each Electron fuse in the shipped app. If Electron adds a fuse, set it here and in electron-builder.yml. */
@@ -26,30 +26,31 @@ const ICON_SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
 test.describe.configure({ mode: 'serial' });
 test.skip(process.platform !== 'linux', 'the packages of this system are tested on Linux');
 
-let copy: TestedCopy;
+let copy: PackagedAppCopy;
 test.beforeAll(async () => {
-  test.setTimeout(BUILD_MS);
+  test.setTimeout(BUILD_TIMEOUT_MS);
   // Delete old packages first, because those of an earlier version would otherwise stay next to the new ones.
-  for (const name of await readdir(RELEASE).catch(() => [])) if (/\.(deb|tar\.gz)$/.test(name)) await rm(path.join(RELEASE, name));
-  const buildOutput = await dist('dir', 'tar.gz', 'deb');
+  for (const name of await readdir(RELEASE_FOLDER).catch(() => []))
+    if (/\.(deb|tar\.gz)$/.test(name)) await rm(path.join(RELEASE_FOLDER, name));
+  const buildOutput = await runDist('dir', 'tar.gz', 'deb');
   expect(buildOutput).toContain('The packages are in');
-  copy = await TestedCopy.make();
+  copy = await PackagedAppCopy.create();
 });
 test.afterAll(() => copy?.remove());
 
 test('the package has the app without any build files; every fuse is set', async () => {
-  const files = listPackage(path.join(UNPACKED, 'resources/app.asar'), { isPack: false });
+  const files = listPackage(path.join(UNPACKED_FOLDER, 'resources/app.asar'), { isPack: false });
   expect(files).toContain('/out/main/window.cjs');
   expect(files.filter((file) => /\.(map|key|ts|tsx)$|\.test\.|nemesis|simulate|\/e2e\/|node_modules/.test(file))).toEqual([]);
-  expect((await readdir(path.join(UNPACKED, 'resources'))).includes('default_app.asar')).toBe(false);
-  const wire = await getCurrentFuseWire(path.join(UNPACKED, 'quorum-kiosk'));
+  expect((await readdir(path.join(UNPACKED_FOLDER, 'resources'))).includes('default_app.asar')).toBe(false);
+  const wire = await getCurrentFuseWire(path.join(UNPACKED_FOLDER, 'quorum-kiosk'));
   const states = Object.keys(FUSES).map((name) => [name, wire[FuseV1Options[name as keyof typeof FUSES]] === FUSE_ON]);
   expect(Object.fromEntries(states)).toEqual(FUSES);
 });
 
 test('the packaged program refuses to run without the sandbox, and ignores debugging options', async () => {
   const run = async (args: readonly string[], environment: Readonly<Record<string, string>>) => {
-    const child = new TestProcess([path.join(UNPACKED, 'quorum-kiosk'), ...args, '0'], { env: { ...process.env, ...environment } });
+    const child = new TestProcess([path.join(UNPACKED_FOLDER, 'quorum-kiosk'), ...args, '0'], { env: { ...process.env, ...environment } });
     return { status: await child.ended, text: child.stdout + child.stderr };
   };
   for (const { text, status } of [
@@ -66,28 +67,28 @@ test('the packaged program refuses to run without the sandbox, and ignores debug
 });
 
 test('the deb and the tar.gz have the program, icons in all sizes, a man page and a menu entry', async () => {
-  const names = await readdir(RELEASE);
-  const tarListing = await output('tar', '-tzf', await findRelease(/\.tar\.gz$/, names));
+  const names = await readdir(RELEASE_FOLDER);
+  const tarListing = await execOutput('tar', '-tzf', await findRelease(/\.tar\.gz$/, names));
   expect(tarListing).toMatch(/\/quorum-kiosk$/m);
   expect(tarListing).toMatch(/\/resources\/app\.asar$/m);
-  const licences = await readFile(path.join(UNPACKED, 'licences.md'), 'utf8');
+  const licences = await readFile(path.join(UNPACKED_FOLDER, 'licences.md'), 'utf8');
   const deb = await findRelease(/\.deb$/, names);
-  const control = await output('dpkg-deb', '--field', deb);
+  const control = await execOutput('dpkg-deb', '--field', deb);
   expect(control).toMatch(/^Package: quorum-kiosk$/m);
   expect(control).toMatch(/^Depends: libgtk-3-0, libnss3, libasound2t64 \| libasound2, libgbm1, libx11-xcb1$/m);
-  const contents = (await output('dpkg-deb', '--contents', deb)).split('\n');
+  const contents = (await execOutput('dpkg-deb', '--contents', deb)).split('\n');
   const modeAndOwner = (file: string) => contents.find((line) => line.endsWith(` .${file}`))?.split(/\s+/, 2);
   for (const size of ICON_SIZES)
     expect(modeAndOwner(`/usr/share/icons/hicolor/${size}x${size}/apps/quorum-kiosk.png`), `${size}`).toEqual(['-rw-r--r--', 'root/root']);
   for (const file of ['/usr/share/man/man1/quorum-kiosk.1.gz', '/usr/share/doc/quorum-kiosk/copyright'])
     expect(modeAndOwner(file), file).toEqual(['-rw-r--r--', 'root/root']);
-  const copyright = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/doc/quorum-kiosk/copyright', deb);
+  const copyright = await execOutput('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/doc/quorum-kiosk/copyright', deb);
   // The licence lists must cover a library of the main process, one of the page, and an indirect dependency.
   for (const library of ['socket.io', 'react-dom', 'engine.io-parser']) {
     expect(licences).toMatch(new RegExp(`^## ${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
     expect(copyright).toMatch(new RegExp(`^ {2}${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
   }
-  const desktopEntry = await output(
+  const desktopEntry = await execOutput(
     'sh',
     '-c',
     'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/applications/quorum-kiosk.desktop',
@@ -98,27 +99,32 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
   expect(desktopEntry).toMatch(/^Icon=quorum-kiosk$/m);
   // Only root can replace these files.
   expect(contents.filter((line) => /^.{5}w|^.{8}w/.test(line) && !line.startsWith('l'))).toEqual([]);
-  const manPage = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/man/man1/quorum-kiosk.1.gz | gzip -d', deb);
-  expect(manPage).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE, '../package.json'), 'utf8')).version}`);
+  const manPage = await execOutput(
+    'sh',
+    '-c',
+    'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/man/man1/quorum-kiosk.1.gz | gzip -d',
+    deb,
+  );
+  expect(manPage).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE_FOLDER, '../package.json'), 'utf8')).version}`);
 });
 
 test("three packaged kiosks of a normal user sell in Chromium's sandbox, and continue without one", async () => {
   expect(await copy.countChangedBytes()).toBe(1);
   const reason = whyNoUser();
   test.skip(reason !== null, reason ?? '');
-  const user = await TemporaryUser.make();
+  const user = await TemporaryUser.create();
   let cluster: Cluster | null = null;
   try {
-    const executablePath = await user.launcher(copy.executable, { DISPLAY: await user.startDisplay() });
+    const executablePath = await user.writeLauncher(copy.executable, { DISPLAY: await user.startDisplay() });
     cluster = await Cluster.make(['--event', 'match=100:1200'], 3, 3, { executablePath, args: [], sandbox: true });
     await user.chown(cluster.folder);
     await cluster.openSite(1, 2, 3);
     await sellAndDismiss(cluster.page(1), 2);
     expect(await cluster.kiosk(1).app.evaluate(({ app }) => app.isPackaged)).toBe(true);
-    const leader = await cluster.leader(1);
+    const leader = await cluster.readLeader(1);
     expect(await cluster.close(leader)).toBe('SIGKILL');
     const [survivor] = [1, 2, 3].filter((id) => id !== leader);
-    await cluster.selling(survivor!);
+    await cluster.waitUntilSelling(survivor!);
     await sellAndDismiss(cluster.page(survivor!), 3);
     await expect(eventTile(cluster.page(survivor!), 'match')).toContainText('95 of 100 left');
     const processes = await user.processes();

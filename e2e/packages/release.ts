@@ -6,16 +6,16 @@ import { promisify } from 'node:util';
 import { FuseV1Options, FuseVersion, flipFuses } from '@electron/fuses';
 import { ROOT } from '../harness/process';
 
-export const RELEASE = path.join(ROOT, 'release');
-export const UNPACKED = path.join(RELEASE, 'linux-unpacked');
+export const RELEASE_FOLDER = path.join(ROOT, 'release');
+export const UNPACKED_FOLDER = path.join(RELEASE_FOLDER, 'linux-unpacked');
 /** Time limit for making a package while other tests are still closing their windows. */
-export const BUILD_MS = 600_000;
+export const BUILD_TIMEOUT_MS = 600_000;
 const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
 
-export const execute = promisify(execFile);
+export const execFileAsync = promisify(execFile);
 
-export async function dist(...args: readonly string[]): Promise<string> {
-  const { stderr } = await execute(process.execPath, [path.join(ROOT, 'scripts/dist.mjs'), ...args], {
+export async function runDist(...args: readonly string[]): Promise<string> {
+  const { stderr } = await execFileAsync(process.execPath, [path.join(ROOT, 'scripts/dist.mjs'), ...args], {
     cwd: ROOT,
     maxBuffer: OUTPUT_MAX_BYTES,
   });
@@ -26,19 +26,19 @@ export async function dist(...args: readonly string[]): Promise<string> {
 export async function findRelease(pattern: RegExp, names: readonly string[]): Promise<string> {
   const matches = names.filter((name) => pattern.test(name));
   if (matches.length !== 1) throw new Error(`${matches.length} of ${names.join(', ')} match ${pattern}`);
-  return path.join(RELEASE, matches[0]!);
+  return path.join(RELEASE_FOLDER, matches[0]!);
 }
 
 /** A copy of the packaged app that other users can run. It differs from what ships in one fuse, which lets a test control it. */
-export class TestedCopy {
+export class PackagedAppCopy {
   private constructor(readonly folder: string) {}
 
-  static async make(): Promise<TestedCopy> {
+  static async create(): Promise<PackagedAppCopy> {
     const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-packaged-'));
-    const copy = new TestedCopy(folder);
+    const copy = new PackagedAppCopy(folder);
     await chmod(folder, 0o755);
-    await cp(UNPACKED, path.join(folder, 'app'), { recursive: true });
-    await copyFile(path.join(UNPACKED, 'quorum-kiosk'), copy.executable);
+    await cp(UNPACKED_FOLDER, path.join(folder, 'app'), { recursive: true });
+    await copyFile(path.join(UNPACKED_FOLDER, 'quorum-kiosk'), copy.executable);
     await flipFuses(copy.executable, {
       version: FuseVersion.V1,
       strictlyRequireAllFuses: false,
@@ -53,7 +53,7 @@ export class TestedCopy {
 
   /** Number of bytes in which the executable differs from the one that ships. */
   async countChangedBytes(): Promise<number> {
-    const [copyBytes, originalBytes] = await Promise.all([readFile(this.executable), readFile(path.join(UNPACKED, 'quorum-kiosk'))]);
+    const [copyBytes, originalBytes] = await Promise.all([readFile(this.executable), readFile(path.join(UNPACKED_FOLDER, 'quorum-kiosk'))]);
     if (copyBytes.length !== originalBytes.length) return Number.POSITIVE_INFINITY;
     let count = 0;
     for (let index = 0; index < copyBytes.length; index += 1) if (copyBytes[index] !== originalBytes[index]) count += 1;

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { startDisplay } from '../../scripts/start/display.mjs';
-import { output } from '../harness/process';
+import { execOutput } from '../harness/process';
 
 /** Returns the reason why no user can be created here, or null if one can. */
 export function whyNoUser(): string | null {
@@ -18,14 +18,14 @@ export class TemporaryUser {
     readonly home: string,
   ) {}
 
-  static async make(): Promise<TemporaryUser> {
+  static async create(): Promise<TemporaryUser> {
     const name = `qk-${randomBytes(4).toString('hex')}`;
     const home = `/tmp/${name}`;
-    await output('useradd', '--create-home', '--home-dir', home, '--shell', '/bin/sh', '--user-group', name);
-    return new TemporaryUser(name, Number(await output('id', '-u', name)), home);
+    await execOutput('useradd', '--create-home', '--home-dir', home, '--shell', '/bin/sh', '--user-group', name);
+    return new TemporaryUser(name, Number(await execOutput('id', '-u', name)), home);
   }
 
-  command(program: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}): readonly string[] {
+  wrapCommand(program: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}): readonly string[] {
     const variables = Object.entries({ HOME: this.home, USER: this.name, LOGNAME: this.name, ...environment });
     const setpriv = ['setpriv', `--reuid=${this.uid}`, `--regid=${this.name}`, '--init-groups'];
     const env = ['env', '-u', 'XDG_RUNTIME_DIR', ...variables.map(([key, value]) => `${key}=${value}`)];
@@ -33,9 +33,9 @@ export class TemporaryUser {
   }
 
   /** Writes a wrapper script that runs `program` as this user, for tools that only accept the path of an executable. */
-  async launcher(program: string, environment: Readonly<Record<string, string>> = {}): Promise<string> {
+  async writeLauncher(program: string, environment: Readonly<Record<string, string>> = {}): Promise<string> {
     const file = path.join(this.home, `launch-${path.basename(program)}`);
-    const words = this.command(program, [], environment).map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+    const words = this.wrapCommand(program, [], environment).map((word) => `'${word.replaceAll("'", "'\\''")}'`);
     await writeFile(file, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`);
     await chmod(file, 0o755);
     return file;
@@ -43,20 +43,20 @@ export class TemporaryUser {
 
   /** Starts a virtual display as this user, who can't connect to the displays of others. It ends when the user is deleted. */
   async startDisplay(): Promise<string> {
-    return (await startDisplay({ size: '1280x800', wrapper: this.command('env', []) })).name;
+    return (await startDisplay({ size: '1280x800', wrapper: this.wrapCommand('env', []) })).name;
   }
 
   async chown(folder: string): Promise<void> {
-    await output('chown', '-R', `${this.name}:${this.name}`, folder);
+    await execOutput('chown', '-R', `${this.name}:${this.name}`, folder);
   }
 
   /** Ends all processes of the user, and deletes the user with all files. */
   async remove(): Promise<void> {
     await this.endAll();
-    await output('userdel', '--remove', this.name).catch(async () => {
+    await execOutput('userdel', '--remove', this.name).catch(async () => {
       // A process of the user was still exiting, so try again.
       await this.endAll();
-      await output('userdel', '--remove', '--force', this.name);
+      await execOutput('userdel', '--remove', '--force', this.name);
     });
   }
 

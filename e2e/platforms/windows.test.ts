@@ -2,7 +2,7 @@ import { cp, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { scripts } from '../../package.json';
-import { placeAtFreePorts } from '../../scripts/ports.mjs';
+import { assignFreePorts } from '../../scripts/ports.mjs';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { toWindowsPath, type WindowsProcess, Wine, whyNoWine } from './wine';
 
@@ -64,7 +64,7 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
 
   const siteArgs = ['--site', 'wine', '--kiosks', '4', '--members', '3', '--event', 'match=100:1200'];
   expect(await npm('run', 'site', '--', 'create', toWindowsPath(path.dirname(siteFile)), ...siteArgs).exited).toMatchObject({ status: 0 });
-  await placeAtFreePorts(siteFile);
+  await assignFreePorts(siteFile);
   await Promise.all([start(1, npm('run', 'kiosk', '--', ...kioskArgs(1), '--headless')), start(2), start(3)]);
   await expectSale(1, [1]);
   await expectSale(3, [2]);

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { audit, formatReport, isVerified, loadAuditedSite } from '../operator/audit';
 import { readCodeFile } from '../operator/sealedFile';
-import { openSource, type Source } from '../operator/source';
+import { type HistorySource, openSource } from '../operator/source';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { parsePath, siteOption } from './options';
@@ -34,7 +34,7 @@ export function define(command: Command, installedSite?: string): void {
 async function auditHistories(histories: readonly string[], { site: siteFile, codeFile, json }: Options): Promise<void> {
   const site = siteFile === undefined ? null : await loadAuditedSite(siteFile, unwrap(await loadSite(siteFile), USAGE_STATUS).uid);
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
-  const sources: Source[] = [];
+  const sources: HistorySource[] = [];
   for (const history of histories) sources.push(unwrap(await openSource(parsePath(history), code), USAGE_STATUS));
   const results = await audit(sources, site);
   for (const result of results) print(json ? JSON.stringify(result) : formatReport(result));

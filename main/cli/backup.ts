@@ -4,7 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import { writeBackup } from '../operator/backup';
 import { locateKiosk } from '../operator/location';
 import { readCodeFile, writeCodeFile } from '../operator/sealedFile';
-import { ownCommand } from '../site/remedies';
+import { toolCommand } from '../site/remedies';
 import { loadTicketKey } from '../site/ticketKeys';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
 import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
@@ -56,7 +56,7 @@ async function backUp(kiosk: KioskId, file: string, options: Options): Promise<v
   if (offline > 0) print(`it includes ${offline} offline sales that are not in the log yet`);
   if (code === null)
     printError(
-      `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${ownCommand('backup')} --help`,
+      `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${toolCommand('backup')} --help`,
     );
   if (!key.ok) printError(`it is NOT SIGNED: ${key.message}`);
 }

@@ -2,9 +2,9 @@ import { createInterface } from 'node:readline';
 import type { Command } from 'commander';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
-import { Client, type DataFolder, Output } from '../client/client';
+import { Client, type DataFolderResult, Output } from '../client/client';
 import { locateKiosk } from '../operator/location';
-import { isInstalled, ownCommand } from '../site/remedies';
+import { isInstalled, toolCommand } from '../site/remedies';
 import { CommandError, printError, UsageError } from './command';
 import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
 
@@ -66,7 +66,7 @@ async function runClient(kiosk: KioskId, line: string | null, options: Options):
 }
 
 /** Returns the kiosk's data folder: the one given with `--data`, which needs no site file, or else the default for the kiosk's site. */
-async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<DataFolder> {
+async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<DataFolderResult> {
   if (options.data !== undefined) return { ok: true, data: options.data };
   const location = await locateKiosk(kiosk, options);
   return location.ok ? { ok: true, data: location.value.data } : location;
@@ -74,8 +74,8 @@ async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<Dat
 
 function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string {
   // An installed kiosk needs no arguments.
-  if (isInstalled()) return ownCommand('kiosk');
-  return `${ownCommand('kiosk')} ${kiosk}${site === undefined ? '' : ` --site ${site}`}${data === undefined ? '' : ` --data ${data}`}`;
+  if (isInstalled()) return toolCommand('kiosk');
+  return `${toolCommand('kiosk')} ${kiosk}${site === undefined ? '' : ` --site ${site}`}${data === undefined ? '' : ` --data ${data}`}`;
 }
 
 /** Reads commands from standard input until it ends. Resolves when every command has received its response. */

@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { ownCommand } from '../site/remedies';
+import { toolCommand } from '../site/remedies';
 
 /** Output, error handling and exit statuses that all command-line programs share. */
 
@@ -82,7 +82,7 @@ export function describeUsageError(error: unknown): string {
 function formatInvocation(command: Command): string {
   const { parent } = command;
   if (parent === null) return command.name();
-  return parent.parent === null ? ownCommand(command.name()) : `${formatInvocation(parent)} ${command.name()}`;
+  return parent.parent === null ? toolCommand(command.name()) : `${formatInvocation(parent)} ${command.name()}`;
 }
 
 /** Returns the innermost subcommand that the first arguments name, or the command itself. */

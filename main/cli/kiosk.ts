@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { startKiosk } from '../kiosk';
-import { attachLogFile, failStop, flushLog, limitShutdown, log } from '../kiosk/failStop';
+import { armShutdownWatchdog, attachLogFile, flushLog, installFailStop, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError } from './command';
 import { addKioskOptions, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
@@ -19,9 +19,9 @@ export function define(command: Command): void {
 }
 
 async function runHeadless(args: KioskArguments): Promise<never> {
-  failStop();
+  installFailStop();
   const onFolder = (folder: string) => attachLogFile(new LogFile(folder));
-  const startResult = await startKiosk({ ...args, log, onFolder, onStopping: limitShutdown });
+  const startResult = await startKiosk({ ...args, log, onFolder, onStopping: armShutdownWatchdog });
   if (!startResult.ok) {
     printError(startResult.message);
     flushLog();
@@ -29,7 +29,7 @@ async function runHeadless(args: KioskArguments): Promise<never> {
   }
   const { kiosk } = startResult;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
-  print(`ready ${JSON.stringify(kiosk.ready)}`);
+  print(`ready ${JSON.stringify(kiosk.readyInfo)}`);
   const status = await kiosk.stopped;
   flushLog();
   process.exit(status);

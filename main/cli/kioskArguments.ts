@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { demoSiteFile } from '../site/folders';
-import { ownCommand } from '../site/remedies';
-import { type MetricsAddress, readMetricsAddress } from '../status/metricsAddress';
+import { toolCommand } from '../site/remedies';
+import { type MetricsAddress, parseMetricsAddress } from '../status/metricsAddress';
 import { createProgram, describeUsageError, UsageError } from './command';
 import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
 
@@ -43,7 +43,7 @@ export function addKioskOptions(command: Command): Command {
 }
 
 function parseMetrics(text: string): MetricsAddress | 'off' {
-  const address = text === 'off' ? text : readMetricsAddress(text);
+  const address = text === 'off' ? text : parseMetricsAddress(text);
   if (address === null) throw new UsageError(`--metrics is a port, HOST:PORT or off, not "${text}"`);
   return address;
 }
@@ -54,8 +54,8 @@ export function resolveKioskOptions({ site, data, rejoin, metrics = 'off' }: Kio
 }
 
 /** Reads the app's command line. It ignores unknown switches, because they may be for Chromium or for the window. */
-export function readKioskArguments(args: readonly string[]): KioskArgumentsResult {
-  const command = addKioskOptions(createProgram(ownCommand('kiosk')))
+export function parseKioskArguments(args: readonly string[]): KioskArgumentsResult {
+  const command = addKioskOptions(createProgram(toolCommand('kiosk')))
     .argument('[kiosk_id]', '', parseKioskId)
     // The setup of an installed kiosk reads these two. They are declared so that their values are not taken for a kiosk id.
     .option('--provision <file>', '', parsePath)

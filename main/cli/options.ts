@@ -1,13 +1,13 @@
 import { Option } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
-import { fromCaller } from '../site/folders';
+import { resolveUserPath } from '../site/folders';
 import { UsageError } from './command';
 
 /** The options and value parsers that several commands share. Every parser throws a `UsageError` if its text is invalid. */
 
 /** Returns a parser for integers from `min` to `max`, written in plain digits. `name` is used in its error message. */
-export function wholeNumber(name: string, min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
+export function integerParser(name: string, min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (/^\d+$/.test(text) && value >= min && value <= max) return value;
@@ -15,14 +15,14 @@ export function wholeNumber(name: string, min: number, max = Number.MAX_SAFE_INT
   };
 }
 
-export const parseKioskId: (text: string) => KioskId = wholeNumber('a kiosk id', 1, KIOSK_ID_MAX);
+export const parseKioskId: (text: string) => KioskId = integerParser('a kiosk id', 1, KIOSK_ID_MAX);
 
 /** Resolves a path relative to the folder in which the user typed the command. */
 export function parsePath(text: string): string {
   if (text === '') throw new UsageError('the name of a file or folder is empty');
   // Commander takes whatever follows an option as its value, as in `--data --rejoin`.
   if (text.startsWith('--')) throw new UsageError(`the name of a file or folder is missing before ${text}`);
-  return fromCaller(text);
+  return resolveUserPath(text);
 }
 
 /** Returns the `--site` option. On an installed kiosk it defaults to `installedSite`. */

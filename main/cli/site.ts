@@ -2,17 +2,17 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
-import { plainMoney } from '../../shared/domain/money';
+import { formatPlainAmount } from '../../shared/domain/money';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { AUTHORITY_VALIDITY_DAYS, KIOSK_VALIDITY_DAYS } from '../site/authority';
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFileIn } from '../site/load';
 import { writeProvisioning } from '../site/provisioning';
-import { ownCommand } from '../site/remedies';
+import { toolCommand } from '../site/remedies';
 import { fenceStolenKiosk, renewSite, revokeKiosk } from '../site/renew';
 import { CommandError, print, UsageError, unwrap } from './command';
-import { parseKioskId, parsePath, wholeNumber } from './options';
+import { integerParser, parseKioskId, parsePath } from './options';
 
 const DEFAULT_KIOSKS = 5;
 const DEFAULT_MEMBERS = 3;
@@ -26,10 +26,14 @@ export function define(site: Command): void {
 
   subcommand('create', 'make a site: site.json, a certificate authority, a key for signing tickets, and a bundle of keys for each kiosk')
     .option('--site <id>', "the site's name", parseSiteId)
-    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, wholeNumber('--kiosks', 1, KIOSK_ID_MAX))
-    .option('--members <n>', `how many of them vote from the start (default: ${DEFAULT_MEMBERS})`, wholeNumber('--members', 1, MEMBERS_MAX))
+    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, integerParser('--kiosks', 1, KIOSK_ID_MAX))
+    .option(
+      '--members <n>',
+      `how many of them vote from the start (default: ${DEFAULT_MEMBERS})`,
+      integerParser('--members', 1, MEMBERS_MAX),
+    )
     .option('--host <host>', 'the address of all kiosks', parseHost, LOCAL_HOST)
-    .option('--base-port <port>', 'the port of kiosk 1; the others count up', wholeNumber('--base-port', 1, PORT_MAX), BASE_PORT)
+    .option('--base-port <port>', 'the port of kiosk 1; the others count up', integerParser('--base-port', 1, PORT_MAX), BASE_PORT)
     .option('--currency <code>', 'for example USD', parseCurrency)
     .option('--time-zone <name>', 'for example America/Los_Angeles', parseTimeZone)
     .option(
@@ -42,11 +46,11 @@ export function define(site: Command): void {
   subcommand('add', 'add a kiosk to site.json and make its bundle')
     .requiredOption('--kiosk <id>', "the new kiosk's number", parseKioskId)
     .option('--host <host>', "its address (default: the other kiosks' address)", parseHost)
-    .option('--port <port>', 'its port (default: the next free one)', wholeNumber('--port', 1, PORT_MAX))
+    .option('--port <port>', 'its port (default: the next free one)', integerParser('--port', 1, PORT_MAX))
     .action(add);
   subcommand('renew', 'make new certificates. Copy each new bundle to its kiosk; no restart is needed')
     .option('--kiosk <id>', 'only for this kiosk', parseKioskId)
-    .option('--days <n>', `how long they are valid (default: ${KIOSK_VALIDITY_DAYS})`, wholeNumber('--days', 1, AUTHORITY_VALIDITY_DAYS))
+    .option('--days <n>', `how long they are valid (default: ${KIOSK_VALIDITY_DAYS})`, integerParser('--days', 1, AUTHORITY_VALIDITY_DAYS))
     .action(renew);
   subcommand('stolen', 'shut out a stolen kiosk: revoke its certificates, make a new key for signing tickets, and list the remaining steps')
     .argument('[kiosk_id]', "the stolen kiosk's number", parseKioskId)
@@ -123,7 +127,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   print(
     `made site ${newSite.site} in ${folder}: ${newSite.kiosks.length} kiosks, members ${newSite.members.join(' ')}, events ${eventIds}`,
   );
-  print(`start its kiosks with: ${ownCommand('kiosk')} 1 --site ${siteFileIn(folder)}`);
+  print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${siteFileIn(folder)}`);
 }
 
 async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
@@ -148,8 +152,8 @@ now do this, in this order:
 1. at a running kiosk: change remove ${kiosk}
 2. copy site.json and tickets.pub to the kiosks ${others.join(' ')}
 3. copy certificates/kiosk-N to each kiosk N
-   for installed kiosks, make provisioning files instead of steps 2 and 3: ${ownCommand('site')} provision ${folder}
-4. after the last event with tickets that are already sold: ${ownCommand('site')} drop-old-keys ${folder}`);
+   for installed kiosks, make provisioning files instead of steps 2 and 3: ${toolCommand('site')} provision ${folder}
+4. after the last event with tickets that are already sold: ${toolCommand('site')} drop-old-keys ${folder}`);
 }
 
 async function revoke(folder: string, { kiosk }: { kiosk: KioskId }): Promise<void> {
@@ -163,7 +167,7 @@ async function rotate(folder: string): Promise<void> {
   const validKeyCount = await unwrapFileResult(changeTicketKeys(folder, false));
   print(`made a new key for signing tickets; ${validKeyCount} keys are valid now
 copy tickets.pub to every kiosk first, then each new bundle (certificates/kiosk-N) to its kiosk
-when no tickets signed with the old keys are needed any more: ${ownCommand('site')} drop-old-keys ${folder}`);
+when no tickets signed with the old keys are needed any more: ${toolCommand('site')} drop-old-keys ${folder}`);
 }
 
 async function dropOldKeys(folder: string): Promise<void> {
@@ -191,7 +195,7 @@ async function list(folder: string): Promise<void> {
   for (const { id, name, host, port } of site.kiosks)
     print(`kiosk ${id}  ${name}  ${host}:${port}${site.members.includes(id) ? '  founding member' : ''}`);
   for (const { id, name, starts, capacity, categories } of site.events) {
-    const prices = categories.map((category) => `${category.id} ${plainMoney(category.price, site.currency)}`).join(', ');
+    const prices = categories.map((category) => `${category.id} ${formatPlainAmount(category.price, site.currency)}`).join(', ');
     print(`event ${id}  ${name}${starts === undefined ? '' : `  ${starts}`}  ${capacity} tickets: ${prices}`);
   }
 }

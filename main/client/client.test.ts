@@ -10,12 +10,12 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { type EndpointRequest, LineReader } from './protocol';
-import { ProgramClient, type ProgramRun, parseResponses } from './testing/program';
+import { ClientProcess, type ProgramRun, parseResponses } from './testing/program';
 import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
 
 let folder: string;
 let data: string;
-const clients: ProgramClient[] = [];
+const clients: ClientProcess[] = [];
 const closers: (() => Promise<unknown>)[] = [];
 
 beforeEach(async () => {
@@ -35,13 +35,13 @@ async function serve<S extends FakeService>(service: S): Promise<S> {
   return service;
 }
 
-function start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): ProgramClient {
-  const client = new ProgramClient(args, environment);
+function start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): ClientProcess {
+  const client = new ClientProcess(args, environment);
   clients.push(client);
   return client;
 }
 
-function startPrompt(...args: string[]): ProgramClient {
+function startPrompt(...args: string[]): ClientProcess {
   return start(['1', '--data', data, ...args]);
 }
 
@@ -271,12 +271,12 @@ describe('a prompt', () => {
     );
     const client = startPrompt('--json');
     for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
-    const earlyLines = await client.lines(2);
+    const earlyLines = await client.waitForLines(2);
     expect(earlyLines.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
     await service.waitForRequests(3);
     const result = client.end();
     resolvers.get('b')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'b' }, 2));
-    await client.lines(3);
+    await client.waitForLines(3);
     resolvers.get('a')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }, 1));
     expect(parseResponses(await result).map(({ line, op, ok }) => [line, op, ok])).toEqual([
       ...earlyLines.map((line) => JSON.parse(line) as { line: number; op: string; ok: boolean }).map(({ line, op, ok }) => [line, op, ok]),
@@ -459,10 +459,10 @@ describe('a kiosk that dies', () => {
     const stopServer = await startRawServer((_, socket) => socket.destroy());
     const client = startPrompt('--json');
     client.type('buy 1 --id a');
-    await client.lines(1);
+    await client.waitForLines(1);
     await stopServer();
     client.type('buy 1 --id a');
-    await client.lines(2);
+    await client.waitForLines(2);
     await serve(createHealthyService());
     client.type('buy 1 --id a');
     expect(parseResponses(await client.end()).map((response) => (response.ok ? 'sold' : response.reason))).toEqual([

@@ -2,27 +2,27 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/api/commandLine';
-import { isChanging, type Request } from '../../shared/api/requests';
+import { isMutating, type Request } from '../../shared/api/requests';
 import { exitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
 import { changesState } from '../../shared/commands';
-import { CurrencyNeeded } from '../../shared/commands/parsing';
+import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { findEndpoint } from './address';
-import { Connection, refusal } from './connection';
+import { Connection, clientRefusal } from './connection';
 import { formatResponse, progressText } from './format';
-import { showText, showWhole } from './show';
+import { collectShowResponse, streamShowText } from './show';
 
 const CLIENT_ID_BYTES = 6;
 const WATCH_INTERVAL_MS = 500;
 
-export type DataFolder = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
+export type DataFolderResult = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
 
 type OpenResult = { readonly ok: true; readonly connection: Connection } | { readonly ok: false; readonly message: string };
 
 export interface ClientOptions {
   readonly json: boolean;
-  readonly dataFolder: DataFolder;
+  readonly dataFolder: DataFolderResult;
   readonly startCommand: string;
   readonly output: Output;
   readonly printProgress: (text: string) => void;
@@ -54,7 +54,7 @@ export class Client {
     const request = this.withId(parsed.request);
     if (request.op === 'help') return this.printResponse(line, { ok: true, op: 'help', text: HELP_TEXT });
     const openResult = await this.connect();
-    if (!openResult.ok) return this.printResponse(line, refusal(request, 'unreachable', openResult.message));
+    if (!openResult.ok) return this.printResponse(line, clientRefusal(request, 'unreachable', openResult.message));
     if (request.op === 'show') return this.show(openResult.connection, line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
     const response = await openResult.connection.execute(request, (progress) => this.printProgress(line, progress));
@@ -68,7 +68,7 @@ export class Client {
       const openResult = await this.connect();
       const response = openResult.ok
         ? await openResult.connection.execute({ op: 'status' })
-        : refusal({ op: 'status' }, 'unreachable', openResult.message);
+        : clientRefusal({ op: 'status' }, 'unreachable', openResult.message);
       const text = JSON.stringify(response);
       if (text !== previousText) await this.printResponse(line, response);
       previousText = text;
@@ -86,7 +86,7 @@ export class Client {
     try {
       return parseLine(text, this.currency === null ? null : await this.currency);
     } catch (error) {
-      if (!(error instanceof CurrencyNeeded)) throw error;
+      if (!(error instanceof CurrencyRequiredError)) throw error;
       this.currency ??= this.fetchCurrency();
       return parseLine(text, await this.currency);
     }
@@ -101,7 +101,7 @@ export class Client {
 
   /** Adds an id to a request that has none, so that the user can retry it even if the kiosk dies. */
   private withId(request: Request): Request {
-    return isChanging(request) && request.id === undefined ? { ...request, id: this.newId() } : request;
+    return isMutating(request) && request.id === undefined ? { ...request, id: this.newId() } : request;
   }
 
   private newId(): string {
@@ -135,8 +135,8 @@ export class Client {
   private async show(connection: Connection, line: number, request: ShowRequest): Promise<void> {
     const { json, output } = this.options;
     const execute = (page: ShowRequest) => connection.execute(page);
-    if (json) return this.printResponse(line, await showWhole(execute, request));
-    const pages = showText(execute, request, connection);
+    if (json) return this.printResponse(line, await collectShowResponse(execute, request));
+    const pages = streamShowText(execute, request, connection);
     let next = await pages.next();
     const failure = await output.withLock(async () => {
       for (; !next.done; next = await pages.next()) await output.write(next.value);

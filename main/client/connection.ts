@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import net from 'node:net';
-import { isChanging, type Request } from '../../shared/api/requests';
+import { isMutating, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
@@ -59,7 +59,8 @@ export class Connection {
 
   /** Sends a request. It never rejects: a timeout or a lost connection also yields a response, with the reason `timeout` or `unreachable`. */
   execute(request: Request, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
-    if (!this.socket.writable) return Promise.resolve(refusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
+    if (!this.socket.writable)
+      return Promise.resolve(clientRefusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
     this.seq += 1;
     const { seq } = this;
     const response = new Promise<Response>((resolve) => this.pending.set(seq, { request, resolve, onProgress }));
@@ -92,7 +93,7 @@ export class Connection {
 }
 
 function responseTimeoutMs(request: Request): number {
-  if (!isChanging(request)) return READ_TIMEOUT_MS;
+  if (!isMutating(request)) return READ_TIMEOUT_MS;
   const defaultMs = request.op === 'add_kiosk' || request.op === 'change' ? CHANGE_TIMEOUT_MS : BUY_TIMEOUT_MS;
   return (request.timeoutMs ?? defaultMs) + GRACE_MS;
 }
@@ -105,12 +106,12 @@ function responseOnClose(request: Request): Response {
 
 /** Stands in for a response that never came. If the request changes the state, its outcome is unknown. */
 function missingResponse(request: Request, cause: string): Response {
-  if (!isChanging(request)) return refusal(request, 'unreachable', cause);
+  if (!isMutating(request)) return clientRefusal(request, 'unreachable', cause);
   const advice = `repeat it, here or at another kiosk, with --id ${request.id ?? 'ID'}`;
-  return refusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
+  return clientRefusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
 }
 
 /** Returns a refusal that the client makes itself, because the kiosk did not respond. */
-export function refusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
+export function clientRefusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
   return { ok: false, op: request.op, ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}), reason, message };
 }

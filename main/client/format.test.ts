@@ -3,8 +3,8 @@ import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import { show } from '../../shared/commands/show';
-import { ticketRanges } from '../../shared/i18n/ticketText';
-import { soldResult } from '../../shared/testing/sale';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { makeBuyResult } from '../../shared/testing/sale';
 import { entryLine, formatResponse, showLines } from './format';
 import { STATUS } from './testing/service';
 
@@ -20,7 +20,7 @@ function buyCommand(overrides: Partial<LoggedCommand<'buy'>> = {}): LoggedComman
     items: [{ event: 'match', category: 'adult', n: 4 }],
     clerk: 'operator',
     at: 0,
-    result: soldResult('2.1', [1, 2, 3, 4]),
+    result: makeBuyResult('2.1', [1, 2, 3, 4]),
     ...overrides,
   };
 }
@@ -106,7 +106,7 @@ describe('show', () => {
     [
       '2  1.0.2  kiosk 1   buy 1 match -> sale 2.1, ticket 7 (a); kiosk 2  buy 4 match -> not_enough (b)',
       batch(
-        buyCommand({ requestId: 'a', items: [{ event: 'match', category: 'adult', n: 1 }], result: soldResult('2.1', [7]) }),
+        buyCommand({ requestId: 'a', items: [{ event: 'match', category: 'adult', n: 1 }], result: makeBuyResult('2.1', [7]) }),
         buyCommand({ requestId: 'b', kiosk: 2, result: { ok: false, reason: 'not_enough' } }),
       ),
     ],
@@ -121,7 +121,7 @@ describe('show', () => {
             { event: 'gala', category: 'adult', n: 1 },
           ],
           result: {
-            ...soldResult('2.1', [3, 4, 1]),
+            ...makeBuyResult('2.1', [3, 4, 1]),
             items: [
               { event: 'match', category: 'adult', n: 2, tickets: [3, 4] },
               { event: 'gala', category: 'adult', n: 1, tickets: [1] },
@@ -166,7 +166,7 @@ describe('ticket numbers', () => {
     ['1, 3-4', [3, 1, 4]],
     ['1-2, 4, 9-11', [9, 10, 11, 1, 2, 4]],
   ])('%s', (text, numbers) => {
-    expect(ticketRanges(numbers)).toBe(text);
+    expect(formatTicketRanges(numbers)).toBe(text);
   });
 });
 

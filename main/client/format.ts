@@ -2,7 +2,7 @@ import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { ProgressResponse, Response, ShowResponse } from '../../shared/api/responses';
 import { findDefinition, findLoggedDefinition } from '../../shared/commands';
 import { show } from '../../shared/commands/show';
-import { reserveLine } from '../../shared/i18n/reserveText';
+import { formatReserve } from '../../shared/i18n/reserveText';
 
 /** The width of the log column that shows an entry's origin, such as `founding` or `kiosk 12`. */
 const ORIGIN_WIDTH = 8;
@@ -26,7 +26,7 @@ export function* showLines(response: ShowResponse, currency: string): Generator<
   yield show.formatResponse(response);
   for (const { id: event, holds = [] } of response.state.events)
     for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;
-  for (const reserve of response.state.reserves ?? []) yield reserveLine(reserve);
+  for (const reserve of response.state.reserves ?? []) yield formatReserve(reserve);
   for (const alarm of response.state.alarms ?? []) yield `alarm: ${alarm}`;
   for (const entry of response.log) yield entryLine(entry, currency);
 }

@@ -48,7 +48,7 @@ async function* fetchPages(execute: Execute, request: ShowRequest): AsyncGenerat
 }
 
 /** Yields the lines of `show`, page by page, so that the log is never in memory as a whole. By default it starts at the first slot. */
-export async function* showText(
+export async function* streamShowText(
   execute: Execute,
   request: ShowRequest,
   kiosk: { readonly currency: string },
@@ -61,7 +61,7 @@ export async function* showText(
 }
 
 /** Collects all pages of `show` into one response. By default it covers the newest 10,000 slots. */
-export async function showWhole(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {
+export async function collectShowResponse(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {
   const pages = fetchPages(execute, { ...request, last: request.last ?? SHOW_ENTRIES_MAX });
   const log: ShowResponse['log'][number][] = [];
   let next = await pages.next();

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import { RESERVES_VERSION } from '../../shared/constants';
-import { REPORTED_MAX } from '../../shared/domain/reserves';
-import { RESERVE } from '../tickets/testing/office';
-import { order, Rig } from './testing/rig';
+import { MAX_SALES_PER_SETTLE } from '../../shared/domain/reserves';
+import { RESERVE_ID } from '../tickets/testing/office';
+import { buyCommand, EscrowRig } from './testing/rig';
 
-const CLOSED = { t: 'closed', reserve: RESERVE };
+const CLOSED = { t: 'closed', reserve: RESERVE_ID };
 
-const ops = (rig: Rig) => rig.proposed.map(({ op }) => op);
+const ops = (rig: EscrowRig) => rig.proposed.map(({ op }) => op);
 
 it('borrows the next reserve first, and settles the old one only when it is durably closed', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.sell('a');
   rig.connect();
   expect(rig.proposed).toMatchObject([{ op: 'lend', wanted: [{ n: 10 }] }]);
@@ -24,20 +24,20 @@ it('borrows the next reserve first, and settles the old one only when it is dura
 });
 
 it('frees the unsold numbers only with the last page of sales', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.office.settle();
-  rig.office.change({ capacity: 1_000, keep: 50 });
-  rig.office.lend(RESERVE);
-  for (let sale = 0; sale <= REPORTED_MAX; sale += 1) rig.sell(`sale${sale}`);
+  rig.office.changeEvent({ capacity: 1_000, keep: 50 });
+  rig.office.lend(RESERVE_ID);
+  for (let sale = 0; sale <= MAX_SALES_PER_SETTLE; sale += 1) rig.sell(`sale${sale}`);
   rig.connect();
   rig.apply();
   rig.sync();
   rig.apply();
-  expect(rig.proposed.slice(1)).toMatchObject([{ last: false }, { last: true, sales: [{ requestId: `sale${REPORTED_MAX}` }] }]);
+  expect(rig.proposed.slice(1)).toMatchObject([{ last: false }, { last: true, sales: [{ requestId: `sale${MAX_SALES_PER_SETTLE}` }] }]);
 });
 
 it('reports sales as printed, and keeps its reserve, while other members run an older version', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.sell('a');
   Object.assign(rig.office.tickets, { version: RESERVES_VERSION });
   rig.sell('b');
@@ -46,7 +46,7 @@ it('reports sales as printed, and keeps its reserve, while other members run an 
 });
 
 it('reports a sale whose reserve the log does not have', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.sell('a');
   rig.office.settle([]);
   rig.connect();
@@ -55,33 +55,33 @@ it('reports a sale whose reserve the log does not have', () => {
 });
 
 it('borrows only when it has a durable ledger', () => {
-  const rig = new Rig([]);
+  const rig = new EscrowRig([]);
   rig.office.settle();
   rig.connect();
   expect(rig.proposed).toEqual([]);
   rig.sync();
-  expect(rig.proposed).toMatchObject([{ op: 'lend', after: RESERVE }]);
+  expect(rig.proposed).toMatchObject([{ op: 'lend', after: RESERVE_ID }]);
 });
 
-it.each<[string, (rig: Rig) => unknown]>([
-  ['it was removed', (rig) => rig.remove()],
+it.each<[string, (rig: EscrowRig) => unknown]>([
+  ['it was removed', (rig) => rig.removeFromMembers()],
   ['its certificate is revoked', ({ config }) => Object.assign(config, { isRevoked: () => true })],
-  ['there is nothing to lend', ({ office }) => office.change({ keep: 0 })],
+  ['there is nothing to lend', ({ office }) => office.changeEvent({ keep: 0 })],
 ])('does not borrow if %s', (_, arrange) => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.office.settle();
   arrange(rig);
   rig.connect();
   expect(rig.proposed).toEqual([]);
 });
 
-it.each<[string, (rig: Rig) => unknown]>([
+it.each<[string, (rig: EscrowRig) => unknown]>([
   ['it is written off', ({ office }) => office.writeOff(10)],
-  ['keep is lowered', ({ office }) => office.change({ keep: 9 })],
-  ['keep is raised', ({ office }) => office.change({ capacity: 200, keep: 11 })],
-  ['the pool has shrunk', ({ office }) => office.execute(order('a', 70))],
+  ['keep is lowered', ({ office }) => office.changeEvent({ keep: 9 })],
+  ['keep is raised', ({ office }) => office.changeEvent({ capacity: 200, keep: 11 })],
+  ['the pool has shrunk', ({ office }) => office.execute(buyCommand('a', 70))],
 ])('replaces its reserve when %s', (_, arrange) => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.connect();
   expect(rig.records).toEqual([]);
   arrange(rig);
@@ -90,15 +90,15 @@ it.each<[string, (rig: Rig) => unknown]>([
   expect(rig.records).toEqual([CLOSED]);
 });
 
-it.each<[string, (rig: Rig) => unknown]>([
-  ['it is recalled', ({ office }) => office.execute(order('a', 95))],
+it.each<[string, (rig: EscrowRig) => unknown]>([
+  ['it is recalled', ({ office }) => office.execute(buyCommand('a', 95))],
   ['the kiosk stops', (rig) => rig.step({ type: 'stopping' })],
   [
     'every category has a quota',
-    ({ office }) => office.change({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) }),
+    ({ office }) => office.changeEvent({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) }),
   ],
 ])('returns its reserve when %s', (_, arrange) => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   arrange(rig);
   rig.connect();
   rig.sync();
@@ -107,13 +107,13 @@ it.each<[string, (rig: Rig) => unknown]>([
 });
 
 it('closes a reserve that was lent after its ledger had ended', () => {
-  const rig = new Rig([{ t: 'ended' }]);
+  const rig = new EscrowRig([{ t: 'ended' }]);
   rig.connect();
   expect(rig.records).toEqual([CLOSED]);
 });
 
 it('reports the sales of a stolen reserve, and borrows again only with a new certificate', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.sell('a');
   rig.config.isRevoked = (serial) => serial === 'A';
   rig.connect();
@@ -128,13 +128,13 @@ it('reports the sales of a stolen reserve, and borrows again only with a new cer
 });
 
 it('does not renew a reserve that the pool could not fill, until the fair shares change', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.office.settle();
   rig.connect();
   rig.apply({ ...rig.proposed[0]!, wanted: [{ event: 'match', n: 1 }] } as Command);
   rig.wait(100);
   expect(ops(rig)).toEqual(['lend']);
-  rig.office.change({ keep: 9 });
+  rig.office.changeEvent({ keep: 9 });
   rig.wait(100);
   expect(ops(rig)).toEqual(['lend', 'lend']);
 });

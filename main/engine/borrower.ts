@@ -1,7 +1,7 @@
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import { OFFLINE_VERSION, RESERVES_VERSION } from '../../shared/constants';
-import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/domain/reserves';
+import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../shared/domain/reserves';
 import { type Ledger, reserveOfSale } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
@@ -27,7 +27,7 @@ type Shares = ReadonlyMap<string, number>;
  */
 export class Borrower {
   /** What has been reported of the most recently settled reserve in this run; null if nothing has. */
-  reported: OwnReserve['reported'] = null;
+  reported: LocalReserveView['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
   /** The automatic command (such as `lend` or `settle`) that is in flight, and the fair shares at the time it was proposed. */
@@ -48,7 +48,7 @@ export class Borrower {
   get hasReturnedAll(): boolean {
     const { ledger } = this;
     const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
-    return !holdsReserve && this.inFlight === null && ledger.unreported().length === 0 && ledger.nextReports(1).length === 0;
+    return !holdsReserve && this.inFlight === null && ledger.unreportedSales().length === 0 && ledger.nextReports(1).length === 0;
   }
 
   onApplied(command: Command, result: CommandResult): void {
@@ -61,7 +61,7 @@ export class Borrower {
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
-    for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.ledger.skip(sale);
+    for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.ledger.skipReporting(sale);
     const { reserve } = command;
     const previous = this.reported?.reserve === reserve ? this.reported : { sales: 0, notes: [] };
     this.reported = { reserve, sales: previous.sales + result.sales.length, notes: [...previous.notes, ...result.notes] };
@@ -77,7 +77,7 @@ export class Borrower {
     const { replica, tickets, config, rules, enqueueInput } = this.deps;
     if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.ledger.length, this.writer.durable)) return;
-    for (const command of this.isUpgraded ? this.ledger.nextReports(REPORTED_MAX) : [])
+    for (const command of this.isUpgraded ? this.ledger.nextReports(MAX_SALES_PER_SETTLE) : [])
       if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const { shares } = this;
@@ -128,7 +128,13 @@ export class Borrower {
     const { config, tickets } = this.deps;
     const { kiosk, incarnation } = config.self;
     if (this.ledger.inUse)
-      return { op: 'lend', incarnation, certificate: config.certificate(), after: tickets().reserves.findNewest(kiosk), wanted: requested };
+      return {
+        op: 'lend',
+        incarnation,
+        certificate: config.certificate(),
+        after: tickets().reserves.findNewestId(kiosk),
+        wanted: requested,
+      };
     this.writer.write({ t: 'begun', uid: config.uid });
     return null;
   }
@@ -138,12 +144,12 @@ export class Borrower {
     const { ledger, heldReserves } = this;
     // Shifts must be reported before their sales, because the log assigns the shift numbers.
     if (ledger.hasUnreportedOpening) return null;
-    const unreported = ledger.unreported();
+    const unreported = ledger.unreportedSales();
     // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
     const reserve = unreported[0] === undefined ? heldReserves.find((item) => this.mayEnd(item))?.id : reserveOfSale(unreported[0].sale);
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
-    const sales = reserveSales.slice(0, REPORTED_MAX).map((sale) => (sale.own ? sale : ledger.standalone(sale)));
+    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => (sale.own ? sale : ledger.toStandaloneSale(sale)));
     const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayEnd(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }
@@ -163,7 +169,7 @@ export class Borrower {
    */
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
-    const countUnsold = (event: string) => ledger.unsold(reserve, event).length;
+    const countUnsold = (event: string) => ledger.unsoldNumbers(reserve, event).length;
     const keepOf = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
     if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(keepOf(event), 2 * (shares.get(event) ?? 0)))) return 'large';
     // Borrowing again would not help: the pool lent all it could, and there has been no sale from this reserve or change of shares since.

@@ -8,11 +8,11 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { canonicalJson } from '../hash';
 import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
-import { cancelledBy } from '../tickets';
+import { cancelTarget } from '../tickets';
 
 /** The callbacks in the replica's configuration that need only the command, and no application state. */
 export const COMMAND_TRAITS = {
-  cancels: cancelledBy,
+  cancels: cancelTarget,
   // Only a buy's own kiosk is notified at once. All kiosks must learn of a cancel or void promptly, as a client may retry at any of them.
   notifiesOriginOnly: ({ op }) => op === 'buy',
   // A recovery discards pending buys and holds, because the old majority may still be running and may have sold the same tickets.
@@ -20,7 +20,10 @@ export const COMMAND_TRAITS = {
 } satisfies Partial<ReplicaConfig<Shop>>;
 
 /** Returns the callback that writes the site's events and locality into slot 1. */
-export function bootstrapWith(specs: readonly EventSpec[], locality: Locality): Required<ReplicaConfig<Shop>>['completeBootstrap'] {
+export function createBootstrapCompleter(
+  specs: readonly EventSpec[],
+  locality: Locality,
+): Required<ReplicaConfig<Shop>>['completeBootstrap'] {
   // Omit `keep` (the maximum reserve size) here. A later command adds it to the log, once every kiosk understands that setting.
   const events = specs.map(({ keep: _, ...event }) => event);
   return ({ kind, uid, members, ...rest }) => ({ kind, uid, locality, members: [...members], events, ...rest });

@@ -16,7 +16,7 @@ import { commandsIn, type Shop, type Value } from '../log/values';
 import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
 import { newShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './borrower';
-import { bootstrapWith, COMMAND_TRAITS, describeReplica, type EngineView } from './consensus';
+import { COMMAND_TRAITS, createBootstrapCompleter, describeReplica, type EngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, Stop } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
@@ -80,7 +80,7 @@ export class Engine {
       {
         ...config,
         ...COMMAND_TRAITS,
-        completeBootstrap: bootstrapWith(config.events, config.locality),
+        completeBootstrap: createBootstrapCompleter(config.events, config.locality),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
         journalsFirst: (command) => this.application.commandsVersion >= OFFLINE_VERSION && rules.journalsFirst(command),
@@ -99,7 +99,7 @@ export class Engine {
       tickets: () => this.application,
       now: () => this.now,
       enqueueInput: (input) => this.enqueueInput(input),
-      submit: (input) => this.stopped || this.escrow.intercepts(input) || this.enqueueInput(input),
+      submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
     this.requests = new PendingRequests(deps, this);
@@ -163,8 +163,8 @@ export class Engine {
   }
 
   /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
-  pending(id: RequestId): Command | null {
-    return this.replica.pending(id);
+  findPending(id: RequestId): Command | null {
+    return this.replica.findPending(id);
   }
 
   /** The time that the site agrees on, in ms since 1970. */
@@ -173,7 +173,7 @@ export class Engine {
   }
 
   /** Whether this kiosk reaches a serving leader. It equals `view().canPropose`, but is cheaper. */
-  get selling(): boolean {
+  get canPropose(): boolean {
     return this.replica.canPropose;
   }
 
@@ -203,11 +203,11 @@ export class Engine {
 
   view(now: Millis): EngineView {
     const view = describeReplica(this.replica.view(now));
-    return { ...view, pending: this.escrow.pending(view.pending) };
+    return { ...view, pending: this.escrow.pendingCommands(view.pending) };
   }
 
   /** Returns the votes observed from a peer. The handshake sends them to that peer, so that it can detect data loss on its disk. */
-  remembers(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
+  observedVotes(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
     return this.replica.observedVotes(kiosk);
   }
 
@@ -218,10 +218,10 @@ export class Engine {
 
   /** Handles client events, which get a response even from a stopped engine, and dispatches all other events. */
   private handle(event: Event): void {
-    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.complete(event.command) });
+    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.completeCommand(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);
-    else if (!this.stopped && !this.escrow.intercepts(event)) this.dispatch(event);
+    else if (!this.stopped && !this.escrow.intercept(event)) this.dispatch(event);
   }
 
   private dispatch(event: Exclude<Event, { type: 'request' | 'read' | 'halt' }>): void {
@@ -240,7 +240,7 @@ export class Engine {
         return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);
-        this.guard.decide();
+        this.guard.reevaluate();
         return;
       case 'handshake':
         if (event.linked) this.guard.onLinked(event.status);
@@ -275,7 +275,7 @@ export class Engine {
   private advance(checkpoint: boolean): void {
     this.replica.step(this.now, ...this.inputs.splice(0));
     this.drain(checkpoint);
-    if (!this.stopped && this.escrow.lostLedger) this.stop({ kind: 'forgot', why: localized('ledger_gone') });
+    if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'forgot', why: localized('ledger_gone') });
     if (this.stopped) return;
     this.escrow.tick();
     if (this.inputs.length > 0) this.advance(false);
@@ -292,10 +292,10 @@ export class Engine {
       this.fences.lift();
     }
     // Sell again as soon as a slow write has ended, without waiting for a tick.
-    if (guard.problem?.code === 'disk_silent') guard.decide();
+    if (guard.problem?.code === 'disk_silent') guard.reevaluate();
     if (requests.awaitsChange) {
       const { inForce, leader } = replica.view(this.now);
-      requests.onChanged(inForce, leader);
+      requests.onMembershipStatus(inForce, leader);
     }
     if (isTick) {
       guard.tick();
@@ -346,7 +346,7 @@ export class Engine {
    */
   private drain(checkpoint: boolean): void {
     for (let isCheckpoint = checkpoint; ; isCheckpoint = false) {
-      const ready = this.replica.take();
+      const ready = this.replica.takeReady();
       this.stopOnFault(ready);
       if (this.stopped) return;
       for (const id of ready.inFlight) {

@@ -2,7 +2,7 @@ import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
-import type { OwnReserve, Reserve } from '../../shared/domain/reserves';
+import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import type { LedgerRecord } from '../log/ledger';
 import { Ledger, type Refused } from '../tickets';
 import { Borrower, isAutomatic } from './borrower';
@@ -46,7 +46,7 @@ export class Escrow {
   }
 
   /** Whether the ledger has been lost. A kiosk starts its ledger before it borrows, so a reserve with an empty ledger proves a loss. */
-  get lostLedger(): boolean {
+  get isLedgerLost(): boolean {
     return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
 
@@ -57,10 +57,10 @@ export class Escrow {
   }
 
   /** Returns the state of offline sales for display, or null if this kiosk has never borrowed a reserve or worked offline. */
-  view(): OwnReserve | null {
+  view(): LocalReserveView | null {
     const { ledger, offline } = this;
     if (ledger.length === 0) return null;
-    const unreported = ledger.unreported().map(({ sale }) => sale);
+    const unreported = ledger.unreportedSales().map(({ sale }) => sale);
     const scanCount = ledger.unreportedCommands().filter(({ op }) => op === 'admit').length;
     return { alone: offline, left: this.seller.remainingByEvent, unreported, scans: scanCount, reported: this.borrower.reported };
   }
@@ -70,8 +70,8 @@ export class Escrow {
   }
 
   /** Adds what only the ledger knows to a client's command. A buy gets `own`, which lets this kiosk print the sale offline. */
-  complete(command: Command): Command {
-    return this.seller.complete(command);
+  completeCommand(command: Command): Command {
+    return this.seller.completeCommand(command);
   }
 
   owns(sale: string): boolean {
@@ -82,12 +82,12 @@ export class Escrow {
     return this.borrower.hasReturnedAll;
   }
 
-  reaches(reserve: Reserve): boolean {
-    return this.recalls.reaches(reserve);
+  reachesHolder(reserve: Reserve): boolean {
+    return this.recalls.reachesHolder(reserve);
   }
 
   /** Returns the client commands with an unknown outcome: those pending at the replica, and those waiting for a recall. */
-  pending(replicaPending: readonly Command[]): readonly Command[] {
+  pendingCommands(replicaPending: readonly Command[]): readonly Command[] {
     const byId = new Map([...replicaPending, ...this.recalls.pending].map((command) => [command.requestId, command]));
     return [...byId.values()].filter((command) => !isAutomatic(command) && !this.ledger.has(command.requestId));
   }
@@ -96,8 +96,8 @@ export class Escrow {
    * Handles an event before the replica does. Returns true if the event must not be passed on, which happens only for a command that
    * depends on offline work or is already being retried. Any other buy is passed on, but is remembered in case no leader responds.
    */
-  intercepts(event: Event): boolean {
-    if (event.type === 'propose') return this.seller.intercepts(event.command) || this.recalls.intercepts(event.command);
+  intercept(event: Event): boolean {
+    if (event.type === 'propose') return this.seller.intercept(event.command) || this.recalls.intercept(event.command);
     if (event.type === 'withdraw') {
       this.seller.onWithdrawn(event.requestId);
       this.recalls.onWithdrawn(event.requestId);

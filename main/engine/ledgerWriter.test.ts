@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { order, Rig } from './testing/rig';
+import { buyCommand, EscrowRig } from './testing/rig';
 
 it('runs one write at a time, and answers each sale only after its own write', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.wait(500);
-  for (const id of ['a', 'b']) rig.propose(order(id));
+  for (const id of ['a', 'b']) rig.propose(buyCommand(id));
   expect([rig.records.length, rig.results.length]).toEqual([1, 0]);
   rig.sync();
   expect([rig.records.length, rig.results.length]).toEqual([2, 1]);
@@ -13,8 +13,8 @@ it('runs one write at a time, and answers each sale only after its own write', (
 });
 
 it('marks a sale as in flight before it is written, and lets a repeat wait for that write', () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.wait(500);
-  for (const id of ['a', 'a']) rig.propose(order(id));
+  for (const id of ['a', 'a']) rig.propose(buyCommand(id));
   expect([rig.inFlight, rig.records.length, rig.results]).toEqual([['a', 'a'], 1, []]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogStatus } from '../log/messages';
-import { HELD_BACK_MS, JUST_OPENED_MS, OtherLogs, type OwnLog } from './otherLogs';
+import { MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs, type OwnLog } from './otherLogs';
 
 const HOUR = 3_600_000;
 const NEVER_RECOVERED = { generation: 1, recovery: '', openMs: null, soldMs: null, recoveries: [] };
@@ -29,7 +29,7 @@ describe('if a site has two logs', () => {
     expect(withPeerLogs([2, aliveStatus]).holdsBack(RECOVERED)).toBeNull();
     const { holdsBack, clock } = withPeerLogs([2, aliveStatus], [3, aliveStatus], [4, aliveStatus]);
     expect(holdsBack(RECOVERED)).toMatchObject({ code: 'recovery_was_needless', values: [[2, 3], 1] });
-    clock.now += HELD_BACK_MS + 1;
+    clock.now += OTHER_LOG_TTL_MS + 1;
     expect(holdsBack(RECOVERED)).toBeNull();
   });
 
@@ -42,14 +42,14 @@ describe('if a site has two logs', () => {
   });
 
   it('exactly one side holds back, whenever the old members came back', () => {
-    for (const openMs of [0, 5_000, JUST_OPENED_MS - 1, JUST_OPENED_MS, HOUR / 4, HOUR]) {
+    for (const openMs of [0, 5_000, MIN_ESTABLISHED_MS - 1, MIN_ESTABLISHED_MS, HOUR / 4, HOUR]) {
       const returnedStatus = { ...NEVER_RECOVERED, openMs };
       const recoveredReason = withPeerLogs([2, returnedStatus], [3, returnedStatus]).holdsBack(RECOVERED);
       const { holdsBack, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
       const oldMemberReason = holdsBack({ ...OLD_MEMBER, openSince: clock.now - openMs });
       const sellingSides = [recoveredReason, oldMemberReason].filter((reason) => reason === null);
       expect(sellingSides, String(openMs)).toHaveLength(1);
-      expect(oldMemberReason === null).toBe(openMs >= JUST_OPENED_MS);
+      expect(oldMemberReason === null).toBe(openMs >= MIN_ESTABLISHED_MS);
     }
   });
 

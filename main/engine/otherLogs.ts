@@ -4,9 +4,9 @@ import type { LogStatus } from '../log/messages';
 import type { Millis } from '../paxos';
 
 /** A kiosk with a diverged log is assumed to be running for this long after it was last heard from. */
-export const HELD_BACK_MS = 15_000;
+export const OTHER_LOG_TTL_MS = 15_000;
 /** Kiosks that have been selling for this long keep selling when they meet a kiosk that was recovered while they were down. */
-export const JUST_OPENED_MS = 10_000;
+export const MIN_ESTABLISHED_MS = 10_000;
 
 /** When a log was in use, by the monotonic clock. */
 interface LogUsage {
@@ -57,8 +57,8 @@ export class OtherLogs {
       if (localRecovery !== undefined && peerRecovery !== undefined) {
         if (peerRecovery.at < localRecovery.at) reason = localized('recovered_twice', kiosk, localLog.kiosk);
       } else if (localRecovery !== undefined) {
-        if (localRecovery.before.includes(kiosk) && usedSince(other, localRecovery.at, other.heardAt)) survivors[fork]!.push(kiosk);
-      } else if (peerRecovery !== undefined && !usedSince(localLog, peerRecovery.at, now)) {
+        if (localRecovery.before.includes(kiosk) && wasUsedSince(other, localRecovery.at, other.heardAt)) survivors[fork]!.push(kiosk);
+      } else if (peerRecovery !== undefined && !wasUsedSince(localLog, peerRecovery.at, now)) {
         reason = localized('older_generation', kiosk, other.recoveries.length + 1, localLog.kiosk);
       }
     }
@@ -80,7 +80,7 @@ export class OtherLogs {
 
   /** Lists the kiosks with a diverged log, each with the first recovery in which its log differs from ours. */
   private listForks(localLog: OwnLog, now: Millis) {
-    for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > HELD_BACK_MS) this.peerLogs.delete(kiosk);
+    for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > OTHER_LOG_TTL_MS) this.peerLogs.delete(kiosk);
     return [...this.peerLogs].map(([kiosk, other]) => {
       const fork = firstDifference(localLog.recoveries, other.recoveries);
       return { kiosk, other, fork, localRecovery: localLog.recoveries[fork], peerRecovery: other.recoveries[fork] };
@@ -89,7 +89,7 @@ export class OtherLogs {
 }
 
 /** Reports whether two kiosks have different logs. It is false if either has no log yet, because such a kiosk can adopt any log. */
-export function isOtherLog(a: LogStatus, b: LogStatus): boolean {
+export function haveLogsDiverged(a: LogStatus, b: LogStatus): boolean {
   return a.generation > 0 && b.generation > 0 && (a.generation !== b.generation || a.recovery !== b.recovery);
 }
 
@@ -99,7 +99,7 @@ function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[])
 }
 
 /** Whether a log was still in use after the time of a recovery. A log whose kiosks have only just come back does not count. */
-function usedSince({ openSince, soldAt }: LogUsage, recoveredAt: number, now: number): boolean {
+function wasUsedSince({ openSince, soldAt }: LogUsage, recoveredAt: number, now: number): boolean {
   if (soldAt !== null && soldAt > recoveredAt) return true;
-  return openSince !== null && (openSince < recoveredAt || now - openSince >= JUST_OPENED_MS);
+  return openSince !== null && (openSince < recoveredAt || now - openSince >= MIN_ESTABLISHED_MS);
 }

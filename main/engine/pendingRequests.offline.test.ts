@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { buy } from '../tickets/fixtures';
-import { Office } from '../tickets/testing/office';
+import { TestBoxOffice } from '../tickets/testing/office';
 import { makeRequests } from './testing/clients';
 
 const BUY = buy('a', '1 match');
 
 /** Puts request `a` in flight, and prepares two results for it: ticket 1 from the ledger, and ticket 11 from the log. */
 function startInFlight(soldOffline: boolean) {
-  const office = new Office();
+  const office = new TestBoxOffice();
   office.sellOffline('a', '1 match');
   const { fakeEngine, requests, start } = makeRequests({ soldOffline });
   const outcome = start(BUY, 5_000);
@@ -40,7 +40,7 @@ it("another request with the same id does not get the ledger's answer to the fir
 
 it('a request that has recalled reserves stays in flight', async () => {
   const { requests, outcome } = startInFlight(false);
-  requests.onBatch([BUY], [new Office().execute(buy('a', '95 match'))!], 4);
+  requests.onBatch([BUY], [new TestBoxOffice().execute(buy('a', '95 match'))!], 4);
   requests.fail();
   expect(await outcome).toEqual({ kind: 'timeout' });
 });

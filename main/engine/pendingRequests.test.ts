@@ -99,7 +99,7 @@ describe('a request', () => {
     fakeEngine.now = 5_000;
     requests.tick(false, false);
     expect(await outcome).toEqual({ kind: 'timeout' });
-    expect(requests.issued('r1')).toBe(7);
+    expect(requests.findIssuedSlot('r1')).toBe(7);
     const retry = start(buy('r1'), 1_000);
     fakeEngine.now = 6_000;
     requests.tick(false, false);
@@ -152,11 +152,11 @@ describe('a membership change', () => {
     void outcome.then(onResponse);
     await Promise.resolve();
     expect(onResponse).not.toHaveBeenCalled();
-    expect(requests.chosenAt(addKiosk('c1', 4))).toBe(9);
-    requests.onChanged(false, 1);
+    expect(requests.findChosenSlot(addKiosk('c1', 4))).toBe(9);
+    requests.onMembershipStatus(false, 1);
     await Promise.resolve();
     expect(onResponse).not.toHaveBeenCalled();
-    requests.onChanged(true, 1);
+    requests.onMembershipStatus(true, 1);
     expect(await outcome).toMatchObject({ kind: 'applied', slot: 9 });
   });
 
@@ -182,12 +182,12 @@ describe('a membership change', () => {
     const outcome = start(command, 30_000);
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
     requests.onApplied(command, 9, false);
-    requests.onChanged(true, 3);
+    requests.onMembershipStatus(true, 3);
     const onResponse = vi.fn();
     void outcome.then(onResponse);
     await Promise.resolve();
     expect(onResponse).not.toHaveBeenCalled();
-    requests.onChanged(false, 4);
+    requests.onMembershipStatus(false, 4);
     expect(await outcome).toMatchObject({ kind: 'applied', slot: 9 });
   });
 });
@@ -204,10 +204,10 @@ describe('a change that is chosen and not yet in force', () => {
     const answeredIndexes: number[] = [];
     for (const [index, outcome] of outcomes.entries()) void outcome.then(() => answeredIndexes.push(index));
     await Promise.resolve();
-    requests.onChanged(false, 1);
+    requests.onMembershipStatus(false, 1);
     await Promise.resolve();
     expect(answeredIndexes).toEqual([]);
-    requests.onChanged(true, 1);
+    requests.onMembershipStatus(true, 1);
     expect(await Promise.all(outcomes)).toMatchObject([{ slot: 9 }, { slot: 9 }]);
   });
 
@@ -294,7 +294,7 @@ describe('a cancel', () => {
     requests.onInstalled();
     expect(await Promise.all(outcomes)).toMatchObject([{ kind: 'applied', own: false }, { kind: 'applied' }]);
     expect(requests.isBeingCancelled('r1')).toBe(false);
-    expect([requests.issued('r2'), requests.issued('r3')]).toEqual([null, 7]);
+    expect([requests.findIssuedSlot('r2'), requests.findIssuedSlot('r3')]).toEqual([null, 7]);
   });
 
   it.each(['id_reused', 'expired'] as const)('that is refused as %s says nothing about its buy', async (reason) => {

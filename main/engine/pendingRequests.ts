@@ -54,13 +54,13 @@ export class PendingRequests {
     for (const command of commands) this.inFlight.set(command.requestId, command);
   }
 
-  /** Returns the `issued` slot of an in-flight command, which its retries must reuse; null if the command is not in flight. */
-  issued(id: RequestId): Slot | null {
+  /** Returns the `findIssuedSlot` slot of an in-flight command, which its retries must reuse; null if the command is not in flight. */
+  findIssuedSlot(id: RequestId): Slot | null {
     return this.inFlight.get(id)?.issued ?? null;
   }
 
   /** Returns the slot in which a membership change was chosen; null if it is not chosen yet. */
-  chosenAt(command: ChangeCommand): Slot | null {
+  findChosenSlot(command: ChangeCommand): Slot | null {
     for (const { chosen } of this.byId.get(command.requestId) ?? []) if (chosen !== null) return chosen.slot;
     return null;
   }
@@ -149,7 +149,7 @@ export class PendingRequests {
    * @param inForce whether all chosen configurations are in force
    * @param leader the current leader
    */
-  onChanged(inForce: boolean, leader: KioskId | null): void {
+  onMembershipStatus(inForce: boolean, leader: KioskId | null): void {
     for (const request of this.chosenChanges) {
       const { slot, leader: targetLeader } = request.chosen!;
       const isDone = targetLeader === null ? inForce : targetLeader === leader;

@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
-import { RESERVE } from '../tickets/testing/office';
-import { command, order, Rig } from './testing/rig';
+import { RESERVE_ID } from '../tickets/testing/office';
+import { buyCommand, command, EscrowRig } from './testing/rig';
 
-const retries = (rig: Rig) => rig.proposed.filter(({ op }) => op === 'buy');
+const retries = (rig: EscrowRig) => rig.proposed.filter(({ op }) => op === 'buy');
 
 /** Returns a rig in which only the reserve has tickets left, and request `a` has recalled that reserve. */
-function startRecall(): Rig {
-  const rig = new Rig();
-  rig.office.execute(order('rest', 90));
-  rig.propose(order('a'));
-  rig.apply(order('a'));
+function startRecall(): EscrowRig {
+  const rig = new EscrowRig();
+  rig.office.execute(buyCommand('rest', 90));
+  rig.propose(buyCommand('a'));
+  rig.apply(buyCommand('a'));
   return rig;
 }
 
 it('keeps a request in flight, also after its client has left, and tries again when the reserve is back', () => {
   const rig = startRecall();
   expect([rig.inFlight, rig.effects]).toEqual([['a'], []]);
-  expect(rig.propose(order('a'))).toBe(true);
+  expect(rig.propose(buyCommand('a'))).toBe(true);
   rig.step({ type: 'withdraw', requestId: 'a' });
-  expect(rig.escrow.pending([])).toEqual([order('a')]);
+  expect(rig.escrow.pendingCommands([])).toEqual([buyCommand('a')]);
   rig.office.settle();
   rig.connect();
   expect(retries(rig)).toMatchObject([{ requestId: 'a', at: 1, without: [] }]);
@@ -46,22 +46,22 @@ it('gives up the reserve of a running kiosk only after ten seconds with a leader
   rig.connect();
   rig.apply();
   rig.wait(10_000);
-  expect(retries(rig)).toMatchObject([{ without: [] }, { without: [RESERVE] }]);
+  expect(retries(rig)).toMatchObject([{ without: [] }, { without: [RESERVE_ID] }]);
 });
 
 it('does not count the holder of a reserve as running once it was removed', () => {
-  const rig = new Rig();
-  const reserve = rig.office.tickets.reserves.get(RESERVE)!;
-  expect(rig.escrow.reaches(reserve)).toBe(true);
-  rig.remove();
-  expect(rig.escrow.reaches(reserve)).toBe(false);
+  const rig = new EscrowRig();
+  const reserve = rig.office.tickets.reserves.get(RESERVE_ID)!;
+  expect(rig.escrow.reachesHolder(reserve)).toBe(true);
+  rig.removeFromMembers();
+  expect(rig.escrow.reachesHolder(reserve)).toBe(false);
 });
 
 it.each([
   ['incarnation1', true],
   ['other', false],
 ])('counts a linked kiosk with %s as the holder: %s', (incarnation, isHolder) => {
-  const { replica, escrow, office } = new Rig();
+  const { replica, escrow, office } = new EscrowRig();
   Object.assign(replica, { view: () => ({ peers: [{ kiosk: 2, incarnation, reached: true }] }) });
-  expect(escrow.reaches({ ...office.tickets.reserves.get(RESERVE)!, kiosk: 2 })).toBe(isHolder);
+  expect(escrow.reachesHolder({ ...office.tickets.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
 });

@@ -4,7 +4,7 @@ import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve } from '../../shared/domain/reserves';
 import type { Millis } from '../paxos';
-import type { Ledger, Recalling } from '../tickets';
+import type { Ledger, RecallingCommand } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { PendingRequests } from './pendingRequests';
 
@@ -15,7 +15,7 @@ const SETTLE_TIMEOUT_MS = 10_000;
 
 interface Recall {
   /** The last attempt. */
-  command: Recalling;
+  command: RecallingCommand;
   startedAt: Millis;
   /** The reserves that the last attempt recalled, and when; null while an attempt is in flight. */
   awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
@@ -24,7 +24,7 @@ interface Recall {
 /** Retries the commands that were refused as `lent`, meaning that their tickets are in reserves, until the log has a final result. */
 export class Recalls {
   /** The pending commands that may be refused as `lent`, and whether each has left this kiosk. */
-  private readonly tracked = new Map<RequestId, { readonly command: Recalling; inFlight: boolean }>();
+  private readonly tracked = new Map<RequestId, { readonly command: RecallingCommand; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
   /** Reserves that were not returned within SETTLE_TIMEOUT_MS. They count as unreachable, so later customers do not wait as long. */
   private readonly stuckReserves = new Set<string>();
@@ -35,7 +35,7 @@ export class Recalls {
     private readonly requests: Pick<PendingRequests, 'onInFlight'>,
   ) {
     for (const command of deps.replica.view(0).pending) {
-      this.intercepts(command);
+      this.intercept(command);
       this.onInFlight(command.requestId);
     }
   }
@@ -45,7 +45,7 @@ export class Recalls {
   }
 
   /** Tracks a client's command. Returns true if it is already being retried, and so must not be passed to the replica. */
-  intercepts(command: Command): boolean {
+  intercept(command: Command): boolean {
     if (mayRecall(command) && !this.tracked.has(command.requestId)) this.tracked.set(command.requestId, { command, inFlight: false });
     return this.recalls.has(command.requestId);
   }
@@ -97,7 +97,7 @@ export class Recalls {
    * Reports whether the holder of a reserve is this kiosk, or is reachable directly or through one other kiosk. This kiosk's own reserve
    * counts as unreachable if its ledger records were lost.
    */
-  reaches({ id, kiosk, incarnation }: Reserve): boolean {
+  reachesHolder({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
     if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.isLost(id);
@@ -123,7 +123,7 @@ export class Recalls {
     const unreturnedReserves = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
     const waitedMs = now() - startedAt;
     if (waitedMs >= SETTLE_TIMEOUT_MS) for (const { id } of unreturnedReserves) this.stuckReserves.add(id);
-    const unreachable = unreturnedReserves.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.reaches(reserve));
+    const unreachable = unreturnedReserves.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.reachesHolder(reserve));
     const someAreBack = unreturnedReserves.length === 0 || unreturnedReserves.length < awaited.reserves.length;
     const noMoreWillCome = unreachable.length === unreturnedReserves.length;
     const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_WAIT_MS;
@@ -142,7 +142,7 @@ export class Recalls {
   }
 }
 
-function mayRecall(command: Command): command is Recalling {
+function mayRecall(command: Command): command is RecallingCommand {
   if (command.op === 'change') return command.change.kind === 'remove';
   return command.op === 'buy' || command.op === 'hold' || (command.op === 'event' && 'capacity' in command.action);
 }

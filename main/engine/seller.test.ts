@@ -1,67 +1,67 @@
 import { describe, expect, it } from 'vitest';
-import { RESERVE } from '../tickets/testing/office';
-import { BEGUN, command, order, Rig } from './testing/rig';
+import { RESERVE_ID } from '../tickets/testing/office';
+import { BEGUN_RECORD, buyCommand, command, EscrowRig } from './testing/rig';
 
 describe('an offline kiosk', () => {
   it('sells a request once, and withdraws it from the log', () => {
-    const rig = new Rig();
+    const rig = new EscrowRig();
     for (const id of ['a', 'a', 'b']) rig.sell(id);
     expect(rig.results).toMatchObject([1, 1, 2].map((number) => ({ items: [{ tickets: [number] }] })));
     expect(rig.inputs).toEqual(['a', 'b'].map((requestId) => ({ type: 'withdraw', requestId })));
   });
 
   it('closes its reserve at a fence, so that it sells nothing even if the fence is lost', () => {
-    const rig = new Rig();
+    const rig = new EscrowRig();
     rig.fences.isFenced = true;
     rig.wait(500);
     rig.fences.isFenced = false;
     rig.sell('a');
-    expect(rig.records).toEqual([{ t: 'closed', reserve: RESERVE }]);
+    expect(rig.records).toEqual([{ t: 'closed', reserve: RESERVE_ID }]);
   });
 
-  it.each<[string, (rig: Rig) => unknown]>([
+  it.each<[string, (rig: EscrowRig) => unknown]>([
     ['it is fenced', ({ guard }) => Object.assign(guard, { maySellOffline: false })],
     ['its clock is known to be wrong', ({ config }) => Object.assign(config, { isClockEarly: () => true })],
     [
       'the certificate of its reserve is revoked',
       ({ config }) => Object.assign(config, { certificate: () => 'B', isRevoked: (serial: string) => serial === 'A' }),
     ],
-    ['it was removed', (rig) => rig.remove()],
+    ['it was removed', (rig) => rig.removeFromMembers()],
     ['its reserve is written off', ({ office }) => office.writeOff(5)],
-    ['it has closed its reserve', ({ escrow }) => escrow.ledger.add({ t: 'closed', reserve: RESERVE })],
+    ['it has closed its reserve', ({ escrow }) => escrow.ledger.add({ t: 'closed', reserve: RESERVE_ID })],
     ['its ledger has ended', ({ escrow }) => escrow.ledger.add({ t: 'ended' })],
     ['an election has just begun', ({ replica }) => Object.assign(replica, { electing: true })],
     ['it reaches a leader again', (rig) => rig.connect()],
   ])('sells nothing from its reserve if %s', (_, arrange) => {
-    const rig = new Rig();
+    const rig = new EscrowRig();
     arrange(rig);
     rig.sell('a');
     expect(rig.records).toEqual([]);
     expect(rig.escrow.offline).toBe(false);
   });
 
-  it.each<[string, (rig: Rig) => unknown]>([
+  it.each<[string, (rig: EscrowRig) => unknown]>([
     ['is being cancelled', ({ pending }) => pending.push(command('x', { op: 'cancel', target: 'a' }))],
     ['the log has cancelled', (rig) => rig.apply(command('x', { op: 'cancel', target: 'a' }))],
     ['its client has given up', (rig) => rig.step({ type: 'withdraw', requestId: 'a' })],
   ])('does not sell a request that %s', (_, arrange) => {
-    const rig = new Rig();
-    rig.propose(order('a'));
+    const rig = new EscrowRig();
+    rig.propose(buyCommand('a'));
     arrange(rig);
     rig.wait(500);
     expect(rig.records).toEqual([]);
   });
 
   it('does not sell a request that an earlier run may have answered', () => {
-    const rig = new Rig([BEGUN], [order('a')]);
+    const rig = new EscrowRig([BEGUN_RECORD], [buyCommand('a')]);
     rig.sell('a');
     expect(rig.records).toEqual([]);
   });
 
   it('serves all waiting claims of a sale together, so that none overtakes the report of the first', () => {
-    const rig = new Rig();
+    const rig = new EscrowRig();
     rig.connect();
-    rig.office.execute({ ...order('a'), own: true });
+    rig.office.execute({ ...buyCommand('a'), own: true });
     const print = (id: string) => rig.propose(command(id, { op: 'print', sale: '4.1', tickets: [{ event: 'match', number: 11 }] }));
     print('first');
     rig.wait(300);
@@ -73,18 +73,18 @@ describe('an offline kiosk', () => {
   });
 
   it('records whether the request was already in flight', () => {
-    const rig = new Rig();
-    rig.propose(order('a'));
+    const rig = new EscrowRig();
+    rig.propose(buyCommand('a'));
     rig.escrow.onInFlight('a');
     rig.sell('b');
-    expect(rig.escrow.ledger.unreported().map(({ gaveUp }) => gaveUp)).toEqual([true, undefined]);
+    expect(rig.escrow.ledger.unreportedSales().map(({ gaveUp }) => gaveUp)).toEqual([true, undefined]);
   });
 });
 
 describe('an unreported sale', () => {
   it('is printed from the ledger until the log has its claims', () => {
     const print = (id: string) => command(id, { op: 'print', sale: '3.1001', tickets: [{ event: 'match', number: 1 }] });
-    const rig = new Rig();
+    const rig = new EscrowRig();
     rig.sell('a');
     rig.propose(print('first'));
     rig.sync();
@@ -102,7 +102,7 @@ describe('an unreported sale', () => {
   });
 
   it('is not cancelled offline', () => {
-    const rig = new Rig();
+    const rig = new EscrowRig();
     rig.sell('a');
     expect(rig.propose(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
     expect(rig.results[1]).toMatchObject({ said: { code: 'sold_alone' } });
@@ -113,7 +113,7 @@ describe('an unreported sale', () => {
     { op: 'void', sale: '3.1001' },
     { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } },
   ])('is reported before a $op goes to the log', (contents) => {
-    const rig = new Rig();
+    const rig = new EscrowRig();
     rig.sell('a');
     rig.connect();
     expect(rig.propose(command('x', contents))).toBe(true);
@@ -125,9 +125,9 @@ describe('an unreported sale', () => {
 });
 
 it("a cancel of an offline sale does not hit another kiosk's sale with the same request id", () => {
-  const rig = new Rig();
+  const rig = new EscrowRig();
   rig.sell('a');
-  rig.office.execute({ ...order('a'), kiosk: 2 });
+  rig.office.execute({ ...buyCommand('a'), kiosk: 2 });
   rig.connect();
   rig.apply();
   rig.sync();

@@ -3,11 +3,11 @@ import type { BuyCommand } from '../../shared/commands/buy';
 import type { CancelCommand } from '../../shared/commands/cancel';
 import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
-import type { OwnReserve, Reserve } from '../../shared/domain/reserves';
+import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { CLOCK_OFF_MS, type Millis } from '../paxos';
-import { type Ledger, type Refused, refused, saleId } from '../tickets';
+import { CLOCK_SKEW_MAX_MS, type Millis } from '../paxos';
+import { createRefusal, type Ledger, type Refused, saleId } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
@@ -72,12 +72,12 @@ export class Seller {
   }
 
   /** How many tickets of each event in the reserve can be sold offline. */
-  get remainingByEvent(): OwnReserve['left'] {
+  get remainingByEvent(): LocalReserveView['left'] {
     const { reserve, ledger } = this;
     return (reserve?.items ?? []).map(({ event }) => {
       const { open, sellsOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
       const isOnSale = open && sellsOffline && (salesEnd === null || this.siteTime < salesEnd);
-      return { event, n: isOnSale ? ledger.unsold(reserve!, event).length : 0 };
+      return { event, n: isOnSale ? ledger.unsoldNumbers(reserve!, event).length : 0 };
     });
   }
 
@@ -98,7 +98,7 @@ export class Seller {
   }
 
   /** Fills in the fields of a command that depend on the ledger: the owner of the sale, and a shift that was opened offline. */
-  complete(command: Command): Command {
+  completeCommand(command: Command): Command {
     const { ledger, deps } = this;
     const tickets = deps.tickets();
     const { incarnation } = deps.config.self;
@@ -120,7 +120,7 @@ export class Seller {
   }
 
   /** Tracks a client's command. Returns true if it depends on the ledger, and so must not be passed to the replica yet. */
-  intercepts(command: Command): boolean {
+  intercept(command: Command): boolean {
     if ('offline' in command) return false;
     const since = this.deps.now();
     const isDeferred = this.ledger.length > 0 && this.concernsLedger(command);
@@ -151,7 +151,7 @@ export class Seller {
     this.leaderSeenAt ??= now();
     if (canPropose) {
       this.leaderSeenAt = now();
-      this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
+      this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_SKEW_MAX_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
       // Close the reserve in the ledger too. A lost fence file would go unnoticed, but lost ledger records are detected by their counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
@@ -180,7 +180,7 @@ export class Seller {
 
   private concernsLedger(command: Command): boolean {
     const { ledger } = this;
-    if (ledger.has(command.requestId) || (worksOffline(command) && ledger.decides(command))) return true;
+    if (ledger.has(command.requestId) || (worksOffline(command) && ledger.mustDecide(command))) return true;
     return this.awaitsReport(command) || (command.op === 'cancel' && this.refuseCancel(command) !== null);
   }
 
@@ -207,9 +207,9 @@ export class Seller {
     const { command, since } = timedCommand;
     const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
     if (result !== null) this.writer.respond(command, result);
-    else if (worksOffline(command) && this.ledger.decides(command)) this.execute(command);
+    else if (worksOffline(command) && this.ledger.mustDecide(command)) this.execute(command);
     else if (this.awaitsReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
-    else this.deps.submit({ type: 'propose', command: this.complete(command) });
+    else this.deps.submit({ type: 'propose', command: this.completeCommand(command) });
     return true;
   }
 
@@ -217,7 +217,8 @@ export class Seller {
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
     // Don't wait if the ledger has an unreported command on the same subject, or a returning leader could apply the two out of order.
-    const isDue = Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.decides(command));
+    const isDue =
+      Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustDecide(command));
     if (!isDue || !this.isCutOff) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().knownResult(command) !== null) return true;
@@ -251,7 +252,7 @@ export class Seller {
     const { ledger, deps } = this;
     const sale = command.op === 'print' ? (ledger.unreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
     if (command.op === 'print' && sale !== null && this.requests.isBeingCancelled(sale.requestId)) {
-      this.finish(command, refused('print', 'cancelled', messageFields('being_cancelled', command.sale)));
+      this.finish(command, createRefusal('print', 'cancelled', messageFields('being_cancelled', command.sale)));
       return;
     }
     // Ignore other scans that are still waiting to be served, or two scans of one ticket would each cause the other to be refused.
@@ -260,7 +261,7 @@ export class Seller {
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isUndecided(other));
     const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
-    this.finish(command, ledger.plan(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
+    this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
   }
 
   /** Withdraws a command from the replica and responds with its offline outcome: a refusal, or a record, which is first made durable. */
@@ -277,11 +278,11 @@ export class Seller {
     const loggedSale = offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(offlineSale);
     // A cancel finds its sale by request id, which fails if the offline sale can't be reported now or was logged under another id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
-      return refused('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
+      return createRefusal('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : saleId(loggedSale));
     const marks = ledger.findMarks(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
-    return deps.rules.mayCancel(isClaimed) ? null : refused('cancel', 'printed', messageFields('printed', id));
+    return deps.rules.mayCancel(isClaimed) ? null : createRefusal('cancel', 'printed', messageFields('printed', id));
   }
 
   /** Marks a command as coming from the sale's owner by adding this kiosk's incarnation, unless the ledger may have lost print claims. */

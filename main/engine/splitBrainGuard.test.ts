@@ -4,7 +4,7 @@ import { localized } from '../../shared/i18n/messages';
 import type { Input } from '../paxos';
 import type { Effect, EngineDeps } from './effects';
 import { Fences } from './fences';
-import { HELD_BACK_MS } from './otherLogs';
+import { OTHER_LOG_TTL_MS } from './otherLogs';
 import { ENGINE_RULES } from './rules';
 import { recoveryTime, SplitBrainGuard } from './splitBrainGuard';
 
@@ -53,13 +53,13 @@ it('a recovery is dated after the last sale, even if the wall clock is behind', 
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
   const { guard, fences, view, effects } = startGuard({}, [1, 2, 3]);
   view.disputedBy = [2];
-  guard.decide();
+  guard.reevaluate();
   expect([guard.problem, guard.maySellOffline]).toEqual([null, false]);
   for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
-  guard.decide();
+  guard.reevaluate();
   expect(guard.problem?.code).toBe('states_differ');
   view.disputedBy = [];
-  guard.decide();
+  guard.reevaluate();
   expect([guard.problem, guard.maySellOffline]).toEqual([null, false]);
 });
 
@@ -82,7 +82,7 @@ it.each([
   const { guard, clock, inputs } = startGuard({ other_log: { reason } }, members);
   expect(guard.problem).toEqual(reason);
   expect(inputs.at(-1)).toEqual({ type: 'suspend', on: true });
-  clock.now += HELD_BACK_MS;
+  clock.now += OTHER_LOG_TTL_MS;
   guard.tick();
   expect(inputs.at(-1)).toEqual({ type: 'suspend', on: isFinal });
 });

@@ -7,10 +7,10 @@ import { commandsIn } from '../log/values';
 import type { Identity, Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
-import { HELD_BACK_MS, isOtherLog, JUST_OPENED_MS, OtherLogs, type OwnLog } from './otherLogs';
+import { haveLogsDiverged, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs, type OwnLog } from './otherLogs';
 
 /** If a disk write takes longer than this, the kiosk stops selling and reports the problem until the write completes. */
-export const DISK_SILENT_MS = 800;
+export const DISK_STALL_MS = 800;
 /** The minimum interval between routine decisions. A new handshake or fence triggers one at once. */
 const DECISION_INTERVAL_MS = 100;
 
@@ -53,8 +53,8 @@ export class SplitBrainGuard {
   start(): void {
     const now = this.deps.now();
     this.leaderReachedAt = now;
-    if (this.fences.reasonFor('other_log') !== null) this.suspendedUntil = now + HELD_BACK_MS;
-    this.decide();
+    if (this.fences.reasonFor('other_log') !== null) this.suspendedUntil = now + OTHER_LOG_TTL_MS;
+    this.reevaluate();
   }
 
   /** Returns what this kiosk tells others about its log in a handshake. */
@@ -97,17 +97,17 @@ export class SplitBrainGuard {
   onStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
     const wasDropped = this.ownLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
-    if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !isOtherLog(status, this.logStatus(now))) return;
+    if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !haveLogsDiverged(status, this.logStatus(now))) return;
     this.otherLogs.record(from.kiosk, status, now);
-    this.decide();
+    this.reevaluate();
   }
 
   tick(): void {
-    if (this.deps.now() - this.decidedAt >= DECISION_INTERVAL_MS) this.decide();
+    if (this.deps.now() - this.decidedAt >= DECISION_INTERVAL_MS) this.reevaluate();
   }
 
   /** Updates `problem`, raises fences as needed, and suspends or resumes the replica. */
-  decide(): void {
+  reevaluate(): void {
     if (this.isLeaving) return;
     const { config, rules, replica, enqueueInput, emit } = this.deps;
     const { kiosk } = config.self;
@@ -122,8 +122,8 @@ export class SplitBrainGuard {
     this.problem =
       this.fence('other_log', otherLogReason) ??
       this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
-      (diskMs > DISK_SILENT_MS ? localized('disk_silent', config.dataFolder) : null) ??
-      (now - this.leaderReachedAt > HELD_BACK_MS ? successorReason : null);
+      (diskMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
+      (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? successorReason : null);
     if (otherLogReason !== null) this.openSince = null;
     if (this.isSuspended !== (otherLogReason !== null)) {
       this.isSuspended = otherLogReason !== null;
@@ -175,7 +175,7 @@ export class SplitBrainGuard {
 
 /** Returns the time to record for a recovery. It is later than the last known sale even if the wall clock is slow. All are ms since 1970. */
 export function recoveryTime(soldAt: number | null, now: number): number {
-  return soldAt === null || soldAt < now ? now : soldAt + JUST_OPENED_MS;
+  return soldAt === null || soldAt < now ? now : soldAt + MIN_ESTABLISHED_MS;
 }
 
 /** Returns the time of the newest command in the journal; null if there is none since the last snapshot. */

@@ -45,7 +45,7 @@ export class HistoryExchange {
   }
 
   private requestPage(): void {
-    const to = this.history.missingTo;
+    const to = this.history.lastMissingSlot;
     const kiosk = to === null ? null : this.findSource();
     if (to === null || kiosk === null) {
       this.request = null;
@@ -59,7 +59,7 @@ export class HistoryExchange {
     if (this.isSending) return;
     this.isSending = true;
     try {
-      const page = await this.history.page(slot, bytes);
+      const page = await this.history.readPage(slot, bytes);
       if (page !== null) this.links.send(to, page);
     } catch (error) {
       // A read error must not stop this kiosk. The requester will retry, here or at another kiosk.
@@ -73,7 +73,7 @@ export class HistoryExchange {
     const { kiosk, at: requestedAt } = this.request!;
     this.sizer.onArrival(this.driver.now() - requestedAt, this.driver.engine.responseMs(kiosk));
     try {
-      if (!(await this.history.take(message))) return;
+      if (!(await this.history.storePage(message))) return;
     } catch (error) {
       this.driver.fail(error as Error);
       return;

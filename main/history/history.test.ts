@@ -106,12 +106,12 @@ describe('missing history', () => {
     await sender.add(entries);
     const base = entries[ENTRY_COUNT - 101]!;
     const receiver = await TestKiosk.open('asker', base);
-    expect(receiver.history.missingTo).toBe(base.slot);
+    expect(receiver.history.lastMissingSlot).toBe(base.slot);
     await receiver.add(entries.slice(ENTRY_COUNT - 100));
     expect(receiver.history.firstSlot).toBe(ENTRY_COUNT - 99);
     expect(await exchange(receiver, sender)).toBeGreaterThan(3);
     expect(receiver.firstSlot).toBe(1);
-    expect(receiver.history.missingTo).toBeNull();
+    expect(receiver.history.lastMissingSlot).toBeNull();
     expect((await receiver.history.range(1, ENTRY_COUNT)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
     await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
@@ -121,7 +121,7 @@ describe('missing history', () => {
     const sender = await TestKiosk.open('giver');
     await sender.add(entries);
     const receiver = await TestKiosk.open('asker', entries[149]!);
-    const page = (await sender.history.page(150, PAGE_BYTES))!;
+    const page = (await sender.history.readPage(150, PAGE_BYTES))!;
     const firstEntry = page.entries[0] as AppliedEntry;
     const forgeries = [
       { ...page, entries: [{ ...firstEntry, value: { kind: 'version', version: 2 } }, ...page.entries.slice(1)] },
@@ -136,9 +136,9 @@ describe('missing history', () => {
         entries: page.entries.map((entry, index) => (index === 7 ? { ...(entry as AppliedEntry), hash: 'b'.repeat(64) } : entry)),
       },
     ];
-    for (const forgery of forgeries) expect(await receiver.history.take(forgery)).toBe(false);
+    for (const forgery of forgeries) expect(await receiver.history.storePage(forgery)).toBe(false);
     expect(receiver.history.firstSlot).toBe(151);
-    expect(await receiver.history.take(page)).toBe(true);
+    expect(await receiver.history.storePage(page)).toBe(true);
     expect(receiver.history.firstSlot).toBe(1);
     await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });

@@ -21,7 +21,7 @@ const QUEUE_MAX = 512;
 const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
 
 /** The slot and state hash of a snapshot. The entries up to that slot may be missing. */
-export interface Base {
+export interface SnapshotBase {
   readonly slot: Slot;
   readonly hash: string;
 }
@@ -39,7 +39,7 @@ export class History {
 
   constructor(
     private readonly archive: Archive,
-    private base: Base,
+    private base: SnapshotBase,
     private readonly onFault: (error: Error) => void,
   ) {}
 
@@ -50,7 +50,7 @@ export class History {
   }
 
   /** Call this when a snapshot has replaced the application's state. */
-  restart(base: Base): void {
+  setBase(base: SnapshotBase): void {
     this.base = base;
   }
 
@@ -93,12 +93,12 @@ export class History {
   }
 
   /** The newest missing slot, or null. */
-  get missingTo(): Slot | null {
+  get lastMissingSlot(): Slot | null {
     return this.firstSlot <= 1 ? null : this.firstSlot - 1;
   }
 
   /** Returns the page that another kiosk has requested, or null if this kiosk lacks those entries. */
-  async page(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
+  async readPage(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
     await this.flush();
     const entries = await this.archive.readBack(to, Math.min(bytes, PEER_PAGE_BYTES));
     const first = entries[0];
@@ -108,7 +108,7 @@ export class History {
   }
 
   /** Stores a requested page. Returns false unless its slots and hashes lead up to the first entry that this kiosk has. */
-  async take(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
+  async storePage(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
     const { firstSlot } = this;
     const entries = appliedEntrySchema.array().safeParse(message.entries).data ?? [];
     if (entries.length === 0 || entries.some(({ slot }, index) => slot !== firstSlot - entries.length + index)) return false;

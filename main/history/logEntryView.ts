@@ -1,4 +1,4 @@
-import { type LogEntryView, loggedCommand } from '../../shared/api/log';
+import { type LogEntryView, toLoggedCommand } from '../../shared/api/log';
 import { formatBallot } from '../../shared/ballot';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ALPHA } from '../paxos';
@@ -25,11 +25,11 @@ export function logEntryView(entry: AppliedEntry): LogEntryView {
         ...(value.heldBack === undefined ? {} : { heldBack: value.heldBack }),
       };
     case 'batch':
-      return { ...base, commands: value.commands.map((command, index) => loggedCommand(command, entry.results[index]!)) };
+      return { ...base, commands: value.commands.map((command, index) => toLoggedCommand(command, entry.results[index]!)) };
     case 'configuration':
       return {
         ...base,
-        commands: [loggedCommand(value.command, entry.results[0]!)],
+        commands: [toLoggedCommand(value.command, entry.results[0]!)],
         members,
         // A refused or duplicate configuration, such as one proposed while another was pending, never takes effect.
         ...(entry.results[0]!.ok && !entry.results[0]!.duplicate ? { inForce: slot + ALPHA } : {}),

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
-import { encodeTicket as codeAt, saleSecret } from './testing/codes';
+import { encodeTicket as codeAt, readSaleSecret } from './testing/codes';
 
 let site: LiveSite;
 beforeEach(async () => {
@@ -8,7 +8,7 @@ beforeEach(async () => {
   await site.start(1);
 });
 
-const run = (line: string) => site.command(1, line);
+const run = (line: string) => site.runJsonCommand(1, line);
 
 /** Checks that both `admit` and `verify` reject a ticket code with the given refusal. */
 async function expectRefused(code: string, refusal: object): Promise<void> {
@@ -51,7 +51,7 @@ describe('with the command-line client', () => {
     expect(await run('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
     expect(await run('buy 1')).toMatchObject({ ok: true, event: 'gala' });
     expect(await run('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
-    const stdout = await site.text(1, 'show');
+    const stdout = await site.runTextCommand(1, 'show');
     expect(stdout).toContain('event change opera: 1 tickets, adult 45.00');
     expect(stdout).toContain('clerk add mia: name Mia');
     expect(stdout).not.toMatch(/4711|salt/);
@@ -60,7 +60,7 @@ describe('with the command-line client', () => {
   it('a ticket admits one person, and verify says when that was', async () => {
     // The request id is deliberately easy to guess: knowing it must not be enough to forge a ticket.
     const purchase = await run('buy 2 gala --id 1');
-    const secret = await saleSecret(site, 1, '1');
+    const secret = await readSaleSecret(site, 1, '1');
     const [firstCode = '', secondCode = ''] = await Promise.all(
       [1, 2].map((number) => encodeTicket('gala', number, String(purchase.sale), secret)),
     );
@@ -98,12 +98,12 @@ describe('with the command-line client', () => {
     expect(await run('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
     expect(await run(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     // The kiosk picks up a new signing key without a restart. Tickets signed with the old key stay valid.
-    expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
+    expect(await site.runProgram('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
     const renewedCode = await encodeTicket('gala', 1, String(purchase.sale), secret);
     expect(renewedCode).not.toBe(firstCode);
     for (const code of [firstCode, renewedCode]) expect(await run(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
+    expect(await site.runProgram('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.stderr(1)).toContain('valid keys: 1');
     expect(await run(`verify ${firstCode}`)).toMatchObject({ ok: false, reason: 'bad_code' });
     expect(await run(`verify ${renewedCode}`)).toMatchObject({ ok: false, reason: 'already_void' });
@@ -113,8 +113,8 @@ describe('with the command-line client', () => {
 
   it('currency, time zone and place are those of the log, whatever the site file says', async () => {
     const purchase = await run('buy 1 gala --id 1');
-    const code = await encodeTicket('gala', 1, String(purchase.sale), await saleSecret(site, 1, '1'));
-    await site.end(1);
+    const code = await encodeTicket('gala', 1, String(purchase.sale), await readSaleSecret(site, 1, '1'));
+    await site.kill(1);
     await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo' }));
     await site.start(1);
     await expect.poll(() => run(`admit ${code}`)).toMatchObject({ ok: true });

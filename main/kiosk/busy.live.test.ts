@@ -16,9 +16,9 @@ describe('on a machine with thirty busy processes', () => {
       onTestFinished(() => void busyProcess.kill());
     }
     await site.startSelling();
-    const [leader, ...others] = await site.byRole('leader');
-    await site.end(leader);
-    for (const kiosk of others) await site.sellsAt(kiosk);
+    const [leader, ...others] = await site.orderByRole('leader');
+    await site.kill(leader);
+    for (const kiosk of others) await site.sellWithRetry(kiosk);
     const { ballot } = await site.status(others[0]!);
     expect(Number(ballot!.split('.')[0]), ballot!).toBeLessThanOrEqual(ROUNDS_MAX);
     await site.checkLogs(others);

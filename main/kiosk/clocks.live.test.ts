@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Clock, findClockLibrary } from '../../e2e/harness/clock';
+import { FakeClock, findClockLibrary } from '../../e2e/harness/clock';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { skipBecause } from '../../shared/testing/skip';
 
@@ -8,8 +8,8 @@ const HOUR_S = 3_600;
 it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the right time', async (context) => {
   const library = findClockLibrary() ?? skipBecause(context, 'libfaketime is not installed');
   const site = await LiveSite.create({ events: ['match=100:3000'] });
-  const clock = await Clock.make(library, `${site.folder}/clock`);
-  await clock.jump(13 * HOUR_S);
+  const clock = await FakeClock.create(library, `${site.folder}/clock`);
+  await clock.setOffset(13 * HOUR_S);
   const startedAt = Date.now();
   await Promise.all([site.startAll([1, 3]), site.start(2, { env: clock.environment })]);
   await expect.poll(async () => (await site.status(2)).warnings.join()).toContain("this machine's clock is 13 h 0 min ahead");

@@ -3,35 +3,35 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { DiskSite } from '../../e2e/harness/diskSite';
-import type { Failure } from '../../e2e/harness/disks';
-import { LiveSite, orSkip, type Role, THREE } from '../../e2e/harness/liveSite';
+import type { DiskFailure } from '../../e2e/harness/disks';
+import { LiveSite, type Role, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import { Namespace } from '../../e2e/harness/namespace';
-import { slowFile, withoutStrace } from '../../e2e/harness/strace';
+import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import { skipBecause } from '../../shared/testing/skip';
 
 const HUNG_DISK_STATUS = { problem: expect.stringMatching(/the disk .* does not answer/) };
 
 /** Returns a site whose kiosks keep their data folders on disks into which `failure` can be injected. */
-async function createMountedSite(failure: Failure, context: TestContext, kiosks = 3): Promise<DiskSite> {
-  const site = await DiskSite.make(kiosks, orSkip(context, await Namespace.open()));
-  for (let kiosk = 1; kiosk <= kiosks; kiosk += 1) orSkip(context, await site.mount(kiosk, failure));
+async function createMountedSite(failure: DiskFailure, context: TestContext, kiosks = 3): Promise<DiskSite> {
+  const site = await DiskSite.make(kiosks, valueOrSkip(context, await Namespace.open()));
+  for (let kiosk = 1; kiosk <= kiosks; kiosk += 1) valueOrSkip(context, await site.mount(kiosk, failure));
   return site;
 }
 
-async function startMountedSite(failure: Failure, context: TestContext): Promise<DiskSite> {
+async function startMountedSite(failure: DiskFailure, context: TestContext): Promise<DiskSite> {
   return (await createMountedSite(failure, context)).startSelling();
 }
 
 /** Starts three kiosks. Kiosk 3's `nth` write to `file`, in its data folder, is delayed by `ms`. */
 async function startWithSlowFile(context: TestContext, file: string, ms: number, nth: string): Promise<LiveSite> {
-  orSkip(context, await withoutStrace());
+  valueOrSkip(context, await whyNoStrace());
   const site = await LiveSite.create();
-  await Promise.all([site.startAll([1, 2]), site.start(3, slowFile(path.join(site.data(3), file), ms, nth))]);
+  await Promise.all([site.startAll([1, 2]), site.start(3, withSlowFile(path.join(site.dataFolder(3), file), ms, nth))]);
   return site;
 }
 
 /** Makes the victim's disk fail, and sells at the given kiosks until the victim logs the failure. Returns that log line. */
-async function sellIntoFailure(site: DiskSite, kiosks: readonly number[], victim: number, failure: Failure): Promise<string> {
+async function sellIntoFailure(site: DiskSite, kiosks: readonly number[], victim: number, failure: DiskFailure): Promise<string> {
   // For EROFS, fail the disk before selling. If ext4 turns read-only during a sync, the kernel may report success though nothing was
   // written. A kiosk notices that only at its next start, when its peers remember votes that its disk lacks.
   if (failure === 'EROFS') await site.failDisk(victim, failure);
@@ -46,19 +46,19 @@ async function sellIntoFailure(site: DiskSite, kiosks: readonly number[], victim
 /** Matches either error, because ext4 turns read-only at its first error: a sync in progress fails with EIO, and later calls with EROFS. */
 const EXT4_ERROR =
   /\((EIO\); the disk reports an error: check or replace it|EROFS\); the disk has become read-only: check it), then restart this kiosk$/;
-const FAILURE_MESSAGES: Readonly<Record<Failure, RegExp>> = {
+const FAILURE_MESSAGES: Readonly<Record<DiskFailure, RegExp>> = {
   ENOSPC: /\(ENOSPC\); the disk is full: free some space, then restart this kiosk$/,
   EIO: EXT4_ERROR,
   EROFS: EXT4_ERROR,
 };
 const READ_ONLY_MESSAGE = /\(EROFS\); the disk has become read-only: check it, then restart this kiosk$/;
-const STARTUP_MESSAGES: Readonly<Record<Failure, RegExp>> = {
+const STARTUP_MESSAGES: Readonly<Record<DiskFailure, RegExp>> = {
   ENOSPC: FAILURE_MESSAGES.ENOSPC,
   EIO: READ_ONLY_MESSAGE,
   EROFS: READ_ONLY_MESSAGE,
 };
 
-const CASES: readonly (readonly [Failure, Role])[] = [
+const CASES: readonly (readonly [DiskFailure, Role])[] = [
   ['ENOSPC', 'follower'],
   ['ENOSPC', 'leader'],
   ['EIO', 'leader'],
@@ -67,7 +67,7 @@ const CASES: readonly (readonly [Failure, Role])[] = [
 
 it('a kiosk whose disk hangs says so soon, and sells again when the disk is back; the others continue', async (context) => {
   const site = await startWithSlowFile(context, 'journal-000001.db', 20_000, '40');
-  for (const kiosk of THREE) await site.sellsAt(kiosk);
+  for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
   await site.whileSelling([1], async () => {
     await site.expectStatus(3, HUNG_DISK_STATUS);
     // Poll, because on a busy machine the warning may come from an ordinary slow write that finishes before this sale.
@@ -75,7 +75,7 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   });
   await site.sell(1, 3);
   await site.expectStatus(3, { problem: null });
-  await site.sellsAt(3);
+  await site.sellWithRetry(3);
   await site.checkLogs();
 });
 
@@ -84,7 +84,7 @@ it('stop ends a kiosk within 10 s although a file operation never returns', asyn
   const site = await LiveSite.create({ kiosks: 1 });
   await (await site.start(1)).end('SIGTERM');
   // Opening a FIFO that has no reader blocks forever, like opening a file on a network drive whose server is down.
-  const logFile = path.join(site.data(1), 'logs', 'kiosk.log');
+  const logFile = path.join(site.dataFolder(1), 'logs', 'kiosk.log');
   await rm(logFile);
   execFileSync('mkfifo', [logFile]);
   const kiosk = await site.start(1);
@@ -95,7 +95,7 @@ it('stop ends a kiosk within 10 s although a file operation never returns', asyn
 
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', async (context) => {
   const site = await startWithSlowFile(context, 'archive/000000000001-open.db', 5_000, '3');
-  for (const kiosk of [1, 2]) await site.sellsAt(kiosk);
+  for (const kiosk of [1, 2]) await site.sellWithRetry(kiosk);
   await site.whileSelling([1], () => expect.poll(() => site.status(3), { timeout: 10_000 }).toMatchObject(HUNG_DISK_STATUS));
 });
 
@@ -103,7 +103,7 @@ it.for(['leader', 'follower'] as const)(
   'a %s whose disk is frozen says so soon, and sells again when the disk is back; the others continue',
   async (role, context) => {
     const site = await startMountedSite('EROFS', context);
-    const [victim, ...others] = await site.byRole(role);
+    const [victim, ...others] = await site.orderByRole(role);
     await site.freezeDisk(victim);
     await site.whileSelling([others[0]], async () => {
       await site.expectStatus(victim, HUNG_DISK_STATUS);
@@ -112,21 +112,21 @@ it.for(['leader', 'follower'] as const)(
     for (const kiosk of others) await site.sell(kiosk, 3);
     await site.thawDisk();
     await site.expectStatus(victim, { problem: null });
-    await site.sellsAt(victim);
+    await site.sellWithRetry(victim);
     await site.checkLogs();
   },
 );
 
 it('a kiosk that starts on a frozen disk says what it waits for, and sells once the disk is back', async (context) => {
   const site = await startMountedSite('EROFS', context);
-  await site.end(3);
+  await site.kill(3);
   await site.freezeDisk(3);
   const kioskProcess = site.launch(3);
   expect(await kioskProcess.waitForLine(/still waiting for the disk/)).not.toBeNull();
   await site.sell(1, 3);
   await site.thawDisk();
   expect(await kioskProcess.waitForLine(/^ready/)).not.toBeNull();
-  await site.sellsAt(3);
+  await site.sellWithRetry(3);
   await site.checkLogs();
 });
 
@@ -146,37 +146,37 @@ describe('a disk that fails (S12)', () => {
     '%s at the %s: it says so and stops voting, the others continue, and it has lost nothing after a restart',
     async ([failure, role], context) => {
       const site = await startMountedSite(failure, context);
-      const [victim, ...others] = await site.byRole(role);
-      for (const kiosk of THREE) await site.sell(kiosk, 3);
+      const [victim, ...others] = await site.orderByRole(role);
+      for (const kiosk of THREE_KIOSKS) await site.sell(kiosk, 3);
 
-      const message = await sellIntoFailure(site, THREE, victim, failure);
+      const message = await sellIntoFailure(site, THREE_KIOSKS, victim, failure);
       expect(message).toMatch(FAILURE_MESSAGES[failure]);
       for (const kiosk of others) {
-        await site.sellsAt(kiosk);
+        await site.sellWithRetry(kiosk);
         await site.sell(kiosk, 10);
         await expect.poll(async () => (await site.status(kiosk)).connected).not.toContain(victim);
       }
 
-      const status = await site.command(victim, 'status');
+      const status = await site.runJsonCommand(victim, 'status');
       expect(status).toMatchObject({ exit: 0, ok: true, role: 'faulty', leader: null, majority: false, connected: [] });
       expect(message.endsWith(String(status.problem))).toBe(true);
-      const showResponse = await site.command(victim, 'show --last 1');
+      const showResponse = await site.runJsonCommand(victim, 'show --last 1');
       expect(showResponse).toMatchObject({ exit: 0, ok: true, confirmed: false, ageSeconds: expect.any(Number) });
-      const buyResponse = await site.command(victim, 'buy 1');
+      const buyResponse = await site.runJsonCommand(victim, 'buy 1');
       expect(buyResponse).toMatchObject({ exit: 1, ok: false, reason: 'faulty', message: status.problem, requestId: expect.any(String) });
       const logAtFailure = await site.log(victim);
 
-      expect(await site.end(victim, 'SIGTERM')).toBe(0);
+      expect(await site.kill(victim, 'SIGTERM')).toBe(0);
       const failedStart = site.launch(victim);
       expect(await failedStart.waitForLine(/\(E[A-Z]+\)/), failedStart.lines.join('\n')).toMatch(STARTUP_MESSAGES[failure]);
       await failedStart.end();
 
       await site.repairDisk(victim, failure);
       await site.start(victim);
-      await site.sellsAt(victim);
+      await site.sellWithRetry(victim);
       // One of the three is gone now, so each sale needs the vote of the restarted kiosk.
-      await site.end(others[0]);
-      await site.sellsAt(victim);
+      await site.kill(others[0]);
+      await site.sellWithRetry(victim);
       await site.sell(victim, 3);
       await site.start(others[0]);
       const log = await site.checkLogs();
@@ -189,17 +189,17 @@ describe('a disk that fails (S12)', () => {
     ['EIO', 'follower'],
   ] as const)('%s at the %s: every sale that needed its vote is on the failed disk', async ([failure, role], context) => {
     const site = await startMountedSite(failure, context);
-    const [victim, partner, offlineKiosk] = await site.byRole(role);
+    const [victim, partner, offlineKiosk] = await site.orderByRole(role);
     // From here on every sale needs the vote of the victim.
-    await site.end(offlineKiosk);
+    await site.kill(offlineKiosk);
     for (const kiosk of [victim, partner]) await site.sell(kiosk, 3);
     await sellIntoFailure(site, [victim, partner], victim, failure);
     expect(await site.buy(partner)).toMatchObject({ ok: false });
-    for (const kiosk of [victim, partner]) await site.end(kiosk);
+    for (const kiosk of [victim, partner]) await site.kill(kiosk);
 
     await site.repairDisk(victim, failure);
     await site.startAll([victim, offlineKiosk]);
-    await site.sellsAt(victim);
+    await site.sellWithRetry(victim);
     await site.checkLogs([victim, offlineKiosk]);
     await site.start(partner);
     await site.checkLogs();

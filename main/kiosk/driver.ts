@@ -60,7 +60,7 @@ export class Driver {
   }
 
   /** Whether the engine is in idle mode, in which it ticks more slowly. */
-  get quiet(): boolean {
+  get isIdle(): boolean {
     return this.tickMs > TICK_MS;
   }
 

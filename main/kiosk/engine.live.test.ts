@@ -1,7 +1,7 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { LiveSite, THREE } from '../../e2e/harness/liveSite';
+import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 import type { ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { JournalRecord } from '../log/journal';
@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 
 async function readJournal(kiosk: number): Promise<readonly JournalRecord[]> {
-  const { payloads } = scan(await readFile(path.join(site.data(kiosk), 'journal-000001.db')));
+  const { payloads } = scan(await readFile(path.join(site.dataFolder(kiosk), 'journal-000001.db')));
   return payloads.flatMap((payload) => (JSON.parse(payload) as { r?: JournalRecord }).r ?? []);
 }
 
@@ -27,8 +27,8 @@ describe('a sale', () => {
   it('S22: cancel and void return its tickets to the pool once', async () => {
     const sale = (await site.buy(2, 'three', { n: 3 })) as BuyResponse;
     // Another kiosk refuses the cancel, because only the kiosk that made the sale knows whether its tickets were printed.
-    expect(await site.command(3, 'cancel three')).toMatchObject({ ok: false, reason: 'printed', said: { code: 'may_be_printed' } });
-    expect(await site.command(2, 'cancel three --id x1')).toEqual({
+    expect(await site.runJsonCommand(3, 'cancel three')).toMatchObject({ ok: false, reason: 'printed', said: { code: 'may_be_printed' } });
+    expect(await site.runJsonCommand(2, 'cancel three --id x1')).toEqual({
       exit: 0,
       ok: true,
       line: 1,
@@ -41,16 +41,18 @@ describe('a sale', () => {
       slot: expect.any(Number),
     });
     expect(await site.buy(1, 'three', { n: 3 })).toMatchObject({ ok: false, reason: 'cancelled' });
-    expect(await site.command(1, 'cancel never')).toMatchObject({ ok: true, sale: null, tickets: [] });
+    expect(await site.runJsonCommand(1, 'cancel never')).toMatchObject({ ok: true, sale: null, tickets: [] });
     expect(await site.buy(2, 'never')).toMatchObject({ ok: false, reason: 'cancelled' });
     const secondSale = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
     expect(secondSale.tickets).toEqual(sale.tickets.slice(0, 2));
-    expect(await site.text(2, `void ${secondSale.sale} --reason wrong day`)).toMatch(/^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/);
+    expect(await site.runTextCommand(2, `void ${secondSale.sale} --reason wrong day`)).toMatch(
+      /^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/,
+    );
     expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: secondSale.sale, voided: true });
-    expect(await site.command(1, `void ${secondSale.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await site.command(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    expect(await site.event(1)).toMatchObject({ sold: 3 });
-    const text = await site.text(3, 'show');
+    expect(await site.runJsonCommand(1, `void ${secondSale.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await site.runJsonCommand(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
+    const text = await site.runTextCommand(3, 'show');
     expect(text).toMatch(/cancel three -> sale \d+\.1 undone, tickets \d+-\d+ back/);
     expect(text).toMatch(/void \d+\.1 \(wrong day\) -> ok, tickets/);
   });
@@ -59,49 +61,50 @@ describe('a sale', () => {
     const sale = (await site.buy(1, 'sold', { n: 2 })) as BuyResponse;
     const tickets = sale.tickets.map((number) => ({ event: 'match', number }));
     expect(await site.ask(1, { op: 'print', sale: sale.sale, tickets })).toMatchObject({ ok: true, copies: [0, 0] });
-    await site.end(1);
+    await site.kill(1);
     expect(await site.ask(2, { op: 'print', sale: sale.sale, tickets: tickets.slice(0, 1) })).toMatchObject({ ok: true, copies: [1] });
     expect(await site.ask(2, { op: 'cancel', target: 'sold' })).toMatchObject({ ok: false, reason: 'printed' });
     expect(await site.ask(3, { op: 'void', sale: sale.sale })).toMatchObject({ ok: true });
   });
 
   it('S19: that had left a kiosk before it crashed is reported as unknown until the log has the answer', async () => {
-    const [leader, follower, otherFollower] = await site.byRole('leader');
+    const [leader, follower, otherFollower] = await site.orderByRole('leader');
     for (const kiosk of [leader, otherFollower]) site.signal(kiosk, 'SIGSTOP');
     const pendingSale = site.buy(follower, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
     await expect
       .poll(async () => (await readJournal(follower)).some((record) => record.t === 'pending' && record.command.requestId === 'in-flight'))
       .toBe(true);
-    await site.end(follower);
+    await site.kill(follower);
     await pendingSale;
     await site.start(follower);
     // Without a majority, the kiosk can't know whether the tickets were sold.
     expect(await site.buy(follower, 'in-flight', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'timeout' });
     expect(await site.buy(follower, 'another', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'no_majority' });
     for (const kiosk of [leader, otherFollower]) site.signal(kiosk, 'SIGCONT');
-    await site.sellsAt(follower, 'in-flight');
-    expect(await site.event(follower)).toMatchObject({ sold: 4 });
+    await site.sellWithRetry(follower, 'in-flight');
+    expect(await site.firstEvent(follower)).toMatchObject({ sold: 4 });
   });
 });
 
 describe('a repeated request', () => {
   it('S18: is sold once, at whichever kiosk it is repeated, when each kiosk is killed in turn', async () => {
-    for (const victim of THREE) {
+    for (const victim of THREE_KIOSKS) {
       const ids = Array.from({ length: 6 }, () => site.newId());
-      const purchases = ids.map((id, index) => site.buy(THREE[index % 3]!, id));
+      const purchases = ids.map((id, index) => site.buy(THREE_KIOSKS[index % 3]!, id));
       await Promise.race(purchases);
-      await site.end(victim);
+      await site.kill(victim);
       await Promise.all(purchases);
-      for (const id of ids) await site.sellsAt((victim % 3) + 1, id);
+      for (const id of ids) await site.sellWithRetry((victim % 3) + 1, id);
       await site.start(victim);
     }
-    for (const [id, tickets] of [...site.sold]) for (const kiosk of THREE) expect(await site.sellsAt(kiosk, id)).toEqual(tickets);
+    for (const [id, tickets] of [...site.sold])
+      for (const kiosk of THREE_KIOSKS) expect(await site.sellWithRetry(kiosk, id)).toEqual(tickets);
     await site.checkLogs();
-    expect(await site.event(1)).toMatchObject({ sold: 21 });
+    expect(await site.firstEvent(1)).toMatchObject({ sold: 21 });
   });
 
   it('S19: keeps the payment of the first attempt, which had no answer', async () => {
-    const [seller, ...others] = await site.byRole('follower');
+    const [seller, ...others] = await site.orderByRole('follower');
     for (const kiosk of others) site.signal(kiosk, 'SIGSTOP');
     const firstAttempt = await site.ask(seller, {
       op: 'buy',
@@ -112,13 +115,13 @@ describe('a repeated request', () => {
     });
     expect(firstAttempt).toMatchObject({ ok: false, reason: 'timeout' });
     // Kill the suspended kiosks, so that the request that was forwarded to the leader is lost.
-    await site.endAll(others);
+    await site.killKiosks(others);
     await site.startAll(others);
-    await expect.poll(() => site.command(seller, 'buy 2 --id by-card')).toMatchObject({ ok: true, payment: { kind: 'card' } });
+    await expect.poll(() => site.runJsonCommand(seller, 'buy 2 --id by-card')).toMatchObject({ ok: true, payment: { kind: 'card' } });
   });
 
   it('S18: is never answered "sold" after the sale was cancelled, even if its kiosk has not heard of the cancel', async () => {
-    const [leader, follower, laggard] = await site.byRole('leader');
+    const [leader, follower, laggard] = await site.orderByRole('leader');
     for (let round = 0; round < 5; round += 1) {
       const id = `repeated-${round}`;
       const sale = await site.buy(follower, id, { n: 2 });
@@ -135,8 +138,8 @@ describe('a repeated request', () => {
       expect(response).toMatchObject({ ok: false });
       if (!response.ok) expect(['cancelled', 'timeout', 'no_majority']).toContain(response.reason);
     }
-    await site.sellsAt(laggard, 'kept');
-    await site.endAll([leader, follower]);
+    await site.sellWithRetry(laggard, 'kept');
+    await site.killKiosks([leader, follower]);
     expect(await site.buy(laggard, 'kept')).toMatchObject({
       ok: false,
       reason: 'timeout',
@@ -145,10 +148,10 @@ describe('a repeated request', () => {
   });
 
   it('S18: is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
-    const [, follower, laggard] = await site.byRole('leader');
+    const [, follower, laggard] = await site.orderByRole('leader');
     for (const round of [0, 1, 2]) {
       const id = `unheard-${round}`;
-      await site.end(laggard);
+      await site.kill(laggard);
       expect(await site.buy(follower, id, { n: 2 })).toMatchObject({ ok: true });
       await site.sell(follower, SALES_BEFORE_CANCEL);
       expect(await site.ask(follower, { op: 'cancel', target: id })).toMatchObject({ ok: true });
@@ -163,47 +166,47 @@ describe('a repeated request', () => {
 
 describe('lost data', () => {
   it('S14: a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', async () => {
-    const [leader, follower, victim] = await site.byRole('leader');
+    const [leader, follower, victim] = await site.orderByRole('leader');
     const oldIncarnation = (await site.status(victim)).incarnation;
-    await site.end(victim);
-    await rm(site.data(victim), { recursive: true });
+    await site.kill(victim);
+    await rm(site.dataFolder(victim), { recursive: true });
     await site.start(victim);
     await site.expectStatus(victim, { role: 'learner', applied: (await site.status(leader)).applied });
     expect((await site.status(victim)).incarnation).not.toBe(oldIncarnation);
     // Two kiosks run, and only one of them votes: nothing can be sold.
-    await site.end(follower);
+    await site.kill(follower);
     expect(await site.buy(leader, 'stranded', { timeoutMs: 1_500 })).toMatchObject({ ok: false });
-    expect(await site.change(leader, 'readmit', victim)).toMatchObject({
+    expect(await site.changeMembership(leader, 'readmit', victim)).toMatchObject({
       ok: false,
       reason: 'no_majority',
       message: expect.stringContaining(`some of the kiosks`),
     });
     await site.start(follower);
-    await expect.poll(() => site.change(leader, 'readmit', victim)).toMatchObject({ ok: true });
+    await expect.poll(() => site.changeMembership(leader, 'readmit', victim)).toMatchObject({ ok: true });
     await site.expectStatus(victim, { role: 'follower' });
-    await site.end(follower);
-    await site.sellsAt(victim, 'after');
+    await site.kill(follower);
+    await site.sellWithRetry(victim, 'after');
   });
 
   it('S13: a journal with a flipped bit is set aside, and its kiosk does not vote', async () => {
-    const [, , victim] = await site.byRole('leader');
-    await site.end(victim);
-    const file = path.join(site.data(victim), 'journal-000001.db');
+    const [, , victim] = await site.orderByRole('leader');
+    await site.kill(victim);
+    const file = path.join(site.dataFolder(victim), 'journal-000001.db');
     const bytes = await readFile(file);
     bytes[bytes.length - 40]! ^= 4;
     await writeFile(file, bytes);
     await site.start(victim);
     expect(site.stderr(victim)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
     await site.expectStatus(victim, { role: 'learner' });
-    expect(await readdir(path.join(site.data(victim), 'aside', '1'))).toContain('journal-000001.db');
-    expect(await site.change(1, 'readmit', victim)).toMatchObject({ ok: true });
+    expect(await readdir(path.join(site.dataFolder(victim), 'aside', '1'))).toContain('journal-000001.db');
+    expect(await site.changeMembership(1, 'readmit', victim)).toMatchObject({ ok: true });
     await site.expectStatus(victim, { role: 'follower' });
   });
 
   it('S13: the peers notice that a journal was replaced by an older copy', async () => {
-    const [leader, , victim] = await site.byRole('leader');
-    const file = path.join(site.data(victim), 'journal-000001.db');
-    await site.end(victim);
+    const [leader, , victim] = await site.orderByRole('leader');
+    const file = path.join(site.dataFolder(victim), 'journal-000001.db');
+    await site.kill(victim);
     const oldJournal = await readFile(file);
     await site.start(victim);
     // Wait until the victim has caught up, because until then it only learns entries and does not vote.
@@ -214,29 +217,29 @@ describe('lost data', () => {
     // Each kiosk periodically saves the latest vote it has seen from each peer, and reports it to that peer at their next handshake.
     const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === victim && record.slot > appliedBefore;
     await expect.poll(async () => (await readJournal(leader)).some(isAhead)).toBe(true);
-    await site.end(victim);
+    await site.kill(victim);
     await writeFile(file, oldJournal);
     // Delete the high-water mark and the archive, either of which would let the kiosk detect or repair the loss itself.
     await rm(path.join(highWaterMarkFolder(), incarnation));
-    await rm(path.join(site.data(victim), 'archive'), { recursive: true });
+    await rm(path.join(site.dataFolder(victim), 'archive'), { recursive: true });
     await site.start(victim);
     await site.expectStatus(victim, {
       role: 'faulty',
       problem: expect.stringMatching(/the disk has lost data, so this kiosk must not vote; restart it/),
     });
-    await site.end(victim);
+    await site.kill(victim);
     await site.start(victim);
     await site.expectStatus(victim, { role: 'learner' });
-    expect(await site.change(leader, 'readmit', victim)).toMatchObject({ ok: true });
+    expect(await site.changeMembership(leader, 'readmit', victim)).toMatchObject({ ok: true });
   });
 });
 
 describe('members and leaders', () => {
   it('S29: a leader that was suspended for ten seconds sells and confirms nothing before a new heartbeat round', async () => {
-    const [leader, follower] = await site.byRole('leader');
+    const [leader, follower] = await site.orderByRole('leader');
     const connection = await site.connect(leader);
     site.signal(leader, 'SIGSTOP');
-    await site.sellsAt(follower, 'meanwhile', 5);
+    await site.sellWithRetry(follower, 'meanwhile', 5);
     await new Promise((resolve) => setTimeout(resolve, 10_000));
     // When the old leader resumes, both requests are waiting in its sockets, ahead of any message from the other kiosks.
     const pendingShow = connection.execute({ op: 'show', last: 1 }) as Promise<ShowResponse>;
@@ -253,13 +256,13 @@ describe('members and leaders', () => {
   it('S31 and S32: leadership can be handed over, and the leader removed; a kiosk that was away is told of its removal', async () => {
     await site.start(4);
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true, members: [1, 2, 3, 4] });
-    const [leader, follower] = await site.byRole('leader');
-    expect(await site.change(follower, 'leader', follower)).toMatchObject({ ok: true });
+    const [leader, follower] = await site.orderByRole('leader');
+    expect(await site.changeMembership(follower, 'leader', follower)).toMatchObject({ ok: true });
     expect((await site.status(follower)).leader).toBe(follower);
     for (const kind of ['leader', 'remove'] as const)
-      expect(await site.change(leader, kind, 9)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
-    await site.end(leader);
-    expect(await site.change(follower, 'remove', leader)).toMatchObject({ ok: true });
+      expect(await site.changeMembership(leader, kind, 9)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    await site.kill(leader);
+    expect(await site.changeMembership(follower, 'remove', leader)).toMatchObject({ ok: true });
     await site.start(leader);
     await site.expectStatus(leader, { role: 'removed' });
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
@@ -268,12 +271,12 @@ describe('members and leaders', () => {
     const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site at slot \d+/) };
     await expect.poll(() => site.buy(leader)).toMatchObject(removedRefusal);
     const [survivor = 0, lastRemoved = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
-    expect(await site.change(survivor, 'remove', follower)).toMatchObject({ ok: true });
+    expect(await site.changeMembership(survivor, 'remove', follower)).toMatchObject({ ok: true });
     expect(await site.buy(survivor)).toMatchObject({ ok: true });
-    expect(await site.change(survivor, 'remove', lastRemoved)).toMatchObject({ ok: true, members: [survivor] });
-    await site.endAll([leader, follower, lastRemoved, survivor]);
+    expect(await site.changeMembership(survivor, 'remove', lastRemoved)).toMatchObject({ ok: true, members: [survivor] });
+    await site.killKiosks([leader, follower, lastRemoved, survivor]);
     await site.start(survivor);
-    await site.sellsAt(survivor, 'alone');
+    await site.sellWithRetry(survivor, 'alone');
     // A removed kiosk can be added again.
     await site.start(leader);
     await expect.poll(() => site.ask(survivor, { op: 'add_kiosk', kiosk: leader })).toMatchObject({ ok: true });
@@ -283,8 +286,8 @@ describe('members and leaders', () => {
   it('S33: a waiting addition can be withdrawn at another kiosk', async () => {
     const addRequest = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
     // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
-    await expect.poll(() => site.change(2, 'remove', 4)).toMatchObject({ ok: true });
+    await expect.poll(() => site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: true });
     expect(await addRequest).toMatchObject({ ok: false, reason: 'withdrawn' });
-    expect(await site.change(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(await site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 });

@@ -29,7 +29,7 @@ export function engineConfig(files: SiteFiles, self: KioskSpec, { incarnation, r
     bootstrapVersion: COMMANDS_VERSION,
     certificate: () => readSerial(files.credentials.bundle.cert),
     isRevoked: (serial) => files.isRevoked(serial),
-    isClockEarly: () => files.credentials.early,
+    isClockEarly: () => files.credentials.isNotYetValid,
     dataFolder,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { killSelfAfter } from '../childProcess';
 import { LogFile } from '../status/logFile';
-import { attachLogFile, FATAL_STATUS, failStop, flushLog, log, withoutSecrets } from './failStop';
+import { attachLogFile, FATAL_STATUS, flushLog, installFailStop, log, redactSecrets } from './failStop';
 import { STOP_KILL_MS } from './timing';
 
 vi.mock('../childProcess');
@@ -22,7 +22,7 @@ describe('a kiosk', () => {
     });
     const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
     const stderrWrite = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    failStop();
+    installFailStop();
     for (const name of ['uncaughtException', 'unhandledRejection']) listeners.get(name)!(new Error(name));
     expect(exit.mock.calls).toEqual([[FATAL_STATUS], [FATAL_STATUS]]);
     // A watchdog must be started, because both flushing the log and exiting may hang.
@@ -46,7 +46,7 @@ describe('a kiosk', () => {
       logAtExit = readFileSync(path.join(dataFolder, 'logs', 'kiosk.log'), 'utf8');
     }) as never);
     attachLogFile(new LogFile(dataFolder));
-    failStop();
+    installFailStop();
     onUncaught(new Error('no more'));
     rmSync(dataFolder, { recursive: true, force: true });
     expect(logAtExit).toContain('uncaught: Error: no more');
@@ -66,7 +66,7 @@ describe('a kiosk', () => {
 
   it('logs no private keys, even if an error contains one', () => {
     const key = '-----BEGIN EC PRIVATE KEY-----\nsecret\n-----END EC PRIVATE KEY-----';
-    expect(withoutSecrets(`read ${key} twice`)).toBe('read [a private key was here] twice');
-    expect(withoutSecrets('cut -----BEGIN PRIVATE KEY-----\nsec')).toBe('cut [a private key was here]');
+    expect(redactSecrets(`read ${key} twice`)).toBe('read [a private key was here] twice');
+    expect(redactSecrets('cut -----BEGIN PRIVATE KEY-----\nsec')).toBe('cut [a private key was here]');
   });
 });

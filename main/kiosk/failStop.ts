@@ -11,19 +11,19 @@ let file: LogFile | null = null;
 /** Matches a PEM private key, so that it can be removed from log lines. An error message may contain one. */
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g;
 
-export function withoutSecrets(line: string): string {
+export function redactSecrets(line: string): string {
   return line.replace(PRIVATE_KEY, '[a private key was here]');
 }
 
 /** Writes the log to this file from now on, in addition to standard error. Call it once the data folder is locked. */
 export function attachLogFile(logFile: LogFile): void {
-  const lines = file === null ? earlyLines.splice(0) : file.take();
+  const lines = file === null ? earlyLines.splice(0) : file.takePendingLines();
   file = logFile;
   for (const line of lines) file.write(line);
 }
 
 export function log(line: string): void {
-  const text = `${new Date().toISOString()} ${withoutSecrets(line)}`;
+  const text = `${new Date().toISOString()} ${redactSecrets(line)}`;
   process.stderr.write(`${text}\n`);
   if (file === null) earlyLines.push(text);
   else file.write(text);
@@ -31,7 +31,7 @@ export function log(line: string): void {
 
 /** Flushes the log file. Call it before the process ends. */
 export function flushLog(): void {
-  file?.finish();
+  file?.flushSync();
 }
 
 let isShuttingDown = false;
@@ -41,7 +41,7 @@ let isShuttingDown = false;
  * acknowledges only what is on its disk.
  * @param status the intended exit status. For 0 the signal is SIGALRM, after which systemd does not restart the kiosk.
  */
-export function limitShutdown(status = 0): void {
+export function armShutdownWatchdog(status = 0): void {
   if (!isShuttingDown) killSelfAfter(STOP_KILL_MS, status === 0 ? 'ALRM' : 'KILL');
   isShuttingDown = true;
 }
@@ -50,9 +50,9 @@ export function limitShutdown(status = 0): void {
  * Ends the process at the first uncaught error: a kiosk in an unknown state must not vote. By default Electron continues after an
  * unhandled rejection.
  */
-export function failStop(): void {
+export function installFailStop(): void {
   const die = (error: unknown) => {
-    limitShutdown(FATAL_STATUS);
+    armShutdownWatchdog(FATAL_STATUS);
     log(`uncaught: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     flushLog();
     process.exit(FATAL_STATUS);

@@ -1,18 +1,18 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { LiveSite, THREE } from '../../e2e/harness/liveSite';
-import { freePorts } from '../../scripts/ports.mjs';
+import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
+import { findFreePorts } from '../../scripts/ports.mjs';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
   await site.startAll([1, 2, 3, 4, 5]);
-  await site.sellsAt(1, 'first');
+  await site.sellWithRetry(1, 'first');
   let isDone = false;
   // Learners sell too, by forwarding to the leader. Each request is retried until it succeeds.
   const sellers = [3, 4, 5].map(async (kiosk) => {
-    while (!isDone) await site.sellsAt(kiosk);
+    while (!isDone) await site.sellWithRetry(kiosk);
   });
   const expectMoreSales = () => expect.poll(() => site.sold.size).toBeGreaterThan(site.sold.size + 5);
   for (const kiosk of [2, 3, 4, 5]) {
@@ -21,15 +21,15 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
   }
   expect((await site.status(5)).members).toEqual([1, 2, 3, 4, 5]);
   for (const kiosk of [1, 2]) {
-    expect(await site.change(3, 'remove', kiosk)).toMatchObject({ ok: true });
+    expect(await site.changeMembership(3, 'remove', kiosk)).toMatchObject({ ok: true });
     await expectMoreSales();
   }
   // Stop the removed kiosks, and then kill one of the three members. The other two must keep selling.
-  await site.endAll([1, 2]);
+  await site.killKiosks([1, 2]);
   isDone = true;
   await Promise.all(sellers);
-  await site.end(5);
-  await site.sellsAt(4, 'last');
+  await site.kill(5);
+  await site.sellWithRetry(4, 'last');
   await site.start(5);
   await site.checkLogs([3, 4, 5]);
   for (const kiosk of [3, 4, 5]) expect(await site.show(kiosk)).toMatchObject({ firstSlot: 1, state: { members: [3, 4, 5] } });
@@ -38,79 +38,79 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
 it('S3: after a site has grown from three to five kiosks, three of them can decide and two cannot', async () => {
   const site = await LiveSite.create();
   await site.startAll([1, 2, 3, 4, 5]);
-  await site.sellsAt(1, 'first');
+  await site.sellWithRetry(1, 'first');
   for (const kiosk of [4, 5]) expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 30_000 })).toMatchObject({ ok: true });
   // Kiosks 3, 4 and 5 sell while the first two are suspended.
   await expect.poll(() => site.ask(4, { op: 'change', change: 'leader', kiosk: 3 })).toMatchObject({ ok: true });
   for (const kiosk of [1, 2]) site.signal(kiosk, 'SIGSTOP');
-  expect(await site.sellsAt(5, 'by-the-new')).toEqual([2]);
-  await site.endAll([3, 5]);
+  expect(await site.sellWithRetry(5, 'by-the-new')).toEqual([2]);
+  await site.killKiosks([3, 5]);
   for (const kiosk of [1, 2]) site.signal(kiosk, 'SIGCONT');
   // Kiosk 4 is the only survivor of the majority that made that sale, which is enough to preserve it.
-  expect(await site.sellsAt(1, 'by-the-old')).toEqual([3]);
+  expect(await site.sellWithRetry(1, 'by-the-old')).toEqual([3]);
   expect(await site.buy(2, 'by-the-new')).toMatchObject({ ok: true, tickets: [2] });
-  await site.end(4);
+  await site.kill(4);
   // Kiosks 1 and 2 were a majority of the original three, but are not a majority of five.
   await site.expectStatus(1, { majority: false });
   expect(await site.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'alone', timeoutMs: 2_000 })).toMatchObject({ ok: false });
   await site.start(3);
-  expect(await site.sellsAt(3, 'alone')).toEqual([4]);
+  expect(await site.sellWithRetry(3, 'alone')).toEqual([4]);
 });
 
 it('a kiosk that has moved is found again, also after restarts that only have its address in a snapshot', async () => {
   const site = await LiveSite.create({ kiosks: 2, members: 1 });
   const originalSite = await site.readSite();
-  const [wrongPort = 0, newPort = 0] = await freePorts(2);
+  const [wrongPort = 0, newPort = 0] = await findFreePorts(2);
   const setPort = (port: number) =>
     site.editSite(() => ({ ...originalSite, kiosks: originalSite.kiosks.map((k) => (k.id === 2 ? { ...k, port } : k)) }));
   await site.startAll([1, 2]);
-  await site.sellsAt(1, 'first');
+  await site.sellWithRetry(1, 'first');
   expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
   // Sell until a snapshot has replaced the entry with the address of kiosk 2.
   await site.sellUpTo(1, SNAPSHOT_COMMANDS + 1);
-  await expect.poll(() => readdir(path.join(site.data(1), 'snapshot'))).toContainEqual(expect.stringMatching(/^manifest.*\.db$/));
-  await site.end(1);
+  await expect.poll(() => readdir(path.join(site.dataFolder(1), 'snapshot'))).toContainEqual(expect.stringMatching(/^manifest.*\.db$/));
+  await site.kill(1);
   await setPort(wrongPort);
   await site.start(1);
-  await site.sellsAt(1, 'after-snapshot');
+  await site.sellWithRetry(1, 'after-snapshot');
 
   // Kiosk 2 changes its port while it is down. Kiosk 1 learns the new one only when kiosk 2 dials it.
-  await site.end(2);
+  await site.kill(2);
   await setPort(newPort);
   await site.start(2);
   await setPort(wrongPort);
-  await site.end(1);
+  await site.kill(1);
   await site.start(1);
-  await site.sellsAt(1, 'moved');
+  await site.sellWithRetry(1, 'moved');
   await expect
     .poll(() => site.ask(1, { op: 'change', change: 'address', kiosk: 2, host: '127.0.0.1', port: newPort }))
     .toMatchObject({ ok: true, members: [1, 2] });
-  await site.end(1);
+  await site.kill(1);
   await site.start(1);
-  await site.sellsAt(1, 'found-again');
+  await site.sellWithRetry(1, 'found-again');
 });
 
 it('two kiosks that were recovered separately never mix their logs', async () => {
   const site = await LiveSite.create({ events: ['match=100:1200'] });
   await site.startAll([1, 2, 3]);
-  await site.sellsAt(1, 'first');
-  await site.converge(THREE);
-  await site.endAll([1, 2, 3]);
+  await site.sellWithRetry(1, 'first');
+  await site.waitForConvergence(THREE_KIOSKS);
+  await site.killKiosks([1, 2, 3]);
   for (const kiosk of [1, 2]) {
     await site.start(kiosk);
     expect(await site.ask(kiosk, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true, generation: 2 });
-    expect(await site.sellsAt(kiosk, `at-${kiosk}`)).toEqual([100]);
-    if (kiosk === 1) await site.end(1);
+    expect(await site.sellWithRetry(kiosk, `at-${kiosk}`)).toEqual([100]);
+    if (kiosk === 1) await site.kill(1);
   }
   await site.start(1);
   await expect.poll(() => site.stderr(2)).toMatch(/sells nothing: kiosks 1 and 2 were recovered separately, kiosk 1 first/);
   expect(await site.buy(1, 'first-one')).toMatchObject({ ok: true, tickets: [99] });
   expect(await site.buy(2, 'second-one')).toMatchObject({ ok: false, reason: 'faulty' });
   for (const kiosk of [1, 2]) expect(await site.status(kiosk)).toMatchObject({ connected: [], members: [kiosk] });
-  await Promise.all([site.end(2), site.end(1)]);
+  await Promise.all([site.kill(2), site.kill(1)]);
   await site.start(2);
   expect(await site.buy(2, 'restarted')).toMatchObject({ ok: false, said: { code: 'recovered_twice' } });
-  await site.end(2);
+  await site.kill(2);
   await Promise.all([site.start(1), site.start(2, { args: ['--rejoin'] })]);
   await expect.poll(() => site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
   expect(await site.buy(2, 'one-log')).toMatchObject({ ok: true, tickets: [98] });

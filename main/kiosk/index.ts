@@ -9,19 +9,19 @@ import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type Stop } from '../engine';
 import { History } from '../history/history';
 import { Links } from '../mesh/links';
-import { Hours } from '../reports/hours';
+import { HourBuckets } from '../reports/hours';
 import { Reports } from '../reports/reports';
 import { SalesTotals } from '../reports/salesTotals';
 import type { Actions } from '../requests/actions';
 import { readCode, writeCode } from '../requests/codes';
-import type { Reprint } from '../requests/handlers/reprint';
+import type { EnqueueReprint } from '../requests/handlers/reprint';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { type Result, refused } from '../site/load';
-import { type Files, readSiteFiles, SiteFiles } from '../site/siteFiles';
-import { type Metrics, startMetrics } from '../status/metrics';
+import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
+import { type MetricsServer, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
 import { currentLocality, Status } from '../status/status';
 import { ViewFeed } from '../status/viewFeed';
@@ -32,7 +32,15 @@ import { Driver, type DriverListener, type KioskEffect } from './driver';
 import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
-import { HAND_OVER_MS, HOUSEKEEPING_MS, RELOAD_MS, RETURN_MS, STOP_MS, STOP_POLL_MS, STOP_PRINTING_MS } from './timing';
+import {
+  HAND_OVER_MS,
+  HOUSEKEEPING_MS,
+  RELOAD_INTERVAL_MS,
+  RESERVE_RETURN_TIMEOUT_MS,
+  STOP_POLL_MS,
+  STOP_PRINTING_MS,
+  STOP_TIMEOUT_MS,
+} from './timing';
 
 export interface KioskOptions {
   readonly kiosk: KioskId;
@@ -54,10 +62,10 @@ export interface KioskOptions {
 
 export type RunningKiosk = Kiosk;
 
-export type Started = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Result<never>, { ok: false }>;
+export type KioskStartResult = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Result<never>, { ok: false }>;
 
 /** Starts one kiosk. On failure, the result contains a one-sentence explanation for the operator. */
-export async function startKiosk(options: KioskOptions): Promise<Started> {
+export async function startKiosk(options: KioskOptions): Promise<KioskStartResult> {
   const { kiosk: id, sitePath, rejoin, log } = options;
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
@@ -73,7 +81,7 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
     options.onMade?.(kiosk);
     await kiosk.open();
     log(
-      `kiosk ${id} of site ${site.site} runs: version ${APP_VERSION}, incarnation ${store.incarnation}, port ${kiosk.ready.port}, process ${process.pid}`,
+      `kiosk ${id} of site ${site.site} runs: version ${APP_VERSION}, incarnation ${store.incarnation}, port ${kiosk.readyInfo.port}, process ${process.pid}`,
     );
     return { ok: true, kiosk };
   } catch (error) {
@@ -98,7 +106,7 @@ class Kiosk implements DriverListener {
   private readonly status: Status;
   private readonly feed = new ViewFeed(() => this.status.view());
   private endpoint: Endpoint | null = null;
-  private metrics: Metrics | null = null;
+  private metrics: MetricsServer | null = null;
   private housekeepingTimer: NodeJS.Timeout | undefined;
   private reloadTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
@@ -112,7 +120,7 @@ class Kiosk implements DriverListener {
 
   constructor(
     private readonly options: KioskOptions,
-    siteFiles: Files,
+    siteFiles: LoadedSiteFiles,
     readonly dataFolder: string,
     private readonly store: Store,
     fences: FencesByKind,
@@ -123,7 +131,7 @@ class Kiosk implements DriverListener {
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
 
     this.files = new SiteFiles(options.sitePath, siteFiles, {
-      onRenewed: (bundle) => this.links.renew(bundle),
+      onRenewed: (bundle) => this.links.setCertificate(bundle),
       onRevoked: () => this.links.relink(),
       onSite: (site) => this.links.learnSite(site),
       log,
@@ -143,8 +151,8 @@ class Kiosk implements DriverListener {
     this.unprinted = new UnprintedSales(engine);
   }
 
-  /** The details that the kiosk prints in its `ready` line once it has started. */
-  get ready() {
+  /** The details that the kiosk prints in its `readyInfo` line once it has started. */
+  get readyInfo() {
     return { kiosk: this.options.kiosk, pid: process.pid, port: this.links.port };
   }
 
@@ -157,22 +165,22 @@ class Kiosk implements DriverListener {
     return writeCode(ticket, this.files.ticketKey, this.engine);
   }
 
-  printWith(port: Reprint): void {
+  setReprintHandler(port: EnqueueReprint): void {
     this.requests.reprinter.printer = port;
   }
 
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
   setPrinter(printer: ChosenPrinter): void {
-    this.links.printers.tell(printer);
+    this.links.printers.announce(printer);
   }
 
   /** Call this when somebody uses the window. The kiosk leaves its idle mode, so that the next request is fast. */
-  touched(): void {
-    if (this.driver.quiet) this.driver.input({ type: 'activity' });
+  onActivity(): void {
+    if (this.driver.isIdle) this.driver.input({ type: 'activity' });
   }
 
   /** Call this before and after the machine sleeps, because another kiosk may take over meanwhile. */
-  slept(): void {
+  onSleepOrWake(): void {
     this.driver.input({ type: 'slept' });
   }
 
@@ -208,14 +216,14 @@ class Kiosk implements DriverListener {
       throw error;
     }
     const { metrics, log } = this.options;
-    const renderMetrics = () => this.requests.meter.text(this.feed.view, process.memoryUsage.rss());
+    const renderMetrics = () => this.requests.meter.render(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_MS);
-    this.reloadTimer = setInterval(() => void this.reload(), RELOAD_MS);
+    this.reloadTimer = setInterval(() => void this.reload(), RELOAD_INTERVAL_MS);
   }
 
-  /** Hands over leadership and stops. Resolves within `STOP_MS`, even if the printer, the network or the disk hangs. */
+  /** Hands over leadership and stops. Resolves within `STOP_TIMEOUT_MS`, even if the printer, the network or the disk hangs. */
   stop(): Promise<void> {
     this.stopPromise ??= this.stopInTime();
     return this.stopPromise;
@@ -229,7 +237,7 @@ class Kiosk implements DriverListener {
         return;
       case 'installed': {
         const { slot, hash } = effect.snapshot;
-        this.history.restart({ slot, hash });
+        this.history.setBase({ slot, hash });
         this.links.learnMembers();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
         this.links.historyExchange.tick();
@@ -245,7 +253,7 @@ class Kiosk implements DriverListener {
   }
 
   onStep(): void {
-    if (this.session.unsure && this.engine.online) this.session.learn();
+    if (this.session.areClerksUnknown && this.engine.online) this.session.checkForClerks();
     this.status.onStep();
     this.links.onStep();
   }
@@ -297,7 +305,7 @@ class Kiosk implements DriverListener {
     };
     const printingDone = withTimeout(this.finishWork(STOP_PRINTING_MS), STOP_PRINTING_MS, 'printing').catch(logTimeout);
     const closed = printingDone.then(() => this.close());
-    await withTimeout(closed, STOP_MS, 'closing the links and the data folder').catch(logTimeout);
+    await withTimeout(closed, STOP_TIMEOUT_MS, 'closing the links and the data folder').catch(logTimeout);
     this.resolveStopped(0);
   }
 
@@ -309,7 +317,7 @@ class Kiosk implements DriverListener {
       while (!this.hasFailed && isBusy() && performance.now() < deadline) await sleep(STOP_POLL_MS);
     };
     driver.input({ type: 'stopping' });
-    await waitWhile(() => engine.selling && !engine.escrow.hasReturnedAll, RETURN_MS);
+    await waitWhile(() => engine.canPropose && !engine.escrow.hasReturnedAll, RESERVE_RETURN_TIMEOUT_MS);
     driver.input({ type: 'leave' });
     await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_MS);
     clearInterval(this.housekeepingTimer);
@@ -330,9 +338,9 @@ function createReports(files: SiteFiles, history: History, engine: Engine, links
   const kioskName = (id: KioskId) => links.addresses.get(id)?.name ?? `Kiosk ${id}`;
   return new Reports({
     tickets,
-    unreported: () => engine.escrow.ledger.unreported().flatMap(({ sale }) => engine.sale(sale) ?? []),
+    unreported: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.sale(sale) ?? []),
     history,
-    salesTotals: new SalesTotals({ tickets, hours: new Hours(() => locality().timeZone), kioskName }),
+    salesTotals: new SalesTotals({ tickets, hours: new HourBuckets(() => locality().timeZone), kioskName }),
     readCode: (text) => readCode(text, files.ticketKey),
     site: files.site.site,
     locality,

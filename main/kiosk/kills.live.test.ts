@@ -3,18 +3,18 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { DiskSite } from '../../e2e/harness/diskSite';
-import { orSkip, THREE } from '../../e2e/harness/liveSite';
-import { READY } from '../../e2e/harness/process';
+import { THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
+import { READY_PATTERN } from '../../e2e/harness/process';
 import {
   type CrashPoint,
-  crash,
+  crashAt,
   killAtCall,
-  killedAt,
   readSteps,
-  recorded,
-  type Step,
+  type SyscallStep,
   TRACEABLE,
-  withoutStrace,
+  whyNoStrace,
+  withKillAt,
+  withSyscallLog,
 } from '../../e2e/harness/strace';
 import { type Ballot, compareBallots } from '../../shared/ballot';
 import { SNAPSHOT_COMMANDS } from './timing';
@@ -42,12 +42,12 @@ const LEADER_CRASHES: readonly CrashPoint[] = [
   { calls: SEND_CALLS, on: 'clients', at: 'exit' },
 ];
 
-beforeEach(async (context) => void orSkip(context, await withoutStrace()));
+beforeEach(async (context) => void valueOrSkip(context, await whyNoStrace()));
 
 /** Starts a kiosk and kills it at the given system call of its startup. Returns false if it becomes ready without reaching that call. */
-async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Promise<boolean> {
-  const kioskProcess = site.launch(1, killedAt(step));
-  if ((await kioskProcess.waitForLine(READY)) !== null) {
+async function killDuringStartup(site: DiskSite, step: Pick<SyscallStep, 'call' | 'n'>): Promise<boolean> {
+  const kioskProcess = site.launch(1, withKillAt(step));
+  if ((await kioskProcess.waitForLine(READY_PATTERN)) !== null) {
     await kioskProcess.end();
     return false;
   }
@@ -57,7 +57,7 @@ async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Pr
 
 /** Checks that the promised ballot on disk has not decreased, and returns it. */
 async function expectPromiseKept(site: DiskSite, kiosk: number, previousBallot: Ballot, when: string): Promise<Ballot> {
-  const promisedBallot = await site.promised(kiosk);
+  const promisedBallot = await site.readPromisedBallot(kiosk);
   expect(compareBallots(promisedBallot, previousBallot), `the promise has fallen: ${when}`).toBeGreaterThanOrEqual(0);
   return promisedBallot;
 }
@@ -71,16 +71,16 @@ describe('kill -9 at every step (S11)', () => {
     await site.startSelling(TRACEABLE);
     let activeKiosks: readonly number[] = [1, 2];
     let offlineKiosk = 3;
-    await site.end(offlineKiosk);
+    await site.kill(offlineKiosk);
     for (const point of points) {
-      for (const kiosk of activeKiosks) await site.sellsAt(kiosk);
-      const [victim, partner] = await site.byRole(role, activeKiosks);
-      const promisedBallot = await site.promised(victim);
+      for (const kiosk of activeKiosks) await site.sellWithRetry(kiosk);
+      const [victim, partner] = await site.orderByRole(role, activeKiosks);
+      const promisedBallot = await site.readPromisedBallot(victim);
       await site.whileSelling(activeKiosks, async () => {
         await site.sell(victim, 3);
-        await crash(site.process(victim), site.data(victim), point);
+        await crashAt(site.process(victim), site.dataFolder(victim), point);
         // Kill the only other kiosk that has these sales, so that nobody can supply anything that the victim has lost.
-        await site.end(partner);
+        await site.kill(partner);
       });
       await expectPromiseKept(site, victim, promisedBallot, `${point.calls} ${point.on}`);
       activeKiosks = [victim, offlineKiosk];
@@ -97,11 +97,11 @@ describe('kill -9 at every step (S11)', () => {
     // Each start continues with the files of the previous one, which was killed one step earlier.
     for (const call of ['fsync', 'rename'] as const) {
       let n = 1;
-      while (await killedInStart(site, { call, n })) n += 1;
+      while (await killDuringStartup(site, { call, n })) n += 1;
       expect(n).toBeGreaterThan(1);
       await site.start(1);
-      await site.sellsAt(1);
-      if (call === 'fsync') await site.forget(1);
+      await site.sellWithRetry(1);
+      if (call === 'fsync') await site.wipe(1);
     }
     await site.sell(1, 3);
     await site.checkLogs([1]);
@@ -110,37 +110,37 @@ describe('kill -9 at every step (S11)', () => {
   it('during a restart and a snapshot: no sale is lost', async () => {
     const site = await DiskSite.make(1);
     await site.start(1);
-    await site.sellsAt(1);
+    await site.sellWithRetry(1);
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
-    await site.end(1);
+    await site.kill(1);
     const restore = await site.save(1);
-    const promisedBallot = await site.promised(1);
+    const promisedBallot = await site.readPromisedBallot(1);
 
-    const traceFile = path.join(site.data(1), '..', 'steps');
-    await site.start(1, recorded(traceFile));
-    await site.sellsAt(1);
+    const traceFile = path.join(site.dataFolder(1), '..', 'steps');
+    await site.start(1, withSyscallLog(traceFile));
+    await site.sellWithRetry(1);
     await site.sell(1, SALES_BEFORE_SNAPSHOT - 1);
     // Wait for the snapshot's last two steps: deleting the journal's first segment, and syncing the folder.
     const isSegmentDeleted = async () => (await readSteps(traceFile)).at(-2)?.call === 'unlink';
     await expect.poll(isSegmentDeleted).toBe(true);
-    await site.end(1);
+    await site.kill(1);
     await expectPromiseKept(site, 1, promisedBallot, 'after a snapshot');
     const steps = await readSteps(traceFile);
     for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
-    const firstSegment = path.join(site.data(1), 'journal-000001.db');
+    const firstSegment = path.join(site.dataFolder(1), 'journal-000001.db');
     const offset = randomInt(STRIDE);
     const sampledSteps = steps.filter((_, index) => index % STRIDE === offset);
     console.log(`${steps.length} steps, of which each ${STRIDE}th is tried, from number ${offset}`);
     for (const step of sampledSteps) {
       const stepLabel = `${step.call} ${step.n}, ${step.file}`;
       await restore();
-      const victim = site.launch(1, killedAt(step));
+      const victim = site.launch(1, withKillAt(step));
       // Make exactly as many sales as the recorded run, whose last sale triggered the snapshot. One more would keep the journal's first
       // segment from being deleted, so unanswered requests are retried with the same id.
       const isDone = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
-      if ((await victim.waitForLine(READY)) !== null) {
+      if ((await victim.waitForLine(READY_PATTERN)) !== null) {
         for (let id = site.newId(); !isDone(); ) if ((await site.buy(1, id)).ok) id = site.newId();
       }
       await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { message: stepLabel }).toBe(true);
@@ -149,7 +149,7 @@ describe('kill -9 at every step (S11)', () => {
       const acknowledgedSales = new Map(site.sold);
       const unknownCount = site.unknown.size;
       await site.start(1);
-      await site.sellsAt(1);
+      await site.sellWithRetry(1);
       const soldInLog = (await site.show(1)).state.events[0]!.sold;
       expect(soldInLog, stepLabel).toBeGreaterThanOrEqual(acknowledgedSales.size + 1);
       expect(soldInLog, stepLabel).toBeLessThanOrEqual(acknowledgedSales.size + 1 + unknownCount);
@@ -157,7 +157,7 @@ describe('kill -9 at every step (S11)', () => {
       for (const [id, tickets] of [...acknowledgedSales].slice(-SALES_BEFORE_SNAPSHOT))
         expect(await site.buy(1, id), stepLabel).toMatchObject({ ok: true, tickets });
       if (step === sampledSteps.at(-1)) await site.checkLogs([1]);
-      await site.end(1);
+      await site.kill(1);
     }
   });
 
@@ -165,13 +165,13 @@ describe('kill -9 at every step (S11)', () => {
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
-    const promisedBallots = await Promise.all(THREE.map((kiosk) => site.promised(kiosk)));
-    await site.whileSelling(THREE, async () => {
+    const promisedBallots = await Promise.all(THREE_KIOSKS.map((kiosk) => site.readPromisedBallot(kiosk)));
+    await site.whileSelling(THREE_KIOSKS, async () => {
       // Kill the kiosks at different stages, aiming for: writing the parts, before renaming the manifest, and before deleting the segment.
       await Promise.all([killAtCall(site.process(1), { call: 'fsync', n: 4 }), killAtCall(site.process(2), { call: 'rename', n: 1 })]);
-      await site.end(3);
+      await site.kill(3);
     });
-    for (const [index, kiosk] of THREE.entries()) await expectPromiseKept(site, kiosk, promisedBallots[index]!, `kiosk ${kiosk}`);
+    for (const [index, kiosk] of THREE_KIOSKS.entries()) await expectPromiseKept(site, kiosk, promisedBallots[index]!, `kiosk ${kiosk}`);
     await site.startSelling();
     await site.checkLogs();
   });

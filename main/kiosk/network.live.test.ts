@@ -5,7 +5,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { Hosts } from '../../e2e/harness/hosts';
-import { LiveSite, orSkip } from '../../e2e/harness/liveSite';
+import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
 import { createKioskCertificate } from '../site/authority';
@@ -26,14 +26,14 @@ beforeEach(async () => {
 });
 
 async function expectSale(kiosk: number, id: string, ticket: number): Promise<void> {
-  expect(await site.sellsAt(kiosk, id)).toEqual([ticket]);
+  expect(await site.sellWithRetry(kiosk, id)).toEqual([ticket]);
 }
 
 const setHosts = (host: (kiosk: number) => string) =>
   site.editSite((file) => ({ ...file, kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, host: host(kiosk.id) })) }));
 
 it('a site of three machines works despite firewalls, unknown names and old addresses', async (context) => {
-  const machines = orSkip(context, await Hosts.open([1, 2, 3, 4]));
+  const machines = valueOrSkip(context, await Hosts.open([1, 2, 3, 4]));
   context.onTestFinished(() => machines.close());
   site.wrapper = (kiosk) => machines.on(kiosk);
   await setHosts((kiosk) => `gate-${kiosk}`);
@@ -56,11 +56,11 @@ it('a site of three machines works despite firewalls, unknown names and old addr
     await writeHostsFile(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
   await expectSale(3, 'first', 1);
   // Without kiosk 2, a majority needs kiosk 3, whose firewall blocks incoming connections.
-  await site.end(2);
+  await site.kill(2);
   await expectSale(1, 'with-3', 2);
 
   // The log has the old addresses, and only the site file has the new ones.
-  await site.endAll([1, 3]);
+  await site.killKiosks([1, 3]);
   await machines.renumber('10.77.1');
   const { kiosks } = await setHosts((kiosk) => `10.77.1.${kiosk}`);
   // An attacker opens a hundred idle connections to each kiosk before the kiosks can link.
@@ -69,7 +69,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   try {
     await site.startAll([1, 2, 3]);
     await expectSale(2, 'moved', 3);
-    await site.endAll([1, 3]);
+    await site.killKiosks([1, 3]);
     await site.startAll([1, 3]);
     await expectSale(2, 'besieged', 4);
     expect(site.stderr(2)).toContain('turned away connections from 10.77.1.4');
@@ -85,12 +85,12 @@ it('a site of three machines works despite firewalls, unknown names and old addr
 });
 
 it('two members that swap addresses find each other through the third, and a missing link is a warning', async (context) => {
-  const machines = orSkip(context, await Hosts.open([1, 2, 3]));
+  const machines = valueOrSkip(context, await Hosts.open([1, 2, 3]));
   context.onTestFinished(() => machines.close());
   await site.placeOn(machines);
   for (const kiosk of [1, 2, 3]) await machines.drop(kiosk, 'INPUT -p udp');
   await site.startSelling();
-  await site.endAll([2, 3]);
+  await site.killKiosks([2, 3]);
   site.wrapper = (kiosk) => machines.on(5 - kiosk);
   const unblock = await machines.drop(2, `INPUT -s ${machines.address(3)}`);
   await site.startAll([2, 3]);
@@ -102,11 +102,11 @@ it('two members that swap addresses find each other through the third, and a mis
 it('the members find a kiosk that was away while the members changed', async () => {
   await site.startAll([1, 2, 3]);
   await expectSale(1, 'first', 1);
-  await site.end(1);
+  await site.kill(1);
   await site.startAll([4, 5]);
   for (const kiosk of [4, 5]) expect(await site.ask(2, { op: 'add_kiosk', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
-  for (const kiosk of [2, 3]) expect(await site.change(4, 'remove', kiosk)).toMatchObject({ ok: true });
-  await site.endAll([2, 3]);
+  for (const kiosk of [2, 3]) expect(await site.changeMembership(4, 'remove', kiosk)).toMatchObject({ ok: true });
+  await site.killKiosks([2, 3]);
   // Kiosk 1 has an old site file.
   await site.editSite((file) => ({ ...file, kiosks: file.kiosks.filter(({ id }) => id <= 3) }));
   await site.start(1);
@@ -138,14 +138,14 @@ it('a kiosk waits for a correct clock and for its port', async () => {
     message: expect.stringContaining('correct the clock'),
   });
   await installBundle({ key: ownKey, cert: ownCert });
-  await site.sellsAt(1);
+  await site.sellWithRetry(1);
   expect(site.stderr(1)).toContain(`waiting for port ${port}, which another process is using`);
   portBlocker.close();
 });
 
 it('a machine with the files of another kiosk does not take its links', async () => {
   await site.startSelling();
-  const dataFolder = `${site.data(2)}-wrong`;
+  const dataFolder = `${site.dataFolder(2)}-wrong`;
   const impostor = site.launch(2, { args: ['--data', dataFolder] });
   const statusBefore = await site.status(2);
   expect(await impostor.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();

@@ -6,7 +6,7 @@ import { LiveSite } from '../../e2e/harness/liveSite';
 describe('three headless kiosks', () => {
   it('answer buy, show and status in JSON and as text', async () => {
     const site = await LiveSite.open({ events: ['match=100:1200'] });
-    const buyRun = await site.client(2, ['buy', '2', 'match/adult', '--id', 'mine']);
+    const buyRun = await site.runClient(2, ['buy', '2', 'match/adult', '--id', 'mine']);
     expect(buyRun).toMatchObject({ status: 0, responses: { length: 1 } });
     expect(buyRun.responses[0]).toEqual({
       ok: true,
@@ -23,14 +23,14 @@ describe('three headless kiosks', () => {
       remaining: 95,
       slot: expect.any(Number),
     });
-    const retryRun = await site.client(3, ['buy', '2', 'match/adult', '--id', 'mine']);
+    const retryRun = await site.runClient(3, ['buy', '2', 'match/adult', '--id', 'mine']);
     expect(retryRun.responses[0]).toEqual(buyRun.responses[0]);
-    expect(await site.command(1, 'buy 3 --id mine')).toMatchObject({ ok: false, reason: 'id_reused', requestId: 'mine' });
-    const [stateLine, bootstrapLine, ...entries] = (await site.text(1, 'show')).trim().split('\n');
+    expect(await site.runJsonCommand(1, 'buy 3 --id mine')).toMatchObject({ ok: false, reason: 'id_reused', requestId: 'mine' });
+    const [stateLine, bootstrapLine, ...entries] = (await site.runTextCommand(1, 'show')).trim().split('\n');
     expect(stateLine).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
     expect(bootstrapLine).toBe('1  0.0.1  founding  members 1 2 3, event match (100)');
     expect(entries.join('\n')).toMatch(/kiosk 2 {3}buy 2 match -> sale \d+\.1, tickets \d+-\d+ \(mine\)/);
-    expect(await site.command(3, 'status')).toMatchObject({
+    expect(await site.runJsonCommand(3, 'status')).toMatchObject({
       ok: true,
       line: 1,
       op: 'status',
@@ -42,13 +42,13 @@ describe('three headless kiosks', () => {
       notSelling: null,
       runtime: `node ${process.versions.node}`,
     });
-    const show = await site.command(3, 'show --last 1');
+    const show = await site.runJsonCommand(3, 'show --last 1');
     expect(show).toMatchObject({ confirmed: true, firstSlot: 1, state: { members: [1, 2, 3] }, log: { length: 1 } });
   });
 
   it('answer several lines of a prompt at a time, which exits with the highest status', async () => {
     const site = await LiveSite.open();
-    const run = await site.client(2, [], { input: 'buy 1\nbuy two\n\nshow --last 1\nhelp\nbuy 101\nbuy 1 nowhere\n' });
+    const run = await site.runClient(2, [], { input: 'buy 1\nbuy two\n\nshow --last 1\nhelp\nbuy 101\nbuy 1 nowhere\n' });
     const byLine = [...run.responses].sort((a, b) => a.line - b.line);
     expect(byLine.map(({ line, op, ok }) => [line, op, ok])).toEqual([
       [1, 'buy', true],
@@ -65,12 +65,12 @@ describe('three headless kiosks', () => {
 
   it('can add kiosk 4 with progress, and remove one; a dead new kiosk stops nobody', async () => {
     const site = await LiveSite.open();
-    const timedOutRun = await site.client(1, ['add_kiosk', '4', '--timeout', '500']);
+    const timedOutRun = await site.runClient(1, ['add_kiosk', '4', '--timeout', '500']);
     expect(timedOutRun.status).toBe(4);
     expect(timedOutRun.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
-    expect((await site.client(2, ['buy', '1'])).status).toBe(0);
+    expect((await site.runClient(2, ['buy', '1'])).status).toBe(0);
     await site.start(4);
-    const addRun = await site.client(1, ['add_kiosk', '4']);
+    const addRun = await site.runClient(1, ['add_kiosk', '4']);
     expect(addRun.status).toBe(0);
     expect(addRun.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });
     for (const progress of addRun.responses.slice(0, -1))
@@ -86,42 +86,42 @@ describe('three headless kiosks', () => {
       const steps = responses.slice(0, -1).map((response) => JSON.stringify(response));
       expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
     }
-    expect((await site.client(4, ['buy', '2'])).status).toBe(0);
-    expect(await site.command(4, 'change remove 1')).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
+    expect((await site.runClient(4, ['buy', '2'])).status).toBe(0);
+    expect(await site.runJsonCommand(4, 'change remove 1')).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
     await site.expectStatus(1, { role: 'removed' });
-    expect(await site.command(3, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(await site.runJsonCommand(3, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('hand over leadership on SIGTERM and stop, and end at once on exit', async () => {
     const site = await LiveSite.open();
-    const [leader, follower, otherFollower] = await site.byRole('leader');
-    expect(await site.end(leader, 'SIGTERM')).toBe(0);
-    expect((await site.client(follower, ['buy', '1'])).status).toBe(0);
+    const [leader, follower, otherFollower] = await site.orderByRole('leader');
+    expect(await site.kill(leader, 'SIGTERM')).toBe(0);
+    expect((await site.runClient(follower, ['buy', '1'])).status).toBe(0);
     await site.start(leader);
-    const exitRun = await site.client(otherFollower, ['exit']);
+    const exitRun = await site.runClient(otherFollower, ['exit']);
     expect(exitRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
     expect(await site.process(otherFollower).ended).toBe('SIGKILL');
-    const stopRun = await site.client(follower, ['stop']);
+    const stopRun = await site.runClient(follower, ['stop']);
     expect(stopRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'stop' }] });
     expect(await site.process(follower).ended).toBe(0);
   });
 
   it('S21: refuse sales when alone, without waiting for their timeout, and show their last known state', async () => {
     const site = await LiveSite.open();
-    await Promise.all([site.end(2), site.end(3)]);
+    await Promise.all([site.kill(2), site.kill(3)]);
     await site.expectStatus(1, { majority: false });
     // The request's timeout exceeds the test's own, so the refusal must come early. pendingRequests.test.ts checks the exact limit of one
     // second with a simulated clock.
-    const refusal = await site.command(1, 'buy 1 --timeout 3600000');
+    const refusal = await site.runJsonCommand(1, 'buy 1 --timeout 3600000');
     expect(refusal).toMatchObject({
       exit: 1,
       ok: false,
       reason: 'no_majority',
       message: expect.stringContaining('reaches 1 of 3 members'),
     });
-    expect(await site.command(1, 'show')).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
+    expect(await site.runJsonCommand(1, 'show')).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
     await site.start(3);
-    await site.sellsAt(1);
+    await site.sellWithRetry(1);
   });
 });
 
@@ -129,13 +129,13 @@ describe('the log file', () => {
   it("has the kiosk's messages, but no PIN, key or code", async () => {
     const site = await LiveSite.open();
     const pin = '718293645';
-    expect(await site.command(1, `clerk add mia --pin ${pin} --may all`)).toMatchObject({ ok: true });
-    expect(await site.command(1, `clerk change mia --pin ${pin}0`)).toMatchObject({ ok: true });
-    expect(await site.command(1, `clerk add max --pin ${pin}x`)).toMatchObject({ ok: false });
-    await site.program('site', ['rotate', site.siteFolder]);
-    await site.program('site', ['renew', site.siteFolder]);
+    expect(await site.runJsonCommand(1, `clerk add mia --pin ${pin} --may all`)).toMatchObject({ ok: true });
+    expect(await site.runJsonCommand(1, `clerk change mia --pin ${pin}0`)).toMatchObject({ ok: true });
+    expect(await site.runJsonCommand(1, `clerk add max --pin ${pin}x`)).toMatchObject({ ok: false });
+    await site.runProgram('site', ['rotate', site.siteFolder]);
+    await site.runProgram('site', ['renew', site.siteFolder]);
     await expect.poll(() => site.stderr(1)).toMatch(/the certificate of kiosk 1 was renewed/);
-    const readLog = () => readFile(path.join(site.data(1), 'logs', 'kiosk.log'), 'utf8');
+    const readLog = () => readFile(path.join(site.dataFolder(1), 'logs', 'kiosk.log'), 'utf8');
     // The log file may lag slightly behind stderr, so poll until it has every line.
     const stderrLines = site.stderr(1).trim().split('\n');
     const missingLines = async () => {
@@ -152,8 +152,8 @@ describe('the log file', () => {
     }
     for (const secret of secrets) expect(text).not.toContain(secret);
     // The PIN must not be in any other file either. Stop the kiosk first, because it may delete files while they are read.
-    await site.end(1, 'SIGTERM');
-    for (const entry of await readdir(site.data(1), { recursive: true, withFileTypes: true }))
+    await site.kill(1, 'SIGTERM');
+    for (const entry of await readdir(site.dataFolder(1), { recursive: true, withFileTypes: true }))
       if (entry.isFile()) expect((await readFile(path.join(entry.parentPath, entry.name))).includes(pin), entry.name).toBe(false);
   });
 });
@@ -163,21 +163,24 @@ describe('wrong input', () => {
     const site = await LiveSite.create({ kiosks: 1 });
     for (const n of ['0', '-1', '1.5', '1e9', 'two', '101']) {
       const message = expect.stringContaining(n === '101' ? 'at most 100 tickets, not 101' : `whole number from 1 to 100, not "${n}"`);
-      expect(await site.command(1, `buy ${n}`)).toMatchObject({ exit: 2, ok: false, op: 'buy', reason: 'bad_request', message });
+      expect(await site.runJsonCommand(1, `buy ${n}`)).toMatchObject({ exit: 2, ok: false, op: 'buy', reason: 'bad_request', message });
     }
   });
 
   it('is explained: an event, a site file, a certificate, a second process', async () => {
     const site = await LiveSite.create();
     /** Runs a kiosk that is expected to refuse to start. */
-    const runKiosk = (kiosk: number) => site.program('kiosk', [...site.kioskArgs(kiosk), '--headless']);
-    expect(await site.command(1, 'buy 1')).toMatchObject({ reason: 'unreachable', message: expect.stringContaining('npm run kiosk -- 1') });
+    const runKiosk = (kiosk: number) => site.runProgram('kiosk', [...site.kioskArgs(kiosk), '--headless']);
+    expect(await site.runJsonCommand(1, 'buy 1')).toMatchObject({
+      reason: 'unreachable',
+      message: expect.stringContaining('npm run kiosk -- 1'),
+    });
     await site.startSelling();
-    expect(await site.command(1, 'buy 1 nowhere')).toMatchObject({
+    expect(await site.runJsonCommand(1, 'buy 1 nowhere')).toMatchObject({
       reason: 'bad_request',
       message: 'there is no event "nowhere"; events: match',
     });
-    expect(await site.command(1, 'buy 1 match/senior')).toMatchObject({
+    expect(await site.runJsonCommand(1, 'buy 1 match/senior')).toMatchObject({
       reason: 'bad_request',
       message: expect.stringContaining('categories: adult'),
     });
@@ -196,7 +199,7 @@ describe('wrong input', () => {
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
     // The running kiosks were not affected.
     await writeFile(site.siteFile, JSON.stringify(originalSite));
-    expect((await site.client(2, ['buy', '1'])).status).toBe(0);
+    expect((await site.runClient(2, ['buy', '1'])).status).toBe(0);
   });
 
   it('a client reaches a kiosk whose data folder has a long path', async () => {
@@ -204,7 +207,7 @@ describe('wrong input', () => {
     const deepFolder = path.join(site.folder, 'a'.repeat(60), 'b'.repeat(60));
     await mkdir(deepFolder, { recursive: true });
     await site.start(1, { args: ['--data', deepFolder] });
-    const run = await site.program('client', [...site.kioskArgs(1, deepFolder), '--json', 'buy', '1', '--timeout', '20000']);
+    const run = await site.runProgram('client', [...site.kioskArgs(1, deepFolder), '--json', 'buy', '1', '--timeout', '20000']);
     expect(run.responses[0]).toMatchObject({ ok: true, tickets: [1] });
   });
 });

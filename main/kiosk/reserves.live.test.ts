@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { highWaterMarkFolder } from '../site/folders';
-import { encodeTicket, saleSecret } from './testing/codes';
+import { encodeTicket, readSaleSecret } from './testing/codes';
 
 /** Tests how an operator manages offline reserves. Each test starts with only kiosk 3 running, after one sale from its reserve. */
 
@@ -17,7 +17,7 @@ const start = (...kiosks: number[]) => site.startAll(kiosks);
 const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
 
 async function continueWithoutThird(): Promise<void> {
-  await site.end(3);
+  await site.kill(3);
   await start(1, 2);
   await expect.poll(async () => (await site.status(1)).notSelling).toBeNull();
 }
@@ -27,11 +27,11 @@ beforeEach(async () => {
   await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 10 })) }));
   await start(1, 2, 3);
   await expect.poll(async () => (await site.status(3)).reserves?.length).toBe(3);
-  await site.converge([1, 2, 3]);
-  await Promise.all([site.end(1), site.end(2)]);
+  await site.waitForConvergence([1, 2, 3]);
+  await Promise.all([site.kill(1), site.kill(2)]);
   offlineSale = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
   reserveId = (await site.status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
-  const secret = await saleSecret(site, 3, 'first');
+  const secret = await readSaleSecret(site, 3, 'first');
   codes = [];
   for (const number of offlineSale.tickets)
     codes.push(await encodeTicket(site, { event: 'match', number, sale: offlineSale.sale, secret }));
@@ -41,33 +41,33 @@ describe('a reserve', () => {
   it('remembers sales and claims over a kill, and is known to the gates, the audit and show', async () => {
     const claim = { op: 'print' as const, sale: offlineSale.sale, tickets: [{ event: 'match', number: offlineSale.tickets[0]! }] };
     expect(await site.ask(3, claim)).toMatchObject({ copies: [0] });
-    await site.end(3);
+    await site.kill(3);
     await start(3);
     const retries = await Promise.all([2, 2, 1].map((n) => site.buy(3, 'first', { n })));
     expect(retries).toMatchObject([offlineSale, offlineSale, { reason: 'id_reused' }]);
     expect(await site.ask(3, claim)).toMatchObject({ copies: [1] });
     expect(await site.buy(3, 'many', { n: 9 })).toMatchObject({ reason: 'no_majority', remaining: 8 });
-    expect(await site.text(3, 'status')).toContain('cut off: 8 of match left here');
+    expect(await site.runTextCommand(3, 'status')).toContain('cut off: 8 of match left here');
 
     await continueWithoutThird();
-    expect(await site.text(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
+    expect(await site.runTextCommand(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
     expect(await admit(codes[0]!)).toMatchObject({ ok: true, unreported: true });
-    expect(await site.text(1, 'show')).toContain(`reserve ${reserveId}: kiosk 3 holds 10 of match`);
+    expect(await site.runTextCommand(1, 'show')).toContain(`reserve ${reserveId}: kiosk 3 holds 10 of match`);
 
     await start(3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used' });
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
-    expect(await site.text(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
-    await site.end(2, 'SIGTERM');
-    expect((await site.program('audit', [site.data(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
+    expect(await site.runTextCommand(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
+    await site.kill(2, 'SIGTERM');
+    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
   });
 
   it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
-    const ledgerFile = path.join(site.data(3), 'ledger.db');
+    const ledgerFile = path.join(site.dataFolder(3), 'ledger.db');
     const oldLedger = await readFile(ledgerFile);
     const lostSale = (await site.buy(3, 'forgotten')) as BuyResponse;
-    await site.end(3);
+    await site.kill(3);
     await writeFile(ledgerFile, oldLedger);
     await start(3);
     expect(await site.buy(3, 'again')).toMatchObject({ reason: 'no_majority' });
@@ -75,65 +75,65 @@ describe('a reserve', () => {
     await start(1, 2);
     await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${reserveId}`);
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
-    expect(await site.text(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
-    const importCommand = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
-    expect(await site.text(1, importCommand)).toContain(`sale ${offlineSale.sale}`);
-    expect(await site.text(1, importCommand)).toContain('no new sales');
-    expect(await site.text(1, `write-off ${reserveId} match=${lostSale.tickets[0]}`)).toMatch(
+    expect(await site.runTextCommand(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
+    const importCommand = `import ${path.join(site.dataFolder(3), 'aside/1/ledger.db')}`;
+    expect(await site.runTextCommand(1, importCommand)).toContain(`sale ${offlineSale.sale}`);
+    expect(await site.runTextCommand(1, importCommand)).toContain('no new sales');
+    expect(await site.runTextCommand(1, `write-off ${reserveId} match=${lostSale.tickets[0]}`)).toMatch(
       /7 of match .* back, 1 of match .* out of sale/,
     );
-    expect((await site.converge([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
+    expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
     expect((await site.status(1)).warnings).toEqual([]);
   });
 
   it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {
     const laterSales = [await site.buy(3), await site.buy(3)] as BuyResponse[];
     await continueWithoutThird();
-    const file = path.join(site.data(3), 'ledger.db');
+    const file = path.join(site.dataFolder(3), 'ledger.db');
     const bytes = await readFile(file);
     // Corrupt the first record, the second offline sale, and the newline that follows that sale.
     for (const offset of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[offset]! ^= 1;
     await writeFile(file, bytes);
-    expect(await site.text(1, `import ${file}`)).toMatch(
+    expect(await site.runTextCommand(1, `import ${file}`)).toMatch(
       `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${laterSales[0]!.sale} is missing`,
     );
-    expect(await site.event(1)).toMatchObject({ sold: 3 });
+    expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
   });
 
   it('is returned by an orderly stop', async () => {
     await start(1, 2);
     await site.expectStatus(3, { notSelling: null });
-    await site.end(3, 'SIGTERM');
-    expect(await site.sellsAt(1, 'first-half', 99)).toHaveLength(99);
-    expect(await site.sellsAt(1, 'second-half', 99)).toHaveLength(99);
+    await site.kill(3, 'SIGTERM');
+    expect(await site.sellWithRetry(1, 'first-half', 99)).toHaveLength(99);
+    expect(await site.sellWithRetry(1, 'second-half', 99)).toHaveLength(99);
   });
 
   it('is all that a kiosk loses with its counter, and is replaced after a write-off', async () => {
-    await site.end(3);
-    const { incarnation } = JSON.parse(await readFile(path.join(site.data(3), 'journal.exists'), 'utf8'));
+    await site.kill(3);
+    const { incarnation } = JSON.parse(await readFile(path.join(site.dataFolder(3), 'journal.exists'), 'utf8'));
     await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
     await start(1, 3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserveId}`);
-    expect(await site.text(3, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect(await site.runTextCommand(3, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await site.expectStatus(3, { warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
   it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
     const backup = path.join(site.folder, 'backup');
-    const locationArgs = ['--site', site.siteFile, '--data', site.data(3)];
-    expect((await site.program('backup', ['3', backup, ...locationArgs])).stdout).toContain('1 offline sales');
-    await site.end(3);
-    await rm(site.data(3), { recursive: true });
-    await site.program('restore', [backup, '3', '--nothing-since', ...locationArgs]);
+    const locationArgs = ['--site', site.siteFile, '--data', site.dataFolder(3)];
+    expect((await site.runProgram('backup', ['3', backup, ...locationArgs])).stdout).toContain('1 offline sales');
+    await site.kill(3);
+    await rm(site.dataFolder(3), { recursive: true });
+    await site.runProgram('restore', [backup, '3', '--nothing-since', ...locationArgs]);
     await start(3);
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
     expect(await site.buy(3, 'first', { n: 2 })).toMatchObject({ sale: offlineSale.sale, tickets: offlineSale.tickets });
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
-    await rm(site.data(1), { recursive: true });
+    await rm(site.dataFolder(1), { recursive: true });
     await start(1);
-    await site.text(3, 'add_kiosk 1');
-    expect((await site.converge([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
+    await site.runTextCommand(3, 'add_kiosk 1');
+    expect((await site.waitForConvergence([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
   });
 
   it('admits nobody after `site stolen`, and stays out of sale', async () => {
@@ -141,13 +141,13 @@ describe('a reserve', () => {
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
     const { id, items } = (await site.status(1)).reserves![0]!;
     const forgedCode = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
-    await site.program('site', ['stolen', site.siteFolder, '3']);
-    await expect.poll(() => site.text(1, 'status')).toContain(', stolen');
+    await site.runProgram('site', ['stolen', site.siteFolder, '3']);
+    await expect.poll(() => site.runTextCommand(1, 'status')).toContain(', stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });
     await expect
       .poll(() => site.ask(1, { op: 'verify', code: forgedCode, gate: 'match' }))
       .toMatchObject({ said: { code: 'not_reported_by' } });
-    expect((await site.converge([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
+    expect((await site.waitForConvergence([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
   });
 });
 
@@ -156,7 +156,7 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
     await startThird();
     await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
-    await site.endAll([3, 1, 2]);
+    await site.killKiosks([3, 1, 2]);
     await startThird();
     expect(await site.buy(3, 'twice')).toMatchObject({ ok: false });
     await expect.poll(async () => (await site.status(3)).notSelling).toMatch(reason);
@@ -165,8 +165,8 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   async function expectToSellOfflineAgain(): Promise<void> {
     await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
-    await Promise.all([site.end(1), site.end(2)]);
-    await site.end(3, 'SIGTERM');
+    await Promise.all([site.kill(1), site.kill(2)]);
+    await site.kill(3, 'SIGTERM');
     await start(3);
     expect(await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
   }
@@ -174,7 +174,7 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   it('after it has heard of its removal, until it is added again', async () => {
     await continueWithoutThird();
     await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
-    expect(await site.text(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect(await site.runTextCommand(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
     expect(await site.status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
@@ -187,24 +187,24 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   it('after it has heard that its certificate is revoked, until it has a new one', async () => {
     const oldSiteFolder = path.join(site.folder, 'old');
     await cp(site.siteFolder, oldSiteFolder, { recursive: true });
-    await site.end(3);
-    await site.program('site', ['stolen', site.siteFolder, '3']);
+    await site.kill(3);
+    await site.runProgram('site', ['stolen', site.siteFolder, '3']);
     await start(1, 2);
     await expectToRemember(/revoked/, () => site.start(3, { args: ['--site', path.join(oldSiteFolder, 'site.json')] }));
 
-    await site.end(3);
-    await site.program('site', ['renew', site.siteFolder, '--kiosk', '3']);
+    await site.kill(3);
+    await site.runProgram('site', ['renew', site.siteFolder, '--kiosk', '3']);
     await start(1, 2, 3);
     await expectToSellOfflineAgain();
   });
 
   it('after it has heard of a newer generation, until it rejoins', async () => {
-    await site.end(3);
+    await site.kill(3);
     await start(1);
     await site.askUntilOk(1, { op: 'recover', site: 'test', nothingSince: true });
     await expectToRemember(/generation 2/);
 
-    await site.end(3);
+    await site.kill(3);
     await Promise.all([start(1), site.start(3, { args: ['--rejoin'] })]);
     await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
     await expectToSellOfflineAgain();

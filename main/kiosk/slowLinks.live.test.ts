@@ -1,5 +1,5 @@
 import { expect, it, type TestContext } from 'vitest';
-import { LiveSite, orSkip, THREE } from '../../e2e/harness/liveSite';
+import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
 
@@ -19,7 +19,7 @@ const SALE_TIMEOUT_MS = 15_000;
 const ROUNDS_MAX = 6;
 
 async function openSite(context: TestContext) {
-  const network = orSkip(context, await SlowNetwork.open(THREE));
+  const network = valueOrSkip(context, await SlowNetwork.open(THREE_KIOSKS));
   context.onTestFinished(() => network.close());
   const site = await LiveSite.create({ kiosks: 3 });
   await site.placeOn(network);
@@ -29,18 +29,18 @@ async function openSite(context: TestContext) {
 it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', async (context) => {
   const runOnNetwork = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
     const { network, site } = await openSite(context);
-    for (const kiosk of THREE) network.set(kiosk, line);
-    network.set(1, from1, ['from']);
+    for (const kiosk of THREE_KIOSKS) network.setQuality(kiosk, line);
+    network.setQuality(1, from1, ['from']);
     const sellAt = async (kiosk: number) => {
       const id = site.newId();
       await expect
         .poll(() => site.buy(kiosk, id, { timeoutMs: SALE_TIMEOUT_MS }), { message: `${name}, kiosk ${kiosk}` })
         .toMatchObject({ ok: true });
     };
-    await site.startAll(THREE);
-    await Promise.all(THREE.map(sellAt));
-    const [leader, ...others] = await site.byRole('leader');
-    await site.end(leader);
+    await site.startAll(THREE_KIOSKS);
+    await Promise.all(THREE_KIOSKS.map(sellAt));
+    const [leader, ...others] = await site.orderByRole('leader');
+    await site.kill(leader);
     await Promise.all(others.map(sellAt));
     const { ballot } = await site.status(others[0]!);
     expect(Number(ballot.split('.')[0]), name).toBeLessThanOrEqual(ROUNDS_MAX);
@@ -50,13 +50,13 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
 
 it('S1: a kiosk that was off catches up over a slow link and says so, installs a snapshot, and fetches the older history', async (context) => {
   const { network, site } = await openSite(context);
-  await site.startAll(THREE);
-  await site.sellsAt(3, 'first');
-  await site.end(3);
+  await site.startAll(THREE_KIOSKS);
+  await site.sellWithRetry(3, 'first');
+  await site.kill(3);
   await site.sellUpTo(1, 2_500, 2);
   const { applied } = await site.status(1);
-  network.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
-  const bytesBeforeLog = network.received(3);
+  network.setQuality(3, { delayMs: 150, kbitPerSecond: 1_000 });
+  const bytesBeforeLog = network.receivedBytes(3);
   await site.start(3);
   const responses: Response[] = [];
   const sellAndGetApplied = async () => {
@@ -66,27 +66,27 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   await expect.poll(sellAndGetApplied).toBeGreaterThanOrEqual(applied);
   const behindRefusal = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
   expect(responses).toContainEqual(expect.objectContaining(behindRefusal));
-  expect(network.received(3) - bytesBeforeLog).toBeLessThan(2_000_000);
+  expect(network.receivedBytes(3) - bytesBeforeLog).toBeLessThan(2_000_000);
 
   // Let kiosk 3 fall so far behind that it needs a snapshot. Kiosk 2 then dies, so the site needs kiosk 3's vote during the transfer.
-  await site.end(3);
+  await site.kill(3);
   await site.sellUpTo(1, 17_000, 20);
-  network.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
-  const bytesBeforeSnapshot = network.received(3);
+  network.setQuality(3, { delayMs: 20, kbitPerSecond: 2_000 });
+  const bytesBeforeSnapshot = network.receivedBytes(3);
   const restartedKiosk = await site.start(3);
-  await expect.poll(() => network.received(3) - bytesBeforeSnapshot).toBeGreaterThan(200_000);
-  await site.end(2);
-  await site.sellsAt(1);
+  await expect.poll(() => network.receivedBytes(3) - bytesBeforeSnapshot).toBeGreaterThan(200_000);
+  await site.kill(2);
+  await site.sellWithRetry(1);
   expect(await restartedKiosk.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
-  expect(network.received(3) - bytesBeforeSnapshot).toBeLessThan(4_000_000);
+  expect(network.receivedBytes(3) - bytesBeforeSnapshot).toBeLessThan(4_000_000);
   // The history below the snapshot is fetched last.
-  network.set(3, {});
+  network.setQuality(3, {});
   await expect.poll(async () => (await site.show(3)).firstSlot).toBe(1);
   expect(await site.checkLogs([1, 3])).toContainEqual(expect.objectContaining({ slot: 1, kind: 'founding' }));
   // After a restart both continue from their snapshots, which still know the oldest requests.
-  await site.endAll([1, 3]);
+  await site.killKiosks([1, 3]);
   await site.startAll([1, 3]);
-  expect(await site.sellsAt(3, 'first')).toEqual([1]);
-  await site.sellsAt(3);
-  expect(await site.event(3)).toMatchObject({ sold: site.sold.size });
+  expect(await site.sellWithRetry(3, 'first')).toEqual([1]);
+  await site.sellWithRetry(3);
+  expect(await site.firstEvent(3)).toMatchObject({ sold: site.sold.size });
 });

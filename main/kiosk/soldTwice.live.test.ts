@@ -2,9 +2,9 @@ import { cp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { Hosts } from '../../e2e/harness/hosts';
-import { LiveSite, orSkip, THREE } from '../../e2e/harness/liveSite';
+import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import type { LaunchOptions } from '../../e2e/harness/site';
-import { slowFile, withoutStrace } from '../../e2e/harness/strace';
+import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { JournalRecord } from '../log/journal';
@@ -23,7 +23,7 @@ const SLOW_CLOCK: LaunchOptions = {
 
 /** Starts three kiosks, each on a host that can be cut off. */
 async function openOnHosts(context: TestContext) {
-  const hosts = orSkip(context, await Hosts.open(THREE));
+  const hosts = valueOrSkip(context, await Hosts.open(THREE_KIOSKS));
   context.onTestFinished(() => hosts.close());
   const site = await LiveSite.create({ kiosks: 3 });
   await site.placeOn(hosts);
@@ -34,7 +34,7 @@ async function openOnHosts(context: TestContext) {
 async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Promise<void> {
   const { uid, kiosks, events } = await site.readSite();
   const stores = await Promise.all(
-    THREE.map((kiosk) => Store.open({ folder: site.data(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
+    THREE_KIOSKS.map((kiosk) => Store.open({ folder: site.dataFolder(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
   );
   const members = stores.map(({ incarnation }, index) => {
     const { id: kiosk, ...address } = kiosks[index]!;
@@ -78,16 +78,16 @@ async function readAllFiles(folder: string): Promise<string> {
 describe('nothing is sold twice', () => {
   it("after a kiosk's data folder was replaced by an older copy, while all other kiosks were down", async () => {
     const site = await LiveSite.open();
-    await site.end(2);
-    const copy = path.join(path.dirname(site.data(2)), 'copy');
-    await cp(site.data(2), copy, { recursive: true, preserveTimestamps: true, filter: (file) => !file.endsWith('.sock') });
+    await site.kill(2);
+    const copy = path.join(path.dirname(site.dataFolder(2)), 'copy');
+    await cp(site.dataFolder(2), copy, { recursive: true, preserveTimestamps: true, filter: (file) => !file.endsWith('.sock') });
     await site.start(2);
-    await site.end(3);
-    await site.sellsAt(2);
+    await site.kill(3);
+    await site.sellWithRetry(2);
     await site.sell(1, 4);
-    await site.endAll([1, 2]);
-    for (const name of await readdir(site.data(2))) await rm(path.join(site.data(2), name), { recursive: true });
-    await cp(copy, site.data(2), { recursive: true, preserveTimestamps: true });
+    await site.killKiosks([1, 2]);
+    for (const name of await readdir(site.dataFolder(2))) await rm(path.join(site.dataFolder(2), name), { recursive: true });
+    await cp(copy, site.dataFolder(2), { recursive: true, preserveTimestamps: true });
 
     await site.startAll([2, 3]);
     expect(site.process(2).lines.join()).toMatch(/was put back from a copy.*change readmit 2/);
@@ -95,8 +95,8 @@ describe('nothing is sold twice', () => {
     expect(await site.buy(3, 'too-early')).toMatchObject({ ok: false, reason: 'no_majority' });
     site.unknown.delete('too-early');
     await site.start(1);
-    expect(await site.client(1, ['change', 'readmit', '2'])).toMatchObject({ status: 0 });
-    for (const kiosk of THREE) await site.sellsAt(kiosk);
+    expect(await site.runClient(1, ['change', 'readmit', '2'])).toMatchObject({ status: 0 });
+    for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
     await site.checkLogs();
   });
 
@@ -104,10 +104,10 @@ describe('nothing is sold twice', () => {
     const { hosts, site } = await openOnHosts(context);
     await hosts.unplug(3);
     await site.expectStatus(3, { majority: false });
-    await site.sellsAt(1);
+    await site.sellWithRetry(1);
     await site.sell(1, 3);
     // The operator recovers kiosk 3, knowing only of the three tickets that were sold before it was cut off.
-    expect(await site.client(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
+    expect(await site.runClient(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
     await site.sell(3, 3);
     await site.sell(2, 3);
     expectNoTicketSoldTwice(site);
@@ -119,10 +119,10 @@ describe('nothing is sold twice', () => {
     });
     for (const kiosk of [1, 2]) await site.sell(kiosk, 2);
     expectNoTicketSoldTwice(site);
-    await site.end(3, 'SIGTERM');
+    await site.kill(3, 'SIGTERM');
     await site.start(3, { args: ['--rejoin'] });
-    expect(await site.client(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
-    await site.sellsAt(3);
+    expect(await site.runClient(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
+    await site.sellWithRetry(3);
     expectNoTicketSoldTwice(site);
   });
 
@@ -132,27 +132,27 @@ describe('nothing is sold twice', () => {
     await hosts.unplug(3);
     expect(await site.buy(3, 'open', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'timeout' });
     await site.expectStatus(3, { majority: false });
-    await site.sellsAt(1);
-    expect(await site.client(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
+    await site.sellWithRetry(1);
+    expect(await site.runClient(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
     expect(await site.buy(3, 'open')).toMatchObject({ ok: true });
-    await site.sellsAt(1);
-    await site.endAll(THREE);
+    await site.sellWithRetry(1);
+    await site.killKiosks(THREE_KIOSKS);
     await hosts.plugIn(3);
-    await site.startAll(THREE);
+    await site.startAll(THREE_KIOSKS);
     await site.expectStatus(3, { role: 'faulty', problem: expect.stringMatching(/kiosks 1 and 2 are still selling/) });
-    for (const kiosk of [1, 2]) await site.sellsAt(kiosk);
+    for (const kiosk of [1, 2]) await site.sellWithRetry(kiosk);
     expectNoTicketSoldTwice(site);
   });
 
   it('by lost members that come back, even if the clock was an hour behind at the recovery', async () => {
     const site = await LiveSite.open();
-    await site.endAll(THREE);
+    await site.killKiosks(THREE_KIOSKS);
     await site.start(1, SLOW_CLOCK);
-    expect(await site.client(1, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
-    await site.sellsAt(1);
-    await site.end(1);
+    expect(await site.runClient(1, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
+    await site.sellWithRetry(1);
+    await site.kill(1);
     await site.start(1);
-    await site.sellsAt(1);
+    await site.sellWithRetry(1);
     await site.startAll([2, 3]);
     for (const kiosk of [2, 3]) await site.expectStatus(kiosk, { problem: expect.stringMatching(/after a recovery without kiosk/) });
     await site.sell(1, 2);
@@ -160,19 +160,19 @@ describe('nothing is sold twice', () => {
   });
 
   it('after a recovery at a leader whose disk was slower than those of the others', async (context) => {
-    orSkip(context, await withoutStrace());
+    valueOrSkip(context, await whyNoStrace());
     const site = await LiveSite.create();
-    await Promise.all([site.start(1, slowFile(path.join(site.data(1), 'journal-000001.db'), 400)), site.start(2), site.start(3)]);
-    for (const kiosk of THREE) await site.sellsAt(kiosk);
+    await Promise.all([site.start(1, withSlowFile(path.join(site.dataFolder(1), 'journal-000001.db'), 400)), site.start(2), site.start(3)]);
+    for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
     await makeLeader(site, 1);
-    for (let sale = 0; sale < 3; sale += 1) await site.sellsAt(1);
+    for (let sale = 0; sale < 3; sale += 1) await site.sellWithRetry(1);
     // Wait until the archive has the last sale, while the journal is still waiting for the slow disk.
-    await expect.poll(() => readAllFiles(path.join(site.data(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
-    await site.endAll(THREE);
+    await expect.poll(() => readAllFiles(path.join(site.dataFolder(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
+    await site.killKiosks(THREE_KIOSKS);
     expectNoTicketSoldTwice(site);
 
     await site.start(1);
-    expect(await site.client(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
+    expect(await site.runClient(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
     const newTickets = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
     expect(newTickets).toHaveLength(2);
     expectNoTicketSoldTwice(site);
@@ -183,22 +183,22 @@ describe('nothing is sold twice', () => {
 
   it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
     const site = await LiveSite.open();
-    await site.endAll(THREE);
+    await site.killKiosks(THREE_KIOSKS);
     // Hide the data folders, as if their disks had not been mounted.
-    for (const kiosk of THREE) await rename(site.data(kiosk), `${site.data(kiosk)}-old`);
-    await site.startAll(THREE);
+    for (const kiosk of THREE_KIOSKS) await rename(site.dataFolder(kiosk), `${site.dataFolder(kiosk)}-old`);
+    await site.startAll(THREE_KIOSKS);
     await expect
       .poll(() => site.buy(1, 'lost'))
       .toMatchObject({ ok: false, message: expect.stringMatching(/neither here nor at a kiosk that is reached/) });
-    await site.end(1, 'SIGTERM');
-    await rm(site.data(1), { recursive: true });
-    expect(await site.program('restore', [`${site.data(3)}-old`, ...site.kioskArgs(1), '--sold-up-to', 'match=3'])).toMatchObject({
+    await site.kill(1, 'SIGTERM');
+    await rm(site.dataFolder(1), { recursive: true });
+    expect(await site.runProgram('restore', [`${site.dataFolder(3)}-old`, ...site.kioskArgs(1), '--sold-up-to', 'match=3'])).toMatchObject({
       status: 0,
     });
     await site.start(1);
     for (const kiosk of [2, 3]) {
-      await expect.poll(() => site.client(1, ['add_kiosk', String(kiosk)])).toMatchObject({ status: 0 });
-      await site.sellsAt(kiosk);
+      await expect.poll(() => site.runClient(1, ['add_kiosk', String(kiosk)])).toMatchObject({ status: 0 });
+      await site.sellWithRetry(kiosk);
     }
     expectNoTicketSoldTwice(site);
   });
@@ -206,14 +206,14 @@ describe('nothing is sold twice', () => {
   it('by kiosks with different states: the wrong one stops, also after a restart', async () => {
     const site = await LiveSite.create({ kiosks: 3 });
     await writeDivergentLogs(site, ['ann', 'ben', 'ben']);
-    await site.startAll(THREE);
+    await site.startAll(THREE_KIOSKS);
     expect(await site.process(1).ended).toBe(FATAL_STATUS);
     expect(site.stderr(1)).toMatch(/a majority of the members holds another state at slot 64/);
     await site.start(1);
     expect(site.stderr(1)).toMatch(/The data were put aside in .*change readmit 1/);
-    await expect.poll(() => site.change(2, 'readmit', 1)).toMatchObject({ ok: true });
-    await site.sellsAt(1);
-    const folders = THREE.map((kiosk) => site.data(kiosk));
-    expect(await site.program('audit', [...folders, '--site', site.siteFile])).toMatchObject({ status: 0 });
+    await expect.poll(() => site.changeMembership(2, 'readmit', 1)).toMatchObject({ ok: true });
+    await site.sellWithRetry(1);
+    const folders = THREE_KIOSKS.map((kiosk) => site.dataFolder(kiosk));
+    expect(await site.runProgram('audit', [...folders, '--site', site.siteFile])).toMatchObject({ status: 0 });
   });
 });

@@ -10,18 +10,18 @@ export const BATCHES_IN_FLIGHT = 2;
 /** A warning is logged if opening the data folder takes longer than this. With a million sales it takes about two seconds. */
 export const OPEN_WARNING_MS = 10_000;
 /** `stop` waits at most this long for the kiosk's offline reserve to be returned to the site. */
-export const RETURN_MS = 1_500;
+export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
 export const STOP_POLL_MS = 20;
 /** Before the hand-over, `stop` waits at most this long for pages that are being printed. */
 export const STOP_PRINTING_MS = 4_000;
 /** This long after `stop`, the kiosk exits without waiting for anything else. */
-export const STOP_MS = 8_000;
+export const STOP_TIMEOUT_MS = 8_000;
 /** This long after `stop`, a process that has not managed to exit is killed. The documented limit is 10 s. */
 export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
 /** How often the site file, the certificate and the links with removed kiosks are checked. */
-export const RELOAD_MS = 2_000;
+export const RELOAD_INTERVAL_MS = 2_000;

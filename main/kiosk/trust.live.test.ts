@@ -40,8 +40,8 @@ describe('a stolen kiosk', () => {
     expect(await buy(2, 'after')).toMatchObject({ ok: true });
 
     // With its data wiped, kiosk 3 is a new incarnation that appears in no log, but it still has a valid certificate.
-    await site.end(3);
-    await rm(site.data(3), { recursive: true });
+    await site.kill(3);
+    await rm(site.dataFolder(3), { recursive: true });
     await site.start(3);
     await expect
       .poll(() => site.stderr(1) + site.stderr(2), POLL_OPTIONS)
@@ -62,18 +62,18 @@ describe('a stolen kiosk', () => {
     const startThief = () => site.start(3, { args: ['--site', path.join(stolenFolder, 'site.json')] });
     await Promise.all([site.start(1), site.start(2), startThief()]);
     for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
-    const runSiteTool = (...args: string[]) => site.program('site', args);
+    const runSiteTool = (...args: string[]) => site.runProgram('site', args);
     expect(await runSiteTool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
     expect(await runSiteTool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
     // Wait for a new leader, in case the stolen kiosk was leading.
     await expect.poll(async () => (await site.status(1)).leader, POLL_OPTIONS).toBeOneOf([1, 2]);
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
 
-    await site.end(3);
+    await site.kill(3);
     expect(await runSiteTool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
     await site.start(3, { args: ['--data', path.join(site.folder, 'replacement')] });
     expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
-    await site.end(3);
+    await site.kill(3);
 
     await startThief();
     expect(await buy(3, 'thief')).toMatchObject({ ok: false, reason: 'no_majority' });
@@ -98,9 +98,9 @@ describe('other users of the machine', () => {
         if (stats.isDirectory()) await checkModes(file);
       }
     };
-    expect((await lstat(site.data(1))).mode & 0o777).toBe(0o700);
-    await checkModes(site.data(1));
+    expect((await lstat(site.dataFolder(1))).mode & 0o777).toBe(0o700);
+    await checkModes(site.dataFolder(1));
     expect(exposedFiles).toEqual([]);
-    expect((await lstat(path.join(site.data(1), 'client.sock'))).mode & 0o777).toBe(0o600);
+    expect((await lstat(path.join(site.dataFolder(1), 'client.sock'))).mode & 0o777).toBe(0o600);
   });
 });

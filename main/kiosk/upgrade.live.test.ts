@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
-import { PROGRAMS } from '../../e2e/harness/process';
+import { BUILD_FOLDER } from '../../e2e/harness/process';
 import type { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
@@ -12,9 +12,9 @@ import { unwrap } from '../cli/command';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
 import { APP_VERSION } from '../version';
-import { bundle } from './testing/bundle';
-import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
-import { officeDay } from './testing/officeDay';
+import { bundleCli } from './testing/bundle';
+import { createSiteFromRelease, type RecordedResponses, unpackReleaseProgram } from './testing/keptRelease';
+import { runOfficeDay } from './testing/officeDay';
 
 /** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
 
@@ -35,7 +35,7 @@ afterEach(() => site.remove());
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function buildNextRelease(folder: string): Promise<string> {
-  await bundle(folder, [
+  await bundleCli(folder, [
     ['main/version.ts', `'${APP_VERSION}'`, `'${NEXT_VERSIONS.app}'`],
     ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT_VERSIONS.commands};`],
     ['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 100'],
@@ -108,10 +108,10 @@ async function enabledVersions(kiosk: number) {
 
 describe('the kept release', () => {
   it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
-    ({ site, said: recordedResponses } = await keptSite());
+    ({ site, said: recordedResponses } = await createSiteFromRelease());
     // Start only two of the three kiosks, which is enough for a majority.
-    await start(PROGRAMS, [1, 2]);
-    const { state, log } = await site.converge([1, 2]);
+    await start(BUILD_FOLDER, [1, 2]);
+    const { state, log } = await site.waitForConvergence([1, 2]);
     expect(log.slice(0, recordedResponses.show.log.length)).toMatchObject(recordedResponses.show.log);
     expect(state).toMatchObject({ events: recordedResponses.show.state.events, members: recordedResponses.show.state.members });
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recordedResponses.refunds);
@@ -120,19 +120,19 @@ describe('the kept release', () => {
     // Offline reserves can't be enabled until the third kiosk is known to support them.
     const reserveRequest: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
     expect(await site.ask(1, reserveRequest)).toMatchObject({ said: { code: 'not_yet' } });
-    await start(PROGRAMS, [3]);
+    await start(BUILD_FOLDER, [3]);
     await expect.poll(() => site.ask(1, reserveRequest)).toMatchObject({ ok: true });
     await expect.poll(async () => (await site.status(1)).reserves?.length).toBe(3);
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    ({ site, said: recordedResponses } = await keptSite());
+    ({ site, said: recordedResponses } = await createSiteFromRelease());
     const [oldProgram, nextProgram] = await Promise.all([
-      keptProgram(path.join(site.folder, 'old')),
+      unpackReleaseProgram(path.join(site.folder, 'old')),
       buildNextRelease(path.join(site.folder, 'next')),
     ]);
     await start(oldProgram);
-    const soldBefore = soldCount(await site.converge(KIOSKS));
+    const soldBefore = soldCount(await site.waitForConvergence(KIOSKS));
     const paymentWithNote = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
     await expect.poll(() => clerk.sold).toBeGreaterThan(BASELINE_SALES);
@@ -144,7 +144,7 @@ describe('the kept release', () => {
     };
     for (const kiosk of KIOSKS) {
       const soldBeforeStop = clerk.sold;
-      expect(await site.end(kiosk, 'SIGTERM')).toBe(0);
+      expect(await site.kill(kiosk, 'SIGTERM')).toBe(0);
       // The others continue without it.
       await expect.poll(() => clerk.sold).toBeGreaterThan(soldBeforeStop + 3);
       expect(await enabledVersions(KIOSKS.find((other) => other !== kiosk)!)).not.toContain(NEXT_VERSIONS.commands);
@@ -160,9 +160,9 @@ describe('the kept release', () => {
       if (kiosk !== 1) continue;
       // Now kiosk 1 has the next program, and the others have the old one.
       await makeLeader(1);
-      await officeDay(site, 2, 'next-leads');
+      await runOfficeDay(site, 2, 'next-leads');
       await makeLeader(3);
-      await officeDay(site, 1, 'old-leads');
+      await runOfficeDay(site, 1, 'old-leads');
       expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
     }
     await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
@@ -172,24 +172,24 @@ describe('the kept release', () => {
     expect(clerk.refusals).toEqual([]);
     process.stdout.write(`upgrade: ${clerk.sold} sold, longest gap ${clerk.longestGapMs.toFixed(0)} ms\n`);
     expect(clerk.longestGapMs).toBeLessThan(Math.max(GAP_MAX_MS, GAP_MAX_FACTOR * baselineGapMs));
-    const finalShow = await site.converge(KIOSKS);
+    const finalShow = await site.waitForConvergence(KIOSKS);
     expect(soldCount(finalShow)).toBeGreaterThanOrEqual(soldBefore + clerk.sold);
     expect(soldCount(finalShow)).toBeLessThanOrEqual(soldBefore + clerk.sold + 1);
 
     // Replaying each entry must give the result that the log records, whichever version was the leader at the time.
-    const history = unwrap(await openSource(site.data(1)));
+    const history = unwrap(await openSource(site.dataFolder(1)));
     expect(await audit([history], null)).toMatchObject([{ finding: null, problems: [] }]);
 
     // The kiosk that still runs the old program asks to be updated, and does not disturb the others.
     await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE_MESSAGE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.askUntilOk(3, { ...paymentWithNote, sale, id: 'noted' } as Request);
-    await site.end(3, 'SIGTERM');
+    await site.kill(3, 'SIGTERM');
     // The old program refuses to start on a journal that it can't read. If a slow disk kept the note out of the journal, it fails later.
     await start(oldProgram, [3]).then(
       () => expect.poll(async () => (await site.status(3)).problem).toMatch(UPDATE_MESSAGE),
       ({ message }: Error) => expect(message).toMatch(UPDATE_MESSAGE),
     );
-    expect(await readdir(site.data(3))).not.toContain('aside');
+    expect(await readdir(site.dataFolder(3))).not.toContain('aside');
   });
 });

@@ -5,7 +5,7 @@ import { print } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import { shift } from '../../shared/commands/shift';
 import { requestIdSchema, reserveIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { marksSchema, reserveSaleSchema } from '../../shared/domain/reserves';
+import { printMarksSchema, reserveSaleSchema } from '../../shared/domain/reserves';
 
 /** The commands, apart from `buy`, that a kiosk can execute offline. A `shift` command qualifies only if it opens a shift. */
 const offlineCommandSchema = z.discriminatedUnion('op', [print.command, confirm.command, admit.command, shift.command]);
@@ -27,7 +27,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
     requestId: requestIdSchema,
     sale: saleIdSchema,
     copies: z.array(z.int().min(0)).optional(),
-    marks: marksSchema,
+    marks: printMarksSchema,
   }),
   /** Nothing more is sold from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
@@ -39,7 +39,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 
 /** The ledger as it is found on disk at startup, with the evidence for checking it. */
-export interface FoundLedger {
+export interface LedgerOnDisk {
   readonly records: readonly LedgerRecord[];
   /** The number of ledger records according to the counter that is kept outside the data folder, or null if the counter is missing. */
   readonly counted: number | null;
@@ -58,7 +58,7 @@ export interface LedgerFault {
 }
 
 /** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
-export function ledgerFault({ records, counted, original, journalIsCurrent }: FoundLedger): LedgerFault | null {
+export function findLedgerFault({ records, counted, original, journalIsCurrent }: LedgerOnDisk): LedgerFault | null {
   // Missing records prove that the folder has lost data, even if the journal's high-water mark, which is not synced, says otherwise.
   if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
   if (records.length === 0) return null;

@@ -1,29 +1,29 @@
 import { expect, it } from 'vitest';
 import type { SiteFile } from '../../shared/domain/site';
 import { helloSchema } from '../log/messages';
-import { Addresses, listenHost } from './addresses';
+import { AddressBook, listenHost } from './addresses';
 
 const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port: 7_400 + id, priority: 0 });
 const site = (...hosts: readonly string[]) => ({ kiosks: hosts.map((host, index) => spec(index + 1, host)) }) as unknown as SiteFile;
 const member = (kiosk: number, host: string) => ({ ...spec(kiosk, host), kiosk, incarnation: 'i' });
 
 it('a kiosk is dialled at its newest addresses, and shown with the newest one', () => {
-  const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
+  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
   const hosts = () => addresses.peers().map(({ host }) => host);
-  expect(addresses.fromMembers([member(2, '10.0.1.2')])).toBe(true);
+  expect(addresses.learnFromMembers([member(2, '10.0.1.2')])).toBe(true);
   expect(hosts()).toEqual(['10.0.1.2', '10.0.0.2']);
   // An address that the site file already had does not count as new.
-  expect(addresses.fromSite(site('10.0.0.1', '10.0.0.2'))).toBe(false);
-  expect(addresses.fromSite(site('10.0.0.1', '10.0.2.2'))).toBe(true);
+  expect(addresses.learnFromSite(site('10.0.0.1', '10.0.0.2'))).toBe(false);
+  expect(addresses.learnFromSite(site('10.0.0.1', '10.0.2.2'))).toBe(true);
   expect(addresses.get(2)?.host).toBe('10.0.2.2');
-  for (const subnet of [3, 4, 5]) addresses.fromMembers([member(2, `10.0.${subnet}.2`)]);
+  for (const subnet of [3, 4, 5]) addresses.learnFromMembers([member(2, `10.0.${subnet}.2`)]);
   expect(hosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
 });
 
 it('an address heard on the network is dialled, but not shown', () => {
-  const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
-  expect(addresses.fromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(true);
-  expect(addresses.fromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(false);
+  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
+  expect(addresses.learnFromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(true);
+  expect(addresses.learnFromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(false);
   expect(addresses.peers().map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
     [2, false],
     [3, true],
@@ -32,8 +32,8 @@ it('an address heard on the network is dialled, but not shown', () => {
 });
 
 it("a peer can't make a kiosk dial unknown kiosks, or a port that would make the call throw", () => {
-  const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
-  expect([2, 3].map((kiosk) => addresses.fromPeer([{ kiosk, host: '10.0.0.9', port: 1 }]))).toEqual([true, false]);
+  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
+  expect([2, 3].map((kiosk) => addresses.learnFromPeer([{ kiosk, host: '10.0.0.9', port: 1 }]))).toEqual([true, false]);
   expect([7_400, 70_000].map((port) => helloSchema.shape.port.safeParse(port).success)).toEqual([true, false]);
 });
 

@@ -15,7 +15,7 @@ const ADDRESSES_PER_KIOSK = 4;
  * The known addresses of the kiosks, from the site file, the log, the operator and the kiosks themselves. Any of them may be out of
  * date (after all kiosks have moved, the log is wrong until there is a majority), so the newest few are all tried.
  */
-export class Addresses {
+export class AddressBook {
   /** The trusted addresses of each kiosk, newest first. */
   private readonly trustedAddresses = new Map<KioskId, readonly NamedAddress[]>();
   private readonly unverifiedAddresses = new Map<KioskId, readonly PeerAddress[]>();
@@ -25,11 +25,11 @@ export class Addresses {
     site: SiteFile,
     private readonly self: KioskId,
   ) {
-    this.fromSite(site);
+    this.learnFromSite(site);
   }
 
   /** Learns the addresses that have changed since the previous site file. Returns whether any of them is new. */
-  fromSite({ kiosks }: SiteFile): boolean {
+  learnFromSite({ kiosks }: SiteFile): boolean {
     const previous = this.siteKiosks;
     this.siteKiosks = kiosks;
     return kiosks
@@ -37,20 +37,20 @@ export class Addresses {
       .reduce((changed, { id, name, host, port }) => this.learn({ kiosk: id, name, host, port }) || changed, false);
   }
 
-  fromLog(value: Value): boolean {
-    return (value.kind === 'founding' || value.kind === 'configuration') && this.fromMembers(value.members);
+  learnFromLog(value: Value): boolean {
+    return (value.kind === 'founding' || value.kind === 'configuration') && this.learnFromMembers(value.members);
   }
 
-  fromMembers(members: readonly Member[]): boolean {
+  learnFromMembers(members: readonly Member[]): boolean {
     return members.reduce((changed, member) => this.learn(member) || changed, false);
   }
 
-  fromHello(hello: Hello): boolean {
+  learnFromHello(hello: Hello): boolean {
     return this.learn(hello);
   }
 
   /** Learns an address from mDNS or from another kiosk. It is unverified until the TLS handshake succeeds. */
-  fromNetwork(address: PeerAddress): boolean {
+  learnFromNetwork(address: PeerAddress): boolean {
     const { kiosk, host, port } = address;
     const previous = this.unverifiedAddresses.get(kiosk) ?? [];
     if (previous.some((other) => isSameAddress(other, address))) return false;
@@ -59,11 +59,11 @@ export class Addresses {
   }
 
   /** Learns addresses that a peer has shared. Those of unknown kiosks are ignored, because each would be probed until the next restart. */
-  fromPeer(addresses: readonly PeerAddress[]): boolean {
-    return addresses.filter((address) => this.trustedAddresses.has(address.kiosk) && this.fromNetwork(address)).length > 0;
+  learnFromPeer(addresses: readonly PeerAddress[]): boolean {
+    return addresses.filter((address) => this.trustedAddresses.has(address.kiosk) && this.learnFromNetwork(address)).length > 0;
   }
 
-  fromCommand(command: Command): boolean {
+  learnFromCommand(command: Command): boolean {
     if (command.op !== 'change' || (command.change.kind !== 'add' && command.change.kind !== 'address')) return false;
     const { kiosk, host, port } = command.change;
     if (host === undefined || port === undefined) return false;

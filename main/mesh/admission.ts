@@ -3,7 +3,7 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import { certificateName } from '../../shared/domain/site';
 import { type Hello, helloSchema } from '../log/messages';
 import type { LinkRefusal } from './options';
-import { quote } from './refusals';
+import { sanitizeForLog } from './refusals';
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | ({ readonly ok: false } & LinkRefusal);
 
@@ -39,7 +39,7 @@ export function admit(
   if (hello.kiosk === self.kiosk) return refused(`kiosk ${self.kiosk} runs twice: end one of the two`);
   if (hello.uid !== self.uid || hello.site !== self.site) {
     return refused(
-      `${name} belongs to site ${quote(hello.site)} (uid ${quote(hello.uid)}), ${certificateName(self.kiosk)} to site ${self.site} (uid ${self.uid}): give both the same site file`,
+      `${name} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), ${certificateName(self.kiosk)} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
   return { ok: true, hello };
@@ -52,7 +52,7 @@ export function readSerial(certificate: PeerCertificate): string {
 
 export function commonName(certificate: PeerCertificate): string {
   const name: unknown = certificate.subject?.CN;
-  return typeof name === 'string' ? quote(name) : 'a certificate without a name';
+  return typeof name === 'string' ? sanitizeForLog(name) : 'a certificate without a name';
 }
 
 function refused(message: string): Admission {

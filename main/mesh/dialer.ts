@@ -6,7 +6,14 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { admit, commonName, readSerial } from './admission';
 import type { HostResolver } from './names';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress, TlsFiles } from './options';
-import { certificateFault, isCertificateFault, isOutOfDate, isTooLarge, quote, tooLarge } from './refusals';
+import {
+  describeCertificateFault,
+  describeOversizedMessage,
+  isCertificateFault,
+  isOutOfDate,
+  isTooLarge,
+  sanitizeForLog,
+} from './refusals';
 import {
   CHOSEN_EVENT,
   CONNECT_TIMEOUT_MS,
@@ -17,7 +24,7 @@ import {
   HIGHER_ID_DELAY_MS,
   LINK_REFUSED_EVENT,
   MESSAGE_BYTES_MAX,
-  PROBE_MS,
+  PROBE_INTERVAL_MS,
   PROBE_TIMEOUT_MS,
   RECONNECT_JITTER,
   RECONNECT_MAX_MS,
@@ -61,31 +68,31 @@ export class Dialer {
   /** The reason why dialling fails, if it is an unknown host name or an out-of-date certificate. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
-    if (this.resolver.isMissing(host)) return localized('name_unknown', kiosk, host);
+    if (this.resolver.isUnresolvable(host)) return localized('name_unknown', kiosk, host);
     return this.isOutOfDate ? localized('not_valid_now', kiosk, new Date().toISOString().slice(0, 10)) : null;
   }
 
-  isFor({ host, port }: PeerAddress): boolean {
+  hasAddress({ host, port }: PeerAddress): boolean {
     return host === this.peer.host && port === this.peer.port;
   }
 
   /** Starts dialling. It is called when there is no link, or when the link has fallen silent. */
-  begin(): void {
-    this.end();
+  start(): void {
+    this.stop();
     this.failureCount = 0;
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_ID_DELAY_MS);
   }
 
   /** Stops dialling once there is a link. If that link is this dialer's own socket, the mesh takes it over and it stays open. */
-  linked(socket: LinkSocket): void {
+  onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) this.activeSocket = null;
-    this.end();
+    this.stop();
     this.wasLinked = true;
     this.hangUpCount = 0;
     this.isOutOfDate = false;
   }
 
-  end(): void {
+  stop(): void {
     const { activeSocket } = this;
     clearTimeout(this.timer);
     for (const probe of this.probes) probe.destroy();
@@ -101,7 +108,7 @@ export class Dialer {
   }
 
   private fail(retryMs = Math.min(RECONNECT_MAX_MS, RECONNECT_MIN_MS * 2 ** this.failureCount)): void {
-    this.end();
+    this.stop();
     this.failureCount += 1;
     this.dialAfter(retryMs * (1 + RECONNECT_JITTER * (2 * Math.random() - 1)));
   }
@@ -113,11 +120,11 @@ export class Dialer {
 
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
-    this.dialAfter(PROBE_MS);
+    this.dialAfter(PROBE_INTERVAL_MS);
     // Probe an unverified address with one socket at a time. Anybody can announce addresses, and could otherwise exhaust our descriptors.
     if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
     const addresses = this.resolver.find(host);
-    if (this.resolver.isMissing(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
+    if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
     if (isUnverified !== true) for (const address of addresses) this.callbacks.onFound(address);
     // A name may have several addresses, which are tried in turn.
     this.probeCount += 1;
@@ -132,7 +139,7 @@ export class Dialer {
       if (code === 'ECONNREFUSED' && !this.wasLinked && addresses.length === 1 && this.probes.has(probe)) this.fail();
     });
     probe.on('connect', () => {
-      this.end();
+      this.stop();
       this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failureCount));
       this.connect(address);
     });
@@ -166,7 +173,7 @@ export class Dialer {
     const socket = io(`https://${address.includes(':') ? `[${address}]` : address}:${peer.port}`, settings);
     this.activeSocket = socket;
     socket.on('disconnect', (_reason, details) => {
-      if (isTooLarge(details)) this.callbacks.onRefused(tooLarge(kiosk));
+      if (isTooLarge(details)) this.callbacks.onRefused(describeOversizedMessage(kiosk));
       this.callbacks.onUnlink(kiosk, socket);
       if (this.activeSocket === socket) this.fail();
     });
@@ -174,7 +181,7 @@ export class Dialer {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
       const wasRefused = !socket.active;
-      const cause = wasRefused ? `it refused: ${quote(error.message)}` : this.describeFailure(error, certificate !== null);
+      const cause = wasRefused ? `it refused: ${sanitizeForLog(error.message)}` : this.describeFailure(error, certificate !== null);
       // Ignore the details of a refusal if the peer's certificate is revoked.
       if (wasRefused && certificate !== null && !options.isRevoked(readSerial(certificate)))
         this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
@@ -209,7 +216,7 @@ export class Dialer {
     const code = cause.code ?? '';
     this.isOutOfDate = isOutOfDate(code);
     if (cause instanceof IdentityError) return cause.message;
-    if (isCertificateFault(code)) return certificateFault(code);
+    if (isCertificateFault(code)) return describeCertificateFault(code);
     if (code.startsWith('ERR_SSL') && code.includes('ALERT')) return "it refuses this kiosk's certificate";
     if (
       code === 'EPROTO' ||

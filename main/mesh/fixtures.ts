@@ -40,7 +40,7 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
 }
 
 /** Returns a small message. Use different values of `from` to tell messages apart. */
-export function request(from: number): Message {
+export function makeMessage(from: number): Message {
   return { t: 'log-request', from, bytes: 1_000 };
 }
 
@@ -70,15 +70,15 @@ export class TestMesh {
   }
 
   /** Resolves when the list of link events ends with these. */
-  linked(...events: readonly string[]): Promise<void> {
+  waitForLinks(...events: readonly string[]): Promise<void> {
     return this.until(() => events.every((event, index) => this.links.at(index - events.length) === event));
   }
 
-  refused(pattern: RegExp): Promise<void> {
+  waitForRefusal(pattern: RegExp): Promise<void> {
     return this.until(() => this.refusals.some((message) => pattern.test(message)));
   }
 
-  received(count: number): Promise<void> {
+  waitForMessages(count: number): Promise<void> {
     return this.until(() => this.messages.length >= count);
   }
 
@@ -92,7 +92,7 @@ export class TestMesh {
 export class TestNetwork {
   private readonly closers: (() => Promise<unknown> | unknown)[] = [];
 
-  async mesh(
+  async startMesh(
     kiosk: number,
     tls: TlsFiles,
     options: {
@@ -129,7 +129,7 @@ export class TestNetwork {
     return node;
   }
 
-  async proxy(port: number, delayMs = 0): Promise<TcpProxy> {
+  async startProxy(port: number, delayMs = 0): Promise<TcpProxy> {
     const proxy = new TcpProxy(port, delayMs);
     await proxy.open();
     this.onCleanup(() => proxy.close());
@@ -181,7 +181,7 @@ class TcpProxy {
   }
 
   /** Closes only the socket of the end that dialled. */
-  cutNear(): void {
+  cutClientSide(): void {
     for (const pair of this.pairs) {
       pair.lingers = true;
       pair.client.destroy();

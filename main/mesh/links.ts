@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import { COMMANDS_VERSION, OFFLINE_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { type Engine, isOtherLog } from '../engine';
+import { type Engine, haveLogsDiverged } from '../engine';
 import { HistoryExchange } from '../history/exchange';
 import type { History } from '../history/history';
 import type { Driver } from '../kiosk/driver';
@@ -15,7 +15,7 @@ import type { SiteFiles } from '../site/siteFiles';
 import { ChosenPrinters } from '../status/chosenPrinters';
 import type { ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
-import { Addresses, listenHost } from './addresses';
+import { AddressBook, listenHost } from './addresses';
 import type { Discovery } from './discovery';
 import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './index';
 
@@ -36,7 +36,7 @@ export interface LinksDeps {
 
 /** The links with the other kiosks. They carry the engine's messages, pages of the history, and the state of the printers. */
 export class Links {
-  readonly addresses: Addresses;
+  readonly addresses: AddressBook;
   readonly printers: ChosenPrinters;
   readonly historyExchange: HistoryExchange;
   private mesh: Mesh | null = null;
@@ -56,10 +56,10 @@ export class Links {
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, feed, log } = deps;
-    this.addresses = new Addresses(files.site, self.id);
+    this.addresses = new AddressBook(files.site, self.id);
     this.printers = new ChosenPrinters({
       self: self.id,
-      linked: () => this.mesh?.linked() ?? [],
+      linked: () => this.mesh?.linkedKiosks() ?? [],
       send: (to, message) => this.send(to, message),
       onChange: () => feed.changed(),
     });
@@ -82,7 +82,7 @@ export class Links {
       if (this.closePromise !== null) return;
       if (!isUnplugged) return this.startMesh();
       const closed = this.mesh?.close();
-      for (const kiosk of this.linkedPeers.keys()) this.disconnected(kiosk);
+      for (const kiosk of this.linkedPeers.keys()) this.onDisconnected(kiosk);
       await closed;
     });
     return this.plugQueue;
@@ -97,7 +97,7 @@ export class Links {
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
       hello: this.buildHello(),
-      dynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.remembers(to)] }),
+      dynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
       linkRefusal: (hello) => {
         const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.fencedFrom(hello);
         this.reportLog(hello, hello);
@@ -114,12 +114,12 @@ export class Links {
       listen: { port: self.port, ...(host === undefined ? {} : { host }) },
       tls: files.credentials.bundle,
       peers: this.addresses.peers(),
-      onConnected: (hello, address) => this.connected(hello, address),
-      onDisconnected: (kiosk) => this.disconnected(kiosk),
+      onConnected: (hello, address) => this.onConnected(hello, address),
+      onDisconnected: (kiosk) => this.onDisconnected(kiosk),
       onMessage: (from, message) => {
         // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (message.t === 'addresses') return this.updatePeersIf(this.addresses.fromPeer(message.addresses));
+        if (message.t === 'addresses') return this.updatePeersIf(this.addresses.learnFromPeer(message.addresses));
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
@@ -146,7 +146,7 @@ export class Links {
   }
 
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
-  awayMs(kiosk: KioskId): number | null {
+  msSinceHeard(kiosk: KioskId): number | null {
     const lastHeardAt = this.heardAt.get(kiosk);
     return lastHeardAt === undefined ? null : performance.now() - lastHeardAt;
   }
@@ -159,30 +159,30 @@ export class Links {
     this.mesh?.relink();
   }
 
-  renew(bundle: Bundle): void {
-    this.mesh?.renew(bundle);
+  setCertificate(bundle: Bundle): void {
+    this.mesh?.setCertificate(bundle);
   }
 
   /** Closes links with kiosks that were removed, and checks that this kiosk's certificate is not revoked. Called regularly. */
   tick(): void {
     const { files } = this.deps;
     if (this.closePromise === null && files.isRevoked(readSerial(files.credentials.bundle.cert))) this.onRevoked();
-    this.mesh?.reconsider();
+    this.mesh?.closeDisallowedLinks();
   }
 
   learnSite(site: SiteFile): void {
-    this.updatePeersIf(this.addresses.fromSite(site));
+    this.updatePeersIf(this.addresses.learnFromSite(site));
   }
 
   onApplied(value: Value): void {
-    this.updatePeersIf(this.addresses.fromLog(value));
+    this.updatePeersIf(this.addresses.learnFromLog(value));
     if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);
   }
 
   /** Learns the members' addresses from the current state, because entries below a snapshot are not applied again. */
   learnMembers(): void {
     const { memberships } = this.deps.engine.tickets;
-    this.updatePeersIf(memberships.reduce((changed, { members }) => this.addresses.fromMembers(members) || changed, false));
+    this.updatePeersIf(memberships.reduce((changed, { members }) => this.addresses.learnFromMembers(members) || changed, false));
   }
 
   /** Learns an address from a command that adds or moves a kiosk, before it is in the log. */
@@ -191,12 +191,12 @@ export class Links {
     const { kind, kiosk } = command.change;
     if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
     // A moved kiosk's new address is dialled at once, because the site may have no majority without it. Skip that if it is still linked.
-    if (kind === 'address' && this.mesh?.linked().includes(kiosk)) return;
-    this.updatePeersIf(this.addresses.fromCommand(command));
+    if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
+    this.updatePeersIf(this.addresses.learnFromCommand(command));
   }
 
   close(): Promise<void> {
-    this.closePromise ??= this.end();
+    this.closePromise ??= this.shutDown();
     return this.closePromise;
   }
 
@@ -210,7 +210,7 @@ export class Links {
     setImmediate(() => this.deps.driver.input({ type: 'handshake', from, status, linked: false }));
   }
 
-  private async end(): Promise<void> {
+  private async shutDown(): Promise<void> {
     if (this.discoveryTimer !== null) clearTimeout(this.discoveryTimer);
     await Promise.all([this.mesh?.close(), this.discovery?.close()]);
   }
@@ -232,15 +232,15 @@ export class Links {
     if (changed) this.mesh?.setPeers(this.addresses.peers());
   }
 
-  private connected(hello: Hello, address: string): void {
+  private onConnected(hello: Hello, address: string): void {
     const { self, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
-    this.updatePeersIf(this.addresses.fromHello(hello));
+    this.updatePeersIf(this.addresses.learnFromHello(hello));
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });
-    this.printers.connected(hello.kiosk);
+    this.printers.onConnected(hello.kiosk);
     this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();
   }
@@ -254,12 +254,12 @@ export class Links {
     for (const { hello } of linkedPeers) if (hello.supports >= OFFLINE_VERSION) this.send(hello.kiosk, { t: 'addresses', addresses });
   }
 
-  private disconnected(kiosk: KioskId): void {
+  private onDisconnected(kiosk: KioskId): void {
     const now = performance.now();
     const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);
-    this.printers.disconnected(kiosk);
+    this.printers.onDisconnected(kiosk);
     this.deps.driver.input({ type: 'disconnected', kiosk });
   }
 
@@ -271,7 +271,7 @@ export class Links {
     this.discovery = new Discovery({
       uid: files.site.uid,
       self,
-      onFound: (address) => this.updatePeersIf(this.addresses.fromNetwork(address)),
+      onFound: (address) => this.updatePeersIf(this.addresses.learnFromNetwork(address)),
       log,
     });
   }
@@ -292,7 +292,7 @@ export class Links {
  * @param removedFrom the slot at which the peer was removed, or null
  */
 function linkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
-  if (isOtherLog(hello, ownStatus)) {
+  if (haveLogsDiverged(hello, ownStatus)) {
     return {
       message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${ownStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
       standing: ownStatus,

@@ -8,11 +8,12 @@ import type { Hello } from '../log/messages';
 import { admit } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import type { LinkCallbacks, MeshOptions, TlsFiles } from './options';
-import { certificateFault, isTooLarge, tooLarge } from './refusals';
+import { describeCertificateFault, describeOversizedMessage, isTooLarge } from './refusals';
 import {
   CHOSEN_EVENT,
   CLOSE_GRACE_MS,
   CONNECT_TIMEOUT_MS,
+  FIRST_BYTE_TIMEOUT_MS,
   HELLO_EVENT,
   LINK_REFUSED_EVENT,
   LISTEN_RETRY_MS,
@@ -20,8 +21,7 @@ import {
   PING_INTERVAL_MS,
   PING_TIMEOUT_MS,
   REQUEST_CHECK_MS,
-  REQUEST_HEAD_BYTES,
-  SILENCE_MS,
+  REQUEST_HEADER_BYTES_MAX,
 } from './settings';
 
 /** A permanent failure to listen, with a message for the operator. */
@@ -55,7 +55,7 @@ export class Listener {
         requestCert: true,
         rejectUnauthorized: true,
         handshakeTimeout: CONNECT_TIMEOUT_MS,
-        maxHeaderSize: REQUEST_HEAD_BYTES,
+        maxHeaderSize: REQUEST_HEADER_BYTES_MAX,
         headersTimeout: CONNECT_TIMEOUT_MS,
         requestTimeout: CONNECT_TIMEOUT_MS,
         keepAliveTimeout: CONNECT_TIMEOUT_MS,
@@ -125,7 +125,7 @@ export class Listener {
   }
 
   /** Uses this certificate for new connections. Existing ones are not affected. */
-  renew(tls: TlsFiles): void {
+  setCertificate(tls: TlsFiles): void {
     this.https.setSecureContext(secureContextOptions(tls));
   }
 
@@ -138,7 +138,7 @@ export class Listener {
     this.limiter.admit(socket);
     this.sockets.add(socket);
     // Node enforces its request timeouts only after `listen()`, which is never called on `this.https`, so we set our own.
-    const idleTimer = setTimeout(() => socket.destroy(), SILENCE_MS);
+    const idleTimer = setTimeout(() => socket.destroy(), FIRST_BYTE_TIMEOUT_MS);
     const authTimer = setTimeout(() => {
       if (this.limiter.isUnauthenticated(socket)) socket.destroy();
     }, CONNECT_TIMEOUT_MS);
@@ -160,7 +160,7 @@ export class Listener {
     const code: unknown = socket.authorizationError;
     const fromClause = socket.remoteAddress === undefined ? '' : ` from ${socket.remoteAddress}`;
     if (code !== null && code !== undefined) {
-      this.callbacks.onRefused(`refused a link${fromClause}: ${certificateFault(String(code))}`);
+      this.callbacks.onRefused(`refused a link${fromClause}: ${describeCertificateFault(String(code))}`);
     } else if (error.code?.startsWith('ERR_SSL')) {
       this.callbacks.onRefused(
         `refused a link${fromClause}: the caller is not a kiosk, it shows no certificate of this site (${error.code})`,
@@ -195,7 +195,7 @@ export class Listener {
       return;
     }
     socket.on('disconnect', (_reason, details) => {
-      if (isTooLarge(details)) this.callbacks.onRefused(tooLarge(hello.kiosk));
+      if (isTooLarge(details)) this.callbacks.onRefused(describeOversizedMessage(hello.kiosk));
       this.callbacks.onUnlink(hello.kiosk, socket);
     });
     socket.on(LINK_REFUSED_EVENT, (value: unknown) => this.callbacks.onRefusedBy(hello.kiosk, value));

@@ -5,7 +5,7 @@ import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
-import { at, listen, makeBundles, request, type TestMesh, TestNetwork } from './fixtures';
+import { at, listen, makeBundles, makeMessage, type TestMesh, TestNetwork } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
 import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
@@ -18,58 +18,61 @@ beforeAll(async () => {
 afterEach(() => network.closeAll());
 
 async function linkDirectly() {
-  const two = await network.mesh(2, bundles[1]);
-  const one = await network.mesh(1, bundles[0], { peers: [at(2, two)] });
-  await Promise.all([one.linked('+2'), two.linked('+1')]);
+  const two = await network.startMesh(2, bundles[1]);
+  const one = await network.startMesh(1, bundles[0], { peers: [at(2, two)] });
+  await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   return { one, two };
 }
 
 async function linkThroughProxy(delayMs = 0) {
-  const two = await network.mesh(2, bundles[1]);
-  const proxy = await network.proxy(two.mesh.port, delayMs);
-  const one = await network.mesh(1, bundles[0], { peers: [proxy.at(2)] });
-  await Promise.all([one.linked('+2'), two.linked('+1')]);
+  const two = await network.startMesh(2, bundles[1]);
+  const proxy = await network.startProxy(two.mesh.port, delayMs);
+  const one = await network.startMesh(1, bundles[0], { peers: [proxy.at(2)] });
+  await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   return { one, two, proxy };
 }
 
 describe('links', () => {
   it.each(['lower', 'higher'])('can be dialled by the %s id; messages arrive in order both ways', async (dialer) => {
-    const one = await network.mesh(1, bundles[0]);
-    const two = await network.mesh(2, bundles[1]);
+    const one = await network.startMesh(1, bundles[0]);
+    const two = await network.startMesh(2, bundles[1]);
     if (dialer === 'lower') one.mesh.setPeers([at(2, two)]);
     else two.mesh.setPeers([at(1, one)]);
-    await Promise.all([one.linked('+2'), two.linked('+1')]);
-    expect([one.mesh.linked(), two.mesh.linked()]).toEqual([[2], [1]]);
-    const messages = Array.from({ length: 300 }, (_, index) => request(index + 1));
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+    expect([one.mesh.linkedKiosks(), two.mesh.linkedKiosks()]).toEqual([[2], [1]]);
+    const messages = Array.from({ length: 300 }, (_, index) => makeMessage(index + 1));
     for (const message of messages) expect([one.mesh.send(2, message), two.mesh.send(1, message)]).toEqual([true, true]);
-    await Promise.all([one.received(300), two.received(300)]);
+    await Promise.all([one.waitForMessages(300), two.waitForMessages(300)]);
     expect(one.messages).toEqual(messages);
     expect(two.messages).toEqual(messages);
   });
 
   it('form one link when two kiosks dial each other at the same moment', async () => {
     const pairs = await Promise.all(
-      Array.from({ length: 24 }, async () => [await network.mesh(1, bundles[0]), await network.mesh(2, bundles[1])] as const),
+      Array.from({ length: 24 }, async () => [await network.startMesh(1, bundles[0]), await network.startMesh(2, bundles[1])] as const),
     );
     // The kiosk with the higher id waits before it dials. The other's delay varies, so that it dials before, during or after that.
     await Promise.all(
       pairs.map(async ([one, two], index) => {
         // Let at most six pairs dial at once, because on a busy machine more concurrent handshakes would all time out.
-        await pairs[index - 6]?.[0].linked('+2');
+        await pairs[index - 6]?.[0].waitForLinks('+2');
         // Each kiosk knows two addresses of the other, so up to four connections are opened at once.
-        const addressesOf = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
+        const addressesOf = async (kiosk: number, node: TestMesh) => [
+          at(kiosk, node),
+          (await network.startProxy(node.mesh.port)).at(kiosk),
+        ];
         const [addressesOfOne, addressesOfTwo] = [await addressesOf(1, one), await addressesOf(2, two)];
         two.mesh.setPeers(addressesOfOne);
         await setTimeout(HIGHER_ID_DELAY_MS - 100 + 8 * index);
         one.mesh.setPeers(addressesOfTwo);
-        await Promise.all([one.linked('+2'), two.linked('+1')]);
+        await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
       }),
     );
     const countConnections = ({ mesh }: TestMesh) => (mesh as unknown as { listener: { sockets: Set<unknown> } }).listener.sockets.size;
     for (const [one, two] of pairs) {
       await expect.poll(() => countConnections(one) + countConnections(two)).toBe(1);
-      expect([one.mesh.send(2, request(1)), two.mesh.send(1, request(1))]).toEqual([true, true]);
-      await Promise.all([one.received(1), two.received(1)]);
+      expect([one.mesh.send(2, makeMessage(1)), two.mesh.send(1, makeMessage(1))]).toEqual([true, true]);
+      await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
       expect([one.links, two.links, one.refusals, two.refusals]).toEqual([['+2'], ['+1'], [], []]);
     }
   });
@@ -77,36 +80,36 @@ describe('links', () => {
   it('are replaced by a new connection when they fall silent', async () => {
     const { one, two } = await linkThroughProxy();
     one.mesh.checkSilence(() => true);
-    await Promise.all([one.linked('-2', '+2'), two.linked('-1', '+1')]);
-    one.mesh.send(2, request(1));
-    await two.received(1);
+    await Promise.all([one.waitForLinks('-2', '+2'), two.waitForLinks('-1', '+1')]);
+    one.mesh.send(2, makeMessage(1));
+    await two.waitForMessages(1);
   });
 
   it('are tried at each address of a kiosk, and by host name', async () => {
-    const two = await network.mesh(2, bundles[1]);
-    const closedNode = await network.mesh(3, bundles[2]);
+    const two = await network.startMesh(2, bundles[1]);
+    const closedNode = await network.startMesh(3, bundles[2]);
     const staleAddress = at(2, closedNode);
     await closedNode.mesh.close();
-    const one = await network.mesh(1, bundles[0], {
+    const one = await network.startMesh(1, bundles[0], {
       peers: [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }, { ...at(2, two), host: 'localhost' }],
     });
-    await one.linked('+2');
+    await one.waitForLinks('+2');
     expect(one.refusals).toEqual(['no link with kiosk 2: the name no-such-kiosk.invalid is not known']);
     expect(one.mesh.linkError).toBe(null);
   });
 
   it('work over IPv6', async () => {
-    const two = await network.mesh(2, bundles[1], { host: '::1' });
-    const one = await network.mesh(1, bundles[0], { peers: [{ ...at(2, two), host: '::1' }] });
-    await Promise.all([one.linked('+2'), two.linked('+1')]);
+    const two = await network.startMesh(2, bundles[1], { host: '::1' });
+    const one = await network.startMesh(1, bundles[0], { peers: [{ ...at(2, two), host: '::1' }] });
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   });
 
   it('connect each pair of three kiosks once', async () => {
-    const three = await network.mesh(3, bundles[2]);
-    const two = await network.mesh(2, bundles[1], { peers: [at(3, three)] });
-    const one = await network.mesh(1, bundles[0], { peers: [at(2, two), at(3, three)] });
+    const three = await network.startMesh(3, bundles[2]);
+    const two = await network.startMesh(2, bundles[1], { peers: [at(3, three)] });
+    const one = await network.startMesh(1, bundles[0], { peers: [at(2, two), at(3, three)] });
     await Promise.all([one, two, three].map((node) => node.until(() => node.links.length === 2)));
-    expect([one, two, three].map((node) => node.mesh.linked())).toEqual([
+    expect([one, two, three].map((node) => node.mesh.linkedKiosks())).toEqual([
       [2, 3],
       [1, 3],
       [1, 2],
@@ -116,9 +119,9 @@ describe('links', () => {
   it('last on a network where an answer takes two seconds', { timeout: 60_000 }, async () => {
     const { one, two } = await linkThroughProxy(1_000);
     await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
-    one.mesh.send(2, request(1));
-    two.mesh.send(1, request(2));
-    await Promise.all([one.received(1), two.received(1)]);
+    one.mesh.send(2, makeMessage(1));
+    two.mesh.send(1, makeMessage(2));
+    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
     expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
   });
 
@@ -126,13 +129,13 @@ describe('links', () => {
     const { one, two, proxy } = await linkThroughProxy();
     const cutAt = performance.now();
     proxy.cut();
-    await Promise.all([one.linked('-2'), two.linked('-1')]);
+    await Promise.all([one.waitForLinks('-2'), two.waitForLinks('-1')]);
     // The closed socket must be noticed directly, which takes milliseconds, and not through the heartbeat's timeout.
     expect(performance.now() - cutAt).toBeLessThan(PING_TIMEOUT_MS);
-    await Promise.all([one.linked('+2', '-2', '+2'), two.linked('+1', '-1', '+1')]);
-    two.mesh.send(1, request(7));
-    await one.received(1);
-    expect(one.messages).toEqual([request(7)]);
+    await Promise.all([one.waitForLinks('+2', '-2', '+2'), two.waitForLinks('+1', '-1', '+1')]);
+    two.mesh.send(1, makeMessage(7));
+    await one.waitForMessages(1);
+    expect(one.messages).toEqual([makeMessage(7)]);
   });
 
   it('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
@@ -140,79 +143,79 @@ describe('links', () => {
     const heldAt = performance.now();
     proxy.hold();
     for (let slot = 1; slot <= 5; slot += 1) {
-      one.mesh.send(2, request(slot));
-      two.mesh.send(1, request(slot));
+      one.mesh.send(2, makeMessage(slot));
+      two.mesh.send(1, makeMessage(slot));
     }
-    await Promise.all([one.linked('-2'), two.linked('-1')]);
+    await Promise.all([one.waitForLinks('-2'), two.waitForLinks('-1')]);
     expect(performance.now() - heldAt).toBeLessThan(2 * (PING_INTERVAL_MS + PING_TIMEOUT_MS));
     for (let slot = 6; slot <= 9; slot += 1)
-      expect([one.mesh.send(2, request(slot)), two.mesh.send(1, request(slot))]).toEqual([false, false]);
+      expect([one.mesh.send(2, makeMessage(slot)), two.mesh.send(1, makeMessage(slot))]).toEqual([false, false]);
     proxy.release();
-    await Promise.all([one.linked('+2'), two.linked('+1')]);
-    one.mesh.send(2, request(99));
-    two.mesh.send(1, request(99));
-    await Promise.all([one.received(1), two.received(1)]);
-    expect([one.messages, two.messages]).toEqual([[request(99)], [request(99)]]);
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+    one.mesh.send(2, makeMessage(99));
+    two.mesh.send(1, makeMessage(99));
+    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
+    expect([one.messages, two.messages]).toEqual([[makeMessage(99)], [makeMessage(99)]]);
   });
 
   it('give a restarted peer no messages for its earlier run', async () => {
     const { one, two } = await linkDirectly();
     const { port } = two.mesh;
     await two.mesh.close();
-    await one.linked('-2');
-    expect(one.mesh.linked()).toEqual([]);
-    for (let slot = 1; slot <= 5; slot += 1) expect(one.mesh.send(2, request(slot))).toBe(false);
-    const restartedNode = await network.mesh(2, bundles[1], { port });
-    await one.linked('+2', '-2', '+2');
-    one.mesh.send(2, request(99));
-    await restartedNode.received(1);
-    expect(restartedNode.messages).toEqual([request(99)]);
+    await one.waitForLinks('-2');
+    expect(one.mesh.linkedKiosks()).toEqual([]);
+    for (let slot = 1; slot <= 5; slot += 1) expect(one.mesh.send(2, makeMessage(slot))).toBe(false);
+    const restartedNode = await network.startMesh(2, bundles[1], { port });
+    await one.waitForLinks('+2', '-2', '+2');
+    one.mesh.send(2, makeMessage(99));
+    await restartedNode.waitForMessages(1);
+    expect(restartedNode.messages).toEqual([makeMessage(99)]);
     expect(two.messages).toEqual([]);
   });
 
   it('replace an old link that this side still thinks alive', async () => {
     const { one, two, proxy } = await linkThroughProxy();
-    proxy.cutNear();
-    await one.linked('+2', '-2', '+2');
-    await two.linked('+1', '-1', '+1');
-    one.mesh.send(2, request(1));
-    two.mesh.send(1, request(2));
-    await Promise.all([one.received(1), two.received(1)]);
-    expect([one.messages, two.messages]).toEqual([[request(2)], [request(1)]]);
+    proxy.cutClientSide();
+    await one.waitForLinks('+2', '-2', '+2');
+    await two.waitForLinks('+1', '-1', '+1');
+    one.mesh.send(2, makeMessage(1));
+    two.mesh.send(1, makeMessage(2));
+    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
+    expect([one.messages, two.messages]).toEqual([[makeMessage(2)], [makeMessage(1)]]);
     expect(two.links).toEqual(['+1', '-1', '+1']);
     expect(two.refusals).toEqual([]);
   });
 
   it('report two processes with one id', async () => {
     const { two } = await linkDirectly();
-    await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: { incarnation: 'another1' } });
-    await two.refused(/kiosk 1 runs twice/);
+    await network.startMesh(1, bundles[0], { peers: [at(2, two)], hello: { incarnation: 'another1' } });
+    await two.waitForRefusal(/kiosk 1 runs twice/);
   });
 
   it('follow peers that are added, moved or removed', async () => {
-    const two = await network.mesh(2, bundles[1]);
-    const three = await network.mesh(3, bundles[2]);
-    const one = await network.mesh(1, bundles[0]);
+    const two = await network.startMesh(2, bundles[1]);
+    const three = await network.startMesh(3, bundles[2]);
+    const one = await network.startMesh(1, bundles[0]);
     one.mesh.setPeers([at(2, two)]);
-    await one.linked('+2');
+    await one.waitForLinks('+2');
     one.mesh.setPeers([at(2, two), at(3, three)]);
-    await one.linked('+2', '+3');
+    await one.waitForLinks('+2', '+3');
     // The existing link stays. The next one uses the new address.
-    const proxy = await network.proxy(two.mesh.port);
+    const proxy = await network.startProxy(two.mesh.port);
     one.mesh.setPeers([proxy.at(2)]);
-    expect(one.mesh.linked()).toEqual([2, 3]);
+    expect(one.mesh.linkedKiosks()).toEqual([2, 3]);
     two.mesh.relink();
-    await one.linked('+3', '-2', '+2');
+    await one.waitForLinks('+3', '-2', '+2');
     proxy.cut();
-    await one.linked('+2', '-2', '+2');
+    await one.waitForLinks('+2', '-2', '+2');
     await three.mesh.close();
-    await one.linked('+2', '-3');
+    await one.waitForLinks('+2', '-3');
   });
 
   it('refuse a message to itself', async () => {
-    const one = await network.mesh(1, bundles[0]);
-    expect(() => one.mesh.send(1, request(1))).toThrow(/to itself/);
-    expect(one.mesh.send(2, request(1))).toBe(false);
+    const one = await network.startMesh(1, bundles[0]);
+    expect(() => one.mesh.send(1, makeMessage(1))).toThrow(/to itself/);
+    expect(one.mesh.send(2, makeMessage(1))).toBe(false);
   });
 
   it.each(['dialler', 'listener'] as const)(
@@ -221,8 +224,8 @@ describe('links', () => {
       const { one, two } = await linkDirectly();
       const [sender, to, receiver] = from === 'dialler' ? [one, 2, two] : [two, 1, one];
       sender.mesh.send(to, { t: 'read', id: 'x'.repeat(MESSAGE_BYTES_MAX), hops: 0 });
-      await receiver.refused(/sent a message of more than 1000000 bytes/);
-      await Promise.all([one.linked('+2', '-2', '+2'), two.linked('+1', '-1', '+1')]);
+      await receiver.waitForRefusal(/sent a message of more than 1000000 bytes/);
+      await Promise.all([one.waitForLinks('+2', '-2', '+2'), two.waitForLinks('+1', '-1', '+1')]);
       expect([...one.messages, ...two.messages]).toEqual([]);
     },
   );
@@ -234,7 +237,7 @@ describe('links', () => {
     const page: Message = { t: 'log-page', generation: 1, recovery: '', chosen: 1, entries };
     expect(Buffer.byteLength(JSON.stringify(page))).toBeGreaterThan(2 * 256 * 1024);
     two.mesh.send(1, page);
-    await one.received(1);
+    await one.waitForMessages(1);
     expect(one.messages).toEqual([page]);
   });
 });
@@ -244,18 +247,18 @@ describe('start and end', () => {
     const blocker = net.createServer();
     const port = await listen(blocker);
     network.onCleanup(() => blocker.close());
-    const one = await network.mesh(1, bundles[0]);
-    const two = await network.mesh(2, bundles[1], { port, peers: [at(1, one)] });
+    const one = await network.startMesh(1, bundles[0]);
+    const two = await network.startMesh(2, bundles[1], { port, peers: [at(1, one)] });
     expect(two.mesh.linkError).toEqual(localized('port_taken', port));
-    await Promise.all([one.linked('+2'), two.linked('+1')]);
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
     blocker.close();
     await expect.poll(() => two.mesh.linkError, { timeout: 10_000 }).toBe(null);
-    const three = await network.mesh(3, bundles[2], { peers: [at(2, two)] });
-    await three.linked('+2');
+    const three = await network.startMesh(3, bundles[2], { peers: [at(2, two)] });
+    await three.waitForLinks('+2');
   });
 
   it('fails with a remedy if it can never listen', async () => {
-    const starting = network.mesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
+    const starting = network.startMesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
     await expect(starting).rejects.toThrow(MeshError);
     await expect(starting).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
   });
@@ -264,9 +267,9 @@ describe('start and end', () => {
     const { one, two } = await linkThroughProxy();
     await two.mesh.close();
     await two.mesh.close();
-    await one.linked('-2');
+    await one.waitForLinks('-2');
     expect(two.links).toEqual(['+1']);
-    expect([two.mesh.linked(), two.mesh.send(1, request(1))]).toEqual([[], false]);
+    expect([two.mesh.linkedKiosks(), two.mesh.send(1, makeMessage(1))]).toEqual([[], false]);
     const linksBefore = [...one.links];
     await one.mesh.close();
     expect(one.links).toEqual(linksBefore);
@@ -282,8 +285,8 @@ describe('start and end', () => {
   });
 
   it('leaves nothing open after a failed start', async () => {
-    const two = await network.mesh(2, bundles[1]);
-    await expect(network.mesh(1, bundles[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
+    const two = await network.startMesh(2, bundles[1]);
+    await expect(network.startMesh(1, bundles[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
     expect(two.links).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ import { Dialer } from './dialer';
 import { Listener } from './listener';
 import { HostResolver } from './names';
 import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress, TlsFiles } from './options';
-import { quote, Refusals } from './refusals';
+import { RefusalLog, sanitizeForLog } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
@@ -21,7 +21,7 @@ export class Mesh {
   private readonly links = new Map<KioskId, { readonly wire: LinkSocket; readonly hello: Hello; isSilent: boolean }>();
   private readonly dialers = new Map<KioskId, readonly Dialer[]>();
   private readonly listener: Listener;
-  private readonly refusals: Refusals;
+  private readonly refusals: RefusalLog;
   private readonly resolver = new HostResolver();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
@@ -29,7 +29,7 @@ export class Mesh {
     onLink: (socket, hello, address) => this.link(socket, hello, address),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),
-    onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
+    onRefusedBy: (kiosk, value) => this.onRefusedBy(kiosk, value),
   };
   /** When each link was first found to be no longer allowed. It is closed `REMOVED_GRACE_MS` later. */
   private readonly disallowedSince = new WeakMap<LinkSocket, number>();
@@ -39,7 +39,7 @@ export class Mesh {
 
   private constructor(private readonly options: MeshOptions) {
     this.tls = options.tls;
-    this.refusals = new Refusals(
+    this.refusals = new RefusalLog(
       (message) => {
         if (!this.closed) options.onRefused(message);
       },
@@ -78,7 +78,7 @@ export class Mesh {
     return null;
   }
 
-  linked(): readonly KioskId[] {
+  linkedKiosks(): readonly KioskId[] {
     return [...this.links.keys()].sort((a, b) => a - b);
   }
 
@@ -97,13 +97,13 @@ export class Mesh {
     for (const kiosk of new Set([...this.dialers.keys(), ...peers.map((peer) => peer.kiosk)])) {
       const addresses = peers.filter((peer) => peer.kiosk === kiosk);
       const oldDialers = this.findDialers(kiosk);
-      const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.isFor(address)));
+      const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.hasAddress(address)));
       const newDialers = addresses
-        .filter((address) => !oldDialers.some((dialer) => dialer.isFor(address)))
+        .filter((address) => !oldDialers.some((dialer) => dialer.hasAddress(address)))
         .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, () => this.tls));
       const link = this.links.get(kiosk);
-      for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.end();
-      if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.begin();
+      for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.stop();
+      if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.start();
       this.dialers.set(kiosk, [...keptDialers, ...newDialers]);
     }
   }
@@ -122,8 +122,8 @@ export class Mesh {
       if (kiosk < this.options.hello.kiosk || isSilent(kiosk) === link.isSilent) continue;
       link.isSilent = !link.isSilent;
       for (const dialer of this.findDialers(kiosk)) {
-        if (link.isSilent) dialer.begin();
-        else dialer.end();
+        if (link.isSilent) dialer.start();
+        else dialer.stop();
       }
     }
   }
@@ -133,13 +133,13 @@ export class Mesh {
     for (const [kiosk, { wire: socket }] of [...this.links]) this.drop(kiosk, socket);
   }
 
-  renew(tls: TlsFiles): void {
+  setCertificate(tls: TlsFiles): void {
     this.tls = tls;
-    this.listener.renew(tls);
+    this.listener.setCertificate(tls);
   }
 
   /** Closes links with kiosks that were removed from the site. Called regularly. */
-  reconsider(): void {
+  closeDisallowedLinks(): void {
     const now = performance.now();
     for (const [kiosk, { wire: socket, hello }] of [...this.links]) {
       const refusal = this.options.linkRefusal(hello);
@@ -154,7 +154,7 @@ export class Mesh {
     }
   }
 
-  private refusedBy(kiosk: KioskId, value: unknown): void {
+  private onRefusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
     const { removedFrom, isRevoked, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
     if (typeof removedFrom === 'number' && Number.isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
@@ -167,12 +167,12 @@ export class Mesh {
   /** Closes all links without calling `onDisconnected`. The peers see closed sockets. */
   close(): Promise<void> {
     this.closed = true;
-    this.closePromise ??= this.end();
+    this.closePromise ??= this.shutDown();
     return this.closePromise;
   }
 
-  private end(): Promise<void> {
-    for (const dialer of [...this.dialers.values()].flat()) dialer.end();
+  private shutDown(): Promise<void> {
+    for (const dialer of [...this.dialers.values()].flat()) dialer.stop();
     this.dialers.clear();
     for (const { wire: socket } of this.links.values()) socket.disconnect(true);
     this.links.clear();
@@ -199,7 +199,7 @@ export class Mesh {
     }
     this.links.set(hello.kiosk, { wire: socket, hello, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
-    for (const dialer of this.findDialers(hello.kiosk)) dialer.linked(socket);
+    for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
     this.options.onConnected(hello, address);
   }
 
@@ -211,7 +211,7 @@ export class Mesh {
   private unlink(kiosk: KioskId, socket: LinkSocket): void {
     if (this.closed || this.links.get(kiosk)?.wire !== socket) return;
     this.links.delete(kiosk);
-    for (const dialer of this.findDialers(kiosk)) dialer.begin();
+    for (const dialer of this.findDialers(kiosk)) dialer.start();
     this.options.onDisconnected(kiosk);
   }
 
@@ -226,12 +226,12 @@ export class Mesh {
     const type = messageType(value);
     if (KNOWN_TYPES.has(type)) {
       const [issue] = parsed.error.issues;
-      const detail = issue === undefined ? '' : `: ${quote(describeIssue(issue))}`;
+      const detail = issue === undefined ? '' : `: ${sanitizeForLog(describeIssue(issue))}`;
       this.refusals.add(`ignored a malformed "${type}" message of kiosk ${kiosk}${detail}`, `malformed ${type} ${kiosk}`);
     } else {
       // A newer version may send other messages.
       this.refusals.add(
-        `ignored a message "${type}" of kiosk ${kiosk}, which this version does not know; kiosk ${kiosk} has version ${quote(link.hello.version)}, this one ${this.options.hello.version}`,
+        `ignored a message "${type}" of kiosk ${kiosk}, which this version does not know; kiosk ${kiosk} has version ${sanitizeForLog(link.hello.version)}, this one ${this.options.hello.version}`,
       );
     }
   }
@@ -240,5 +240,5 @@ export class Mesh {
 /** Returns the type of an unvalidated message, for logging. It avoids `String()`, which a crafted object can cause to throw. */
 function messageType(value: unknown): string {
   const type = (value as { readonly t?: unknown } | null | undefined)?.t;
-  return typeof type === 'string' ? quote(type) : 'without a type';
+  return typeof type === 'string' ? sanitizeForLog(type) : 'without a type';
 }

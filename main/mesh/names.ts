@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { LOOKUP_MS } from './settings';
+import { LOOKUP_INTERVAL_MS } from './settings';
 
 /** Resolves host names in the background. If the name service fails or hangs, the last result is used. */
 export class HostResolver {
@@ -16,7 +16,7 @@ export class HostResolver {
   }
 
   /** Reports whether a name has been looked up but has never resolved. */
-  isMissing(host: string): boolean {
+  isUnresolvable(host: string): boolean {
     return this.cache.get(host)?.length === 0;
   }
 
@@ -24,6 +24,6 @@ export class HostResolver {
     this.dueAt.set(host, Number.POSITIVE_INFINITY);
     const results = await lookup(host, { all: true }).catch(() => null);
     this.cache.set(host, results?.map(({ address }) => address) ?? this.cache.get(host) ?? []);
-    this.dueAt.set(host, performance.now() + LOOKUP_MS);
+    this.dueAt.set(host, performance.now() + LOOKUP_INTERVAL_MS);
   }
 }

@@ -1,8 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
-import { MESSAGE_BYTES_MAX, QUOTE_CHARS_MAX, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
+import { MESSAGE_BYTES_MAX, QUOTE_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
 
 /** Logs each distinct refusal at most once a minute, because a refused kiosk retries every two seconds. */
-export class Refusals {
+export class RefusalLog {
   private readonly reportedAt = new Map<string, number>();
 
   constructor(
@@ -13,7 +13,7 @@ export class Refusals {
   /** Logs a refusal, unless one with the same key was logged within the last minute. */
   add(message: string, key = message): void {
     const now = this.now();
-    for (const [oldKey, at] of this.reportedAt) if (now - at >= REPEAT_REFUSAL_MS) this.reportedAt.delete(oldKey);
+    for (const [oldKey, at] of this.reportedAt) if (now - at >= REFUSAL_LOG_INTERVAL_MS) this.reportedAt.delete(oldKey);
     if (this.reportedAt.has(key) || this.reportedAt.size >= REFUSALS_MAX) return;
     this.reportedAt.set(key, now);
     this.log(message);
@@ -21,7 +21,7 @@ export class Refusals {
 }
 
 /** Makes a peer's text safe for a log line: short, and without control characters. */
-export function quote(text: string): string {
+export function sanitizeForLog(text: string): string {
   return text
     .replace(/\p{C}+/gu, ' ')
     .trim()
@@ -39,7 +39,7 @@ const UNKNOWN_ISSUER_CODES = new Set([
 ]);
 const OUT_OF_DATE_CODES = new Set(['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID']);
 
-export function certificateFault(code: string): string {
+export function describeCertificateFault(code: string): string {
   if (UNKNOWN_ISSUER_CODES.has(code)) return 'its certificate is from another site';
   if (OUT_OF_DATE_CODES.has(code)) return 'its certificate has expired, or the clocks of the two machines differ';
   return `its certificate is not accepted (${code})`;
@@ -68,6 +68,6 @@ export function isTooLarge(details: unknown): boolean {
   return [message, description?.message].some((text) => typeof text === 'string' && text.includes('Max payload size exceeded'));
 }
 
-export function tooLarge(kiosk: KioskId): string {
+export function describeOversizedMessage(kiosk: KioskId): string {
   return `closed the link with kiosk ${kiosk}: it sent a message of more than ${MESSAGE_BYTES_MAX} bytes`;
 }

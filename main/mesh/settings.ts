@@ -9,12 +9,12 @@ export const DIAL_TIMEOUT_MAX_MS = 16_000;
 /** The kiosk with the higher id waits this long before it dials, so that two kiosks rarely dial each other at once. */
 export const HIGHER_ID_DELAY_MS = 1_000;
 /** While a kiosk is dialled, its name is looked up this often. */
-export const LOOKUP_MS = 1_000;
+export const LOOKUP_INTERVAL_MS = 1_000;
 /**
- * While a kiosk is being dialled, its port is probed every `PROBE_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. With TCP's own
+ * While a kiosk is being dialled, its port is probed every `PROBE_INTERVAL_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. With TCP's own
  * retries it would take seconds to notice that the network is back.
  */
-export const PROBE_MS = 150;
+export const PROBE_INTERVAL_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;
 export const LISTEN_RETRY_MS = 1_000;
 export const RECONNECT_MIN_MS = 200;
@@ -28,7 +28,7 @@ export const CLOSE_GRACE_MS = 500;
 /** The maximum message size. A larger message closes the link. It must exceed `PAGE_BYTES` characters of three bytes each. */
 export const MESSAGE_BYTES_MAX = 1_000_000;
 /** A refusal is logged at most once per interval, and at most `REFUSALS_MAX` different ones are logged in it. */
-export const REPEAT_REFUSAL_MS = 60_000;
+export const REFUSAL_LOG_INTERVAL_MS = 60_000;
 export const REFUSALS_MAX = 100;
 export const QUOTE_CHARS_MAX = 200;
 export const HELLO_EVENT = 'hello';
@@ -41,14 +41,14 @@ export const LINK_REFUSED_EVENT = 'turned-away';
 export const UNAUTHENTICATED_MAX = 64;
 export const UNAUTHENTICATED_PER_ADDRESS = 24;
 /** An incoming connection that sends nothing for this long after it opens is closed. */
-export const SILENCE_MS = 3_000;
+export const FIRST_BYTE_TIMEOUT_MS = 3_000;
 /** How many TLS handshakes one address may start per second, after an initial burst. Each takes about a millisecond. */
 export const HANDSHAKES_PER_SECOND = 10;
 export const HANDSHAKES_BURST = 40;
 /** The maximum number of addresses that the connection limiter tracks. */
 export const ADDRESSES_MAX = 1_024;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
-export const REQUEST_HEAD_BYTES = 4_096;
+export const REQUEST_HEADER_BYTES_MAX = 4_096;
 /** How often the HTTPS server checks whether unfinished requests have timed out. */
 export const REQUEST_CHECK_MS = 1_000;
 /** A removed kiosk stays linked this long, so that it learns of its removal. */

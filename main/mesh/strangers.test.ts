@@ -6,10 +6,10 @@ import { io, type Socket } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
-import { at, listen, makeBundles, makeHello, request, type TestMesh, TestNetwork } from './fixtures';
+import { at, listen, makeBundles, makeHello, makeMessage, type TestMesh, TestNetwork } from './fixtures';
 import type { TlsFiles } from './index';
-import { Refusals } from './refusals';
-import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
+import { RefusalLog } from './refusals';
+import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
 
 let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
 let foreignBundles: readonly [TlsFiles, TlsFiles, TlsFiles];
@@ -51,19 +51,19 @@ function waitForRefusal(socket: Socket): Promise<string> {
 
 describe('strangers (S15)', () => {
   it('a certificate of another site is refused, and both sides say why', async () => {
-    const two = await network.mesh(2, bundles[1]);
-    const one = await network.mesh(1, { ...foreignBundles[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
-    await two.refused(/refused a link.*: its certificate is from another site/);
-    await one.refused(
+    const two = await network.startMesh(2, bundles[1]);
+    const one = await network.startMesh(1, { ...foreignBundles[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
+    await two.waitForRefusal(/refused a link.*: its certificate is from another site/);
+    await one.waitForRefusal(
       /no link with kiosk 2 at 127\.0\.0\.1:\d+: it closes the connection at once, perhaps because it refuses this kiosk's certificate/,
     );
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
   it('a kiosk does not link with a kiosk of another site', async () => {
-    const two = await network.mesh(2, foreignBundles[1]);
-    const one = await network.mesh(1, bundles[0], { peers: [at(2, two)] });
-    await one.refused(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its certificate is from another site/);
+    const two = await network.startMesh(2, foreignBundles[1]);
+    const one = await network.startMesh(1, bundles[0], { peers: [at(2, two)] });
+    await one.waitForRefusal(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its certificate is from another site/);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
@@ -72,10 +72,10 @@ describe('strangers (S15)', () => {
     ['an old TLS', (address) => tls.connect({ ...address, ...bundles[0], maxVersion: 'TLSv1.2' })],
     ['plain text', (address) => net.connect(address).end('GET / HTTP/1.0\r\n\r\n')],
   ])('%s is refused', async (_what, dial) => {
-    const two = await network.mesh(2, bundles[1]);
+    const two = await network.startMesh(2, bundles[1]);
     const socket = dial({ host: '127.0.0.1', port: two.mesh.port });
     socket.on('error', () => undefined).resume();
-    await two.refused(/refused a link.*: the caller is not a kiosk, it shows no certificate of this site/);
+    await two.waitForRefusal(/refused a link.*: the caller is not a kiosk, it shows no certificate of this site/);
     expect(two.links).toEqual([]);
   });
 
@@ -92,14 +92,14 @@ describe('strangers (S15)', () => {
       new RegExp(`kiosk-1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`),
     ],
   ])('%s is refused, and both sides say why', async (_what, overrides, pattern) => {
-    const two = await network.mesh(2, bundles[1]);
-    const one = await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: overrides });
-    await Promise.all([one.refused(pattern), two.refused(pattern)]);
+    const two = await network.startMesh(2, bundles[1]);
+    const one = await network.startMesh(1, bundles[0], { peers: [at(2, two)], hello: overrides });
+    await Promise.all([one.waitForRefusal(pattern), two.waitForRefusal(pattern)]);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
   it('an id other than that in the certificate is refused', async () => {
-    const two = await network.mesh(2, bundles[1]);
+    const two = await network.startMesh(2, bundles[1]);
     expect(await waitForRefusal(rogueClient(two, bundles[2], makeHello(1)))).toMatch(
       /kiosk-3 claims to be kiosk 1, but its certificate says otherwise/,
     );
@@ -128,7 +128,7 @@ describe('strangers (S15)', () => {
   });
 
   it('the log tells another kiosk at an address from another program', async () => {
-    const three = await network.mesh(3, bundles[2]);
+    const three = await network.startMesh(3, bundles[2]);
     const webServer = https.createServer(bundles[1], (_request, response) => response.end('hello'));
     const webPort = await listen(webServer);
     network.onCleanup(() => {
@@ -138,22 +138,22 @@ describe('strangers (S15)', () => {
     const plainServer = net.createServer((socket) => socket.end('220 mail\r\n').on('error', () => undefined));
     const plainPort = await listen(plainServer);
     network.onCleanup(() => plainServer.close());
-    const one = await network.mesh(1, bundles[0], {
+    const one = await network.startMesh(1, bundles[0], {
       peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: plainPort }],
     });
-    await one.refused(/no link with kiosk 2 at .*: kiosk-3 answers there, not kiosk-2: correct the address of one of them/);
-    await one.refused(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
+    await one.waitForRefusal(/no link with kiosk 2 at .*: kiosk-3 answers there, not kiosk-2: correct the address of one of them/);
+    await one.waitForRefusal(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
     one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: webPort }]);
-    await one.refused(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);
+    await one.waitForRefusal(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);
     expect(one.links).toEqual([]);
   });
 });
 
 describe('rogue peers (S34)', () => {
   it('no message can harm its receiver', async () => {
-    const two = await network.mesh(2, bundles[1]);
+    const two = await network.startMesh(2, bundles[1]);
     const rogue = rogueClient(two, bundles[0], makeHello(1));
-    await two.linked('+1');
+    await two.waitForLinks('+1');
     const craftedMessage = { t: { toString: 1, valueOf: 1 } };
     for (const value of [null, undefined, 7, 'x', [], craftedMessage, { t: 'accepted', slots: 'x' }, { t: 'accepted' }, Buffer.alloc(9)]) {
       rogue.emit(MESSAGE_EVENT, value);
@@ -162,10 +162,10 @@ describe('rogue peers (S34)', () => {
     rogue.emit(MESSAGE_EVENT);
     rogue.emit('error', 'x');
     rogue.emit(HELLO_EVENT, makeHello(3));
-    rogue.emit('message', request(3));
-    rogue.emit(MESSAGE_EVENT, { ...request(2), kiosk: 3 }, () => undefined);
-    await two.received(1);
-    expect(two.messages).toEqual([request(2)]);
+    rogue.emit('message', makeMessage(3));
+    rogue.emit(MESSAGE_EVENT, { ...makeMessage(2), kiosk: 3 }, () => undefined);
+    await two.waitForMessages(1);
+    expect(two.messages).toEqual([makeMessage(2)]);
     expect(two.links).toEqual(['+1']);
     const countRefusals = (pattern: string) => two.refusals.filter((message) => message.includes(pattern)).length;
     expect(countRefusals('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 0.1.0')).toBe(1);
@@ -175,33 +175,33 @@ describe('rogue peers (S34)', () => {
   });
 
   it('a broken frame ends the link and nothing else', async () => {
-    const two = await network.mesh(2, bundles[1]);
+    const two = await network.startMesh(2, bundles[1]);
     const rogue = rogueClient(two, bundles[0], makeHello(1));
-    await two.linked('+1');
+    await two.waitForLinks('+1');
     rogue.io.engine.write('2["m"');
-    await two.linked('+1', '-1');
-    rogueClient(two, bundles[0], makeHello(1)).emit(MESSAGE_EVENT, request(1));
-    await two.received(1);
+    await two.waitForLinks('+1', '-1');
+    rogueClient(two, bundles[0], makeHello(1)).emit(MESSAGE_EVENT, makeMessage(1));
+    await two.waitForMessages(1);
     expect(two.links).toEqual(['+1', '-1', '+1']);
   });
 
   it('the messages that a server sends before its hello are ignored, and so are further hellos', async () => {
     const port = await rogueServer(bundles[1], (socket) => {
-      socket.emit(MESSAGE_EVENT, request(1));
+      socket.emit(MESSAGE_EVENT, makeMessage(1));
       socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, null);
-      socket.emit(MESSAGE_EVENT, request(2));
+      socket.emit(MESSAGE_EVENT, makeMessage(2));
     });
-    const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
-    await one.received(1);
-    expect([one.links, one.messages]).toEqual([['+2'], [request(2)]]);
+    const one = await network.startMesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    await one.waitForMessages(1);
+    expect([one.links, one.messages]).toEqual([['+2'], [makeMessage(2)]]);
   });
 
   it('a hello of another site never becomes a link', async () => {
     const port = await rogueServer(bundles[1], (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' })));
-    const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
-    await one.refused(/refused a link: kiosk-2 belongs to site one \(uid uid99999\)/);
+    const one = await network.startMesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    await one.waitForRefusal(/refused a link: kiosk-2 belongs to site one \(uid uid99999\)/);
     expect(one.links).toEqual([]);
   });
 
@@ -211,8 +211,8 @@ describe('rogue peers (S34)', () => {
     rogue.use((_socket, next) => next(new Error(`\u001b[31mno\n${'x'.repeat(5_000)}`)));
     const port = await listen(server);
     network.onCleanup(() => rogue.close());
-    const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
-    await one.refused(/it refused: \[31mno x{100}/);
+    const one = await network.startMesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    await one.waitForRefusal(/it refused: \[31mno x{100}/);
     expect(one.refusals[0]!.length).toBeLessThan(300);
   });
 });
@@ -221,7 +221,7 @@ describe('refusals', () => {
   it('are logged once a minute each, and their number is bounded', () => {
     const logLines: string[] = [];
     let now = 0;
-    const refusals = new Refusals(
+    const refusals = new RefusalLog(
       (message) => logLines.push(message),
       () => now,
     );
@@ -229,7 +229,7 @@ describe('refusals', () => {
     refusals.add('b', 'key');
     refusals.add('c', 'key');
     expect(logLines).toEqual(['a', 'b']);
-    now = REPEAT_REFUSAL_MS;
+    now = REFUSAL_LOG_INTERVAL_MS;
     refusals.add('a');
     expect(logLines).toEqual(['a', 'b', 'a']);
     for (let index = 0; index < 2 * REFUSALS_MAX; index += 1) refusals.add(`flood ${index}`);

@@ -12,7 +12,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
 import { audit, formatReport } from './audit';
-import { writeExport } from './exportFile';
+import { writeBackupFile } from './exportFile';
 import { openSource } from './source';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
@@ -66,7 +66,7 @@ async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets |
 
 async function writeBackup(file: string, key: typeof KEYS.privateKey | null = KEYS.privateKey): Promise<string> {
   const target = path.join(root, file);
-  expect(await writeExport(target, HEAD, Readable.from(entries), key)).toMatchObject({ ok: true });
+  expect(await writeBackupFile(target, HEAD, Readable.from(entries), key)).toMatchObject({ ok: true });
   return target;
 }
 
@@ -303,7 +303,7 @@ describe('the last line of a backup', () => {
     const before = await readFile(await writeBackup('season.export'));
     const forgedEntries = Readable.from(forge(lowerTotal, 33, true));
     const file = path.join(root, 'season.export');
-    expect(await writeExport(file, HEAD, forgedEntries, KEYS.privateKey)).toMatchObject({
+    expect(await writeBackupFile(file, HEAD, forgedEntries, KEYS.privateKey)).toMatchObject({
       ok: false,
       message: expect.stringMatching(/^slot 33: /),
     });

@@ -1,12 +1,12 @@
 import type { KeyObject } from 'node:crypto';
 import path from 'node:path';
-import { plainMoney } from '../../shared/domain/money';
+import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { loadDroppedPublicKeys, loadTicketPublicKeys } from '../site/ticketKeys';
 import { isSignedBy } from './exportFile';
 import { type Finding, formatEntry, HistoryVerifier, type Totals } from './historyVerifier';
-import type { Source, SourceEnd } from './source';
+import type { HistorySource, SourceEnd } from './source';
 
 export interface AuditResult {
   readonly source: string;
@@ -42,7 +42,7 @@ export async function loadAuditedSite(siteFile: string, uid: string): Promise<Au
 }
 
 /** Verifies histories, compares them slot by slot, and returns a result for each. Without `site`, uid and signature are not checked. */
-export async function audit(sources: readonly Source[], site: AuditedSite | null): Promise<readonly AuditResult[]> {
+export async function audit(sources: readonly HistorySource[], site: AuditedSite | null): Promise<readonly AuditResult[]> {
   const readers = sources.map((source) => new HistoryReader(source, site));
   for (let slot = 1; readers.some((reader) => reader.reading); slot += 1) {
     for (const reader of readers) await reader.step(slot);
@@ -77,7 +77,7 @@ class HistoryReader {
   private readonly problems: string[] = [];
 
   constructor(
-    private readonly source: Source,
+    private readonly source: HistorySource,
     private readonly site: AuditedSite | null,
   ) {
     this.signature = source.head === null ? 'none' : 'not_checked';
@@ -202,7 +202,7 @@ export function formatReport({ source, totals, offline, notes, finding, problems
   for (const problem of problems) lines.push(`  NOT VERIFIED: ${problem}`);
   for (const { id, capacity, sold, remaining } of totals.events) lines.push(`  ${id}: ${sold} of ${capacity} sold, ${remaining} left`);
   const [revenue, refunds, netRevenue] = [totals.taken, totals.givenBack, totals.taken - totals.givenBack].map((cents) =>
-    plainMoney(cents, totals.currency),
+    formatPlainAmount(cents, totals.currency),
   );
   lines.push(`  ${totals.sales} sales: ${revenue} taken, ${refunds} refunded for ${totals.returned} tickets, ${netRevenue} in all`);
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);

@@ -3,7 +3,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
-import { HistoryError, mayReplace, writeExport } from './exportFile';
+import { HistoryError, mayReplace, writeBackupFile } from './exportFile';
 import type { KioskLocation } from './location';
 import { readOfflineSales } from './offlineSales';
 import { readOwner } from './source';
@@ -38,7 +38,7 @@ export async function writeBackup(
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site, uid, kiosk, version: APP_VERSION, at: Date.now() };
-    const result = await writeExport(file, head, readFullHistory(data), key, code, offlineSales.value);
+    const result = await writeBackupFile(file, head, readFullHistory(data), key, code, offlineSales.value);
     if (!result.ok) return refused(`no backup of kiosk ${kiosk} was written: ${result.message}`);
     return { ok: true, value: { slots: result.tail.slots, hash: result.tail.hash, offline: result.offline } };
   } catch (error) {
@@ -50,7 +50,7 @@ export async function writeBackup(
 /** Yields all entries of a data folder's history, and then throws a HistoryError if any are missing. */
 async function* readFullHistory(data: string): AsyncGenerator<AppliedEntry> {
   // The history must reach the snapshot's slot. Read the snapshot first, because a running kiosk may write a newer one meanwhile.
-  const snapshot = await new SnapshotFolder(data).newest();
+  const snapshot = await new SnapshotFolder(data).readLatestManifest();
   let lastSlot = 0;
   const archive = readArchive(data);
   let next = await archive.next();

@@ -35,7 +35,7 @@ const headSchema = z.strictObject({
   /** When the backup was written, in ms since 1970 by that kiosk's clock. */
   at: z.int(),
 });
-export type ExportHead = z.infer<typeof headSchema>;
+export type BackupHeader = z.infer<typeof headSchema>;
 
 const offlineSchema = z.strictObject({ offline: reserveSaleSchema });
 
@@ -48,16 +48,16 @@ const tailSchema = z.strictObject({
   /** Ed25519 signature in base64, over the site and the fields above; null if the kiosk had no key. */
   signature: z.string().nullable(),
 });
-export type ExportTail = z.infer<typeof tailSchema>;
+export type BackupTrailer = z.infer<typeof tailSchema>;
 
-export type ExportEnd =
-  | { readonly kind: 'whole'; readonly tail: ExportTail; readonly offline: readonly ReserveSale[] }
+export type BackupEnd =
+  | { readonly kind: 'whole'; readonly tail: BackupTrailer; readonly offline: readonly ReserveSale[] }
   | { readonly kind: 'broken'; readonly what: string };
 
 /** Thrown if a history is invalid or incomplete. No backup is written then. */
 export class HistoryError extends Error {}
 
-function signedMessage(uid: string, { slots, hash, digest }: Omit<ExportTail, 'signature'>): Buffer {
+function signedMessage(uid: string, { slots, hash, digest }: Omit<BackupTrailer, 'signature'>): Buffer {
   return Buffer.from(`${SIGNATURE_CONTEXT}\0${uid}\0${slots}\0${hash}\0${digest}`);
 }
 
@@ -67,17 +67,19 @@ function signedMessage(uid: string, { slots, hash, digest }: Omit<ExportTail, 's
  * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
  * @returns the last line and the number of offline sales written, or the reason why nothing was written
  */
-export async function writeExport(
+export async function writeBackupFile(
   file: string,
-  head: Omit<ExportHead, 'export' | 'format'>,
+  head: Omit<BackupHeader, 'export' | 'format'>,
   entries: AsyncIterable<AppliedEntry>,
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<{ readonly ok: true; readonly tail: ExportTail; readonly offline: number } | { readonly ok: false; readonly message: string }> {
+): Promise<
+  { readonly ok: true; readonly tail: BackupTrailer; readonly offline: number } | { readonly ok: false; readonly message: string }
+> {
   const digest = createHash('sha256');
   const verifier = new HistoryVerifier();
-  let tail: ExportTail | null = null;
+  let tail: BackupTrailer | null = null;
   const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
     digest.update(text);
@@ -122,13 +124,13 @@ export async function mayReplace(file: string): Promise<boolean> {
   return firstLine?.done === false && headSchema.safeParse(tryParseJson(firstLine.value)).success;
 }
 
-export interface OpenExport {
-  readonly head: ExportHead;
-  readonly entries: AsyncGenerator<unknown, ExportEnd>;
+export interface BackupReader {
+  readonly head: BackupHeader;
+  readonly entries: AsyncGenerator<unknown, BackupEnd>;
 }
 
 /** Opens a backup, and decrypts it with `code` if necessary. Returns an error message if this version can't read the file. */
-export async function openExport(file: string, code: string | null): Promise<OpenExport | string> {
+export async function openBackupFile(file: string, code: string | null): Promise<BackupReader | string> {
   const notABackup = `${file} is not a backup of a site`;
   const isEncrypted = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
   if (isEncrypted instanceof Error) return `${notABackup} (${isEncrypted.code ?? isEncrypted.message})`;
@@ -143,7 +145,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   if (!head.success) return notABackup;
   if (head.data.format > FORMAT) return `${file} was written by a newer version (format ${head.data.format}): update this program`;
   digest.update(`${firstLine.value}\n`);
-  async function* readEntries(): AsyncGenerator<unknown, ExportEnd> {
+  async function* readEntries(): AsyncGenerator<unknown, BackupEnd> {
     const offline: ReserveSale[] = [];
     // The last line is the trailer, so a line is yielded only after the next one has been read.
     let previousLine: string | null = null;
@@ -173,7 +175,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   return { head: head.data, entries: readEntries() };
 }
 
-export function isSignedBy(uid: string, { signature, ...unsignedTail }: ExportTail, publicKeys: readonly KeyObject[]): boolean {
+export function isSignedBy(uid: string, { signature, ...unsignedTail }: BackupTrailer, publicKeys: readonly KeyObject[]): boolean {
   return (
     signature !== null && publicKeys.some((key) => verify(null, signedMessage(uid, unsignedTail), key, Buffer.from(signature, 'base64')))
   );

@@ -12,7 +12,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
 import { chainHash, FIRST_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
-import { planImports, unreportedIn } from './offlineSales';
+import { filterUnreported, planImports } from './offlineSales';
 
 /** The first wrong entry of a history. */
 export interface Finding {
@@ -96,7 +96,7 @@ export class HistoryVerifier {
   }
 
   unreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
-    return unreportedIn(this.tickets, sales);
+    return filterUnreported(this.tickets, sales);
   }
 
   /**

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { unwrap } from '../cli/command';
 import { logEntryView } from '../history/logEntryView';
-import { keptData, RELEASES } from '../kiosk/testing/keptRelease';
+import { RELEASES, unpackReleaseData } from '../kiosk/testing/keptRelease';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
 import { readArchive, SnapshotFolder } from '../storage';
@@ -20,10 +20,10 @@ const KIOSKS = ['k1', 'k2', 'k3'];
 
 describe.each(RELEASES)('release %s', (version) => {
   let folder: string;
-  let release: Awaited<ReturnType<typeof keptData>>;
+  let release: Awaited<ReturnType<typeof unpackReleaseData>>;
   beforeAll(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'qk-kept-'));
-    release = await keptData(folder, version);
+    release = await unpackReleaseData(folder, version);
   });
   afterAll(() => rm(folder, { recursive: true }));
 

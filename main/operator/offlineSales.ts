@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { REPORTED_MAX, type ReserveSale } from '../../shared/domain/reserves';
+import { MAX_SALES_PER_SETTLE, type ReserveSale } from '../../shared/domain/reserves';
 import type { Value } from '../log/values';
 import { type Result, refused } from '../site/load';
-import { LEDGER, readLedger } from '../storage/ledgerFile';
+import { LEDGER_FILE, readLedger } from '../storage/ledgerFile';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
@@ -18,7 +18,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   try {
     const quarantineNames = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
     for (const folder of [...quarantineNames.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
-      const file = path.join(folder, LEDGER);
+      const file = path.join(folder, LEDGER_FILE);
       const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
       if (tail === 'damaged' && folder === data)
         return refused(
@@ -26,7 +26,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
         );
       if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
       const ledger = new Ledger(() => emptyLog, records);
-      for (const sale of ledger.unreported()) sales.set(`${sale.sale} ${sale.secret}`, ledger.standalone(sale));
+      for (const sale of ledger.unreportedSales()) sales.set(`${sale.sale} ${sale.secret}`, ledger.toStandaloneSale(sale));
     }
   } catch (error) {
     return refused(`the offline sales in ${data} can't be read: ${(error as Error).message}`);
@@ -34,19 +34,19 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   return { ok: true, value: [...sales.values()] };
 }
 
-export function unreportedIn(tickets: Tickets, sales: readonly ReserveSale[]): readonly ReserveSale[] {
+export function filterUnreported(tickets: Tickets, sales: readonly ReserveSale[]): readonly ReserveSale[] {
   return sales.filter((sale) => tickets.sales.reported(sale) === null);
 }
 
 /** Returns the batches of import commands that add the unreported sales to the log. */
 export function planImports(tickets: Tickets, sales: readonly ReserveSale[]): readonly Value[] {
   const { applied: issued, now: at } = tickets;
-  const commands = unreportedIn(tickets, sales).map(
+  const commands = filterUnreported(tickets, sales).map(
     (sale, index) =>
       ({ op: 'import', requestId: `restore-${issued}:${index + 1}`, kiosk: sale.kiosk, clerk: 'operator', issued, at, sale }) as const,
   );
   const values: Value[] = [];
-  while (commands.length > 0) values.push({ kind: 'batch', at, commands: commands.splice(0, REPORTED_MAX) });
+  while (commands.length > 0) values.push({ kind: 'batch', at, commands: commands.splice(0, MAX_SALES_PER_SETTLE) });
   return values;
 }
 

@@ -5,7 +5,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
 import { type Result, refused } from '../site/load';
-import { ownCommand } from '../site/remedies';
+import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
 import { type AuditResult, audit, formatReport, isVerified, loadAuditedSite } from './audit';
@@ -77,7 +77,7 @@ function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, nu
   if (nothingSince || missingEvents.length === 0) return null;
   return `tickets sold after this backup would be sold AGAIN: for each event, give the last number that anybody has seen since, or use --nothing-since.
 The backup ends at slot ${totals.slots}. Tickets left in it: ${missingEvents.map(({ id, remaining, sold, downward }) => `${remaining} of ${id} (${sold} sold${downward ? ', highest number first' : ''})`).join(', ')}.
-For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')}; see ${ownCommand('restore')} --help`;
+For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')}; see ${toolCommand('restore')} --help`;
 }
 
 interface Restoration {
@@ -114,7 +114,7 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const heldBack = tickets.inventory.heldBack(lastSeenTickets);
+    const heldBack = tickets.inventory.computeHeldBack(lastSeenTickets);
     const heldBackWithReserves = heldBack.map(({ event, upTo }) => {
       const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.maxReserves(tickets.memberships.at(-1)!);
       return { event, upTo, inReserves };

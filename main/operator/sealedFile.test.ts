@@ -11,8 +11,8 @@ import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { newCode } from '../site/seal';
 import { audit } from './audit';
-import { writeExport } from './exportFile';
-import { createEncryptStream, decryptFile, PIECE_BYTES, readCodeFile, writeCodeFile } from './sealedFile';
+import { writeBackupFile } from './exportFile';
+import { createEncryptStream, decryptFile, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
 import { openSource } from './source';
 import { makeHistory, UID } from './testing/sold';
 
@@ -42,7 +42,7 @@ async function unseal(file: string, code = CODE): Promise<Buffer> {
 
 describe('an encrypted file', () => {
   it('returns the original data, for lengths around a piece and any chunks', async () => {
-    for (const length of [0, 1, PIECE_BYTES - 1, PIECE_BYTES, PIECE_BYTES + 1, 3 * PIECE_BYTES, 200_001]) {
+    for (const length of [0, 1, SEALED_CHUNK_BYTES - 1, SEALED_CHUNK_BYTES, SEALED_CHUNK_BYTES + 1, 3 * SEALED_CHUNK_BYTES, 200_001]) {
       const bytes = randomBytes(length);
       const file = await seal(bytes, 70_001);
       expect((await unseal(file)).equals(bytes), `${length} bytes`).toBe(true);
@@ -57,9 +57,9 @@ describe('an encrypted file', () => {
   });
 
   it('is refused if it was changed, cut short or reordered', async () => {
-    const original = await readFile(await seal(randomBytes(3 * PIECE_BYTES + 10), 1_000_000));
+    const original = await readFile(await seal(randomBytes(3 * SEALED_CHUNK_BYTES + 10), 1_000_000));
     const headerBytes = original.indexOf('\n') + 1;
-    const stride = PIECE_BYTES + TAG_BYTES;
+    const stride = SEALED_CHUNK_BYTES + TAG_BYTES;
     const pieces = [0, 1, 2].map((index) => original.subarray(headerBytes + index * stride, headerBytes + (index + 1) * stride));
     const lastPiece = original.subarray(headerBytes + 3 * stride);
     const withFlippedBit = Buffer.from(original);
@@ -96,7 +96,7 @@ describe('an encrypted backup', () => {
     // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
     const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
-    expect(await writeExport(file, head, Readable.from(entries), null, CODE)).toMatchObject({ ok: true });
+    expect(await writeBackupFile(file, head, Readable.from(entries), null, CODE)).toMatchObject({ ok: true });
     expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();

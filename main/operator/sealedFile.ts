@@ -5,8 +5,8 @@ import { Transform, type TransformCallback } from 'node:stream';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
 import { type Result, refused } from '../site/load';
-import { ownCommand } from '../site/remedies';
-import { CIPHER, COST, COST_MAX, deriveKey, isLongCode, newCode, SALT_BYTES, TAG_BYTES } from '../site/seal';
+import { toolCommand } from '../site/remedies';
+import { CIPHER, deriveKey, isLongCode, newCode, SALT_BYTES, SCRYPT_COST, SCRYPT_COST_MAX, TAG_BYTES } from '../site/seal';
 import { createDurably, fileSize } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 
@@ -18,14 +18,14 @@ import { ignoreFileInGit } from '../storage/gitignore';
 const headSchema = z.strictObject({
   sealed: z.literal('quorum-kiosk'),
   format: z.literal(1),
-  cost: z.int().min(COST).max(COST_MAX),
+  cost: z.int().min(SCRYPT_COST).max(SCRYPT_COST_MAX),
   salt: z.string().regex(new RegExp(`^[0-9a-f]{${SALT_BYTES * 2}}$`)),
 });
 type Head = z.infer<typeof headSchema>;
 
 const MAGIC_PREFIX = '{"sealed":';
 const HEAD_MAX_BYTES = 512;
-export const PIECE_BYTES = 64 * 1024;
+export const SEALED_CHUNK_BYTES = 64 * 1024;
 const NONCE_BYTES = 12;
 
 export class SealError extends Error {}
@@ -39,7 +39,7 @@ function deriveNonce(index: number, isLast: boolean): Buffer {
 
 /** Encrypts a stream. Each file has its own key, so no nonce is used twice with the same key. */
 export async function createEncryptStream(code: string): Promise<Transform> {
-  const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: COST, salt: randomBytes(SALT_BYTES).toString('hex') };
+  const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: SCRYPT_COST, salt: randomBytes(SALT_BYTES).toString('hex') };
   const headerLine = `${JSON.stringify(head)}\n`;
   const key = await deriveKey(code, head.salt, head.cost);
   let buffered = Buffer.alloc(0);
@@ -53,9 +53,9 @@ export async function createEncryptStream(code: string): Promise<Transform> {
     transform(chunk: Buffer, _encoding, done: TransformCallback) {
       buffered = Buffer.concat([buffered, chunk]);
       // Hold back up to one full piece, because it may turn out to be the last, which needs a different nonce.
-      while (buffered.length > PIECE_BYTES) {
-        this.push(encryptPiece(buffered.subarray(0, PIECE_BYTES), false));
-        buffered = buffered.subarray(PIECE_BYTES);
+      while (buffered.length > SEALED_CHUNK_BYTES) {
+        this.push(encryptPiece(buffered.subarray(0, SEALED_CHUNK_BYTES), false));
+        buffered = buffered.subarray(SEALED_CHUNK_BYTES);
       }
       done();
     },
@@ -112,9 +112,9 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
       key = await deriveKey(code, head.salt, head.cost);
       buffered = buffered.subarray(end);
     }
-    while (buffered.length > PIECE_BYTES + TAG_BYTES) {
-      yield decryptPiece(buffered.subarray(0, PIECE_BYTES + TAG_BYTES), false);
-      buffered = buffered.subarray(PIECE_BYTES + TAG_BYTES);
+    while (buffered.length > SEALED_CHUNK_BYTES + TAG_BYTES) {
+      yield decryptPiece(buffered.subarray(0, SEALED_CHUNK_BYTES + TAG_BYTES), false);
+      buffered = buffered.subarray(SEALED_CHUNK_BYTES + TAG_BYTES);
     }
   }
   yield decryptPiece(buffered, true);
@@ -131,7 +131,7 @@ export async function readCodeFile(file: string, forEncryption: boolean): Promis
   const code = text.split('\n')[0] ?? '';
   if (forEncryption && !isLongCode(code))
     return refused(
-      `the code in ${file} is too short to be safe: it needs at least 20 letters and digits; ${ownCommand('backup')} --new-code FILE makes one`,
+      `the code in ${file} is too short to be safe: it needs at least 20 letters and digits; ${toolCommand('backup')} --new-code FILE makes one`,
     );
   return { ok: true, value: code };
 }

@@ -5,33 +5,33 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { tryParseJson } from '../json';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
-import { type ExportHead, type ExportTail, openExport } from './exportFile';
+import { type BackupHeader, type BackupTrailer, openBackupFile } from './exportFile';
 import { readOfflineSales } from './offlineSales';
 
 /** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */
-export interface Source {
+export interface HistorySource {
   readonly name: string;
   /** The uid of the site that this history claims to belong to. */
   readonly uid: string;
   readonly kiosk: number;
   readonly entries: AsyncGenerator<unknown, SourceEnd>;
   /** The backup's header, or null for a data folder. */
-  readonly head: ExportHead | null;
+  readonly head: BackupHeader | null;
   readonly snapshot: { readonly slot: number; readonly hash: string } | null;
 }
 
 export type SourceEnd =
   /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
-  | { readonly kind: 'whole'; readonly tail: ExportTail | null; readonly offline: readonly ReserveSale[] }
+  | { readonly kind: 'whole'; readonly tail: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
 /** Opens a data folder or a backup. `code` is needed if the backup is encrypted. */
-export async function openSource(name: string, code: string | null = null): Promise<Result<Source>> {
+export async function openSource(name: string, code: string | null = null): Promise<Result<HistorySource>> {
   const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error) return refused(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
   if (!stats.isDirectory()) {
-    const backup = await openExport(name, code);
+    const backup = await openBackupFile(name, code);
     if (typeof backup === 'string') return refused(backup);
     const { head, entries } = backup;
     return { ok: true, value: { name, uid: head.uid, kiosk: head.kiosk, head, snapshot: null, entries } };
@@ -40,7 +40,7 @@ export async function openSource(name: string, code: string | null = null): Prom
   if (owner === null)
     return refused(`${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`);
   try {
-    const snapshot = await new SnapshotFolder(name).newest();
+    const snapshot = await new SnapshotFolder(name).readLatestManifest();
     return { ok: true, value: { name, ...owner, head: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
     return refused((error as Error).message);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { Acceptor } from './acceptor';
-import { BOOTSTRAPPED } from './cluster.fixtures';
+import { BOOTSTRAP_RECORD } from './cluster.fixtures';
 import { withDefaults } from './config';
 import { Core } from './core';
 import { ballot, batch, member } from './fixtures';
-import { type JournalRecord, restore } from './journal';
+import { type JournalRecord, replayJournal } from './journal';
 import { RULES } from './rules';
 
 /** The ballot in which kiosk 2 sends all of its messages in these tests. */
@@ -14,7 +14,8 @@ const LEARN_RECORD: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3),
 
 /** Restores an acceptor from `records` and calls `act`. Returns what it sent and wrote, and its promise before and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
-  const replay = (extraRecords: readonly JournalRecord[]) => restore([BOOTSTRAPPED, ...records, ...extraRecords], null, ZERO_BALLOT);
+  const replay = (extraRecords: readonly JournalRecord[]) =>
+    replayJournal([BOOTSTRAP_RECORD, ...records, ...extraRecords], null, ZERO_BALLOT);
   const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, replay([]));
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);

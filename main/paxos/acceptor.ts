@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots, type Slot, sameBallot } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { Core } from './core';
 import { sameValue } from './log';
@@ -25,7 +25,7 @@ export class Acceptor {
       this.reject(from, message.ballot);
       return false;
     }
-    if (!sameBallot(message.ballot, core.promised)) core.promise(message.ballot);
+    if (!isSameBallot(message.ballot, core.promised)) core.promise(message.ballot);
     const start = Math.max(message.from, core.log.commitIndex + 1);
     const { entries, more } = takePage(core.log.range(start, core.log.last), core.config.pageBytes);
     core.out.sendAfterWrites(from.kiosk, {
@@ -69,7 +69,7 @@ export class Acceptor {
         );
         continue;
       }
-      if (stored !== undefined && sameBallot(stored.ballot, message.ballot)) {
+      if (stored !== undefined && isSameBallot(stored.ballot, message.ballot)) {
         invariant(sameValue(stored.value, value), `slot ${slot} has two values in ballot ${message.ballot.round}`);
         continue;
       }
@@ -78,7 +78,7 @@ export class Acceptor {
       core.write({ t: 'accept', slot, ballot: message.ballot, value, chosen: core.log.commitIndex });
       wrote = true;
     }
-    if (!sameBallot(message.ballot, core.promised)) {
+    if (!isSameBallot(message.ballot, core.promised)) {
       // An accept record implies the promise of its ballot, so a promise record is needed only if nothing was written.
       if (wrote) core.raisePromise(message.ballot);
       else core.promise(message.ballot);

@@ -49,9 +49,9 @@ export class Bootstrapper {
 
   /** What the bootstrap is waiting for, or null once slot 1 is known. */
   get status(): BootstrapStatus | null {
-    if (this.core.bootstrapped) return null;
+    if (this.core.isBootstrapped) return null;
     if (!this.isInitialMember) {
-      const hasLog = this.election.all().some(({ status }) => status !== null && status.chosen > 0);
+      const hasLog = this.election.allNeighbours().some(({ status }) => status !== null && status.chosen > 0);
       return { kind: this.core.config.mayBootstrap || hasLog ? 'joining' : 'no-log' };
     }
     const [conflict] = this.conflicts.values();
@@ -65,7 +65,7 @@ export class Bootstrapper {
   /** Signs the entry once it can be built, resends the signature, and commits slot 1 once all have signed. It runs after every step. */
   advance(): void {
     const { core } = this;
-    if (core.bootstrapped || !this.isInitialMember) return;
+    if (core.isBootstrapped || !this.isInitialMember) return;
     if (core.signed === null) {
       const bootstrap = this.buildEntry();
       if (bootstrap === null) return;
@@ -82,7 +82,7 @@ export class Bootstrapper {
 
   onSign(from: Identity, bootstrap: Bootstrap): void {
     const { core } = this;
-    if (core.bootstrapped || !bootstrap.members.some((member) => sameIdentity(member, from))) return;
+    if (core.isBootstrapped || !bootstrap.members.some((member) => sameIdentity(member, from))) return;
     this.signatures.set(from.kiosk, canonicalJson(bootstrap));
     const selfEntry = bootstrap.members.find((member) => member.kiosk === core.config.self.kiosk);
     const conflict = this.findConflict(from.kiosk, bootstrap, selfEntry);
@@ -91,7 +91,7 @@ export class Bootstrapper {
   }
 
   onConnected(kiosk: KioskId): void {
-    if (!this.core.bootstrapped && this.core.signed !== null) this.sendSignature(kiosk);
+    if (!this.core.isBootstrapped && this.core.signed !== null) this.sendSignature(kiosk);
   }
 
   private findConflict(kiosk: KioskId, bootstrap: Bootstrap, selfEntry: Member | undefined): Conflict | null {

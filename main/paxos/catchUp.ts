@@ -1,4 +1,4 @@
-import { type Ballot, type KioskId, type Slot, sameBallot } from '../../shared/ballot';
+import { type Ballot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -43,7 +43,7 @@ export class CatchUp {
   /** Requests the entries above the commit index from a peer, unless a response or a snapshot is still expected. */
   requestPage(kiosk: KioskId): void {
     const { request, core } = this;
-    if (this.snapshots.busy) return;
+    if (this.snapshots.isBusy) return;
     if (request !== null) {
       if (!this.sizer.isLate(core.now - request.at, this.election.responseMs(request.kiosk))) return;
       this.sizer.onTimeout();
@@ -80,7 +80,7 @@ export class CatchUp {
       // This is the log of another cluster. The transport should never have connected the two nodes.
       if (value.kind === 'founding' && value.uid !== core.config.uid) return;
       const stored = core.log.get(slot);
-      if (stored === undefined || !sameBallot(stored.ballot, ballot)) {
+      if (stored === undefined || !isSameBallot(stored.ballot, ballot)) {
         core.log.put(slot, ballot, value);
         core.write({ t: 'learn', slot, ballot, value });
       }
@@ -100,7 +100,7 @@ export class CatchUp {
    */
   private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
-    if (!core.bootstrapped && !this.snapshots.busy) core.follow({ generation, recovery });
+    if (!core.isBootstrapped && !this.snapshots.isBusy) core.follow({ generation, recovery });
     const log = core.learnedLog;
     return log.generation === generation && log.recovery === recovery;
   }
@@ -129,7 +129,7 @@ export class CatchUp {
     this.commitIndexAtCheck = core.log.commitIndex;
     if (!stalled) return;
     const peersAhead = this.election
-      .all()
+      .allNeighbours()
       .filter(({ status }) => status !== null && status.chosen > core.log.commitIndex)
       .sort((a, b) => b.status!.chosen - a.status!.chosen);
     // Prefer a peer other than the one that has just failed to respond.

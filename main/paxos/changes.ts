@@ -34,7 +34,7 @@ export function planChange(
   const newest = core.log.configurations.newest;
   if (newest === null || queue.isBeingCancelled(command.requestId)) return null;
   const { members } = newest;
-  const isChangePending = !core.rules.mayChange(leadership.changePending);
+  const isChangePending = !core.rules.mayChange(leadership.isChangePending);
   const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
   // The application will repeat its first result for this id, so the members must not change a second time.
   if (core.config.hasResult(command)) return withOutcome('already');
@@ -112,7 +112,7 @@ function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member
 function keepsHistory(core: Core, election: Election, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
     if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;
-    return election.linked(member)?.status?.firstSlot === 1;
+    return election.findLinkedNeighbour(member)?.status?.firstSlot === 1;
   });
   return 2 * withFullHistory.length > remainingMembers.length;
 }

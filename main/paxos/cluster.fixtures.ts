@@ -27,9 +27,9 @@ class Network {
 }
 
 /** The journal record of slot 1, which bootstrapped a cluster of kiosks 1, 2 and 3. */
-export const BOOTSTRAPPED = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
+export const BOOTSTRAP_RECORD = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
 /** The `LogId` of a cluster that has never been recovered. */
-export const FIRST_LOG = { generation: 1, recovery: '' } as const;
+export const FIRST_LOG_ID = { generation: 1, recovery: '' } as const;
 
 export function peer(kiosk: number): Peer {
   return { ...member(kiosk), supports: 1, remembers: null };
@@ -55,7 +55,7 @@ export class TestReplica {
   /** Starts a replica from a journal. By default its peers are the rest of kiosks 1, 2 and 3, which the test impersonates. */
   constructor(
     readonly kiosk: number,
-    readonly journal: readonly JournalRecord[] = [BOOTSTRAPPED],
+    readonly journal: readonly JournalRecord[] = [BOOTSTRAP_RECORD],
     rules: Partial<Rules> = {},
     readonly network = new Network(),
     peers: readonly number[] = network.initialMembers,
@@ -91,7 +91,7 @@ export class TestReplica {
     const { kiosk, replica, network } = this;
     replica.step(network.now, input);
     for (;;) {
-      const { messages, writes, committed, reads, install, amnesia, divergence } = replica.take();
+      const { messages, writes, committed, reads, install, amnesia, divergence } = replica.takeReady();
       network.queue.push(...messages.map(({ to, message }) => ({ from: kiosk, to, message })));
       this.records.push(...writes.map(({ record }) => record));
       this.applied.push(...committed.map(({ slot, value }) => ({ slot, value })));
@@ -118,7 +118,7 @@ export class TestReplica {
     this.step({ type: 'tick' });
   }
 
-  sent<T extends Message['t']>(type: T) {
+  sentMessages<T extends Message['t']>(type: T) {
     const messages = this.network.queue.flatMap(({ from, message }) => (from === this.kiosk && message.t === type ? [message] : []));
     return messages as Extract<Message, { t: T }>[];
   }
@@ -128,16 +128,16 @@ export class TestReplica {
    * @throws Error if it does not campaign
    */
   campaign(promised = ballot(0, 0)): Ballot {
-    for (let round = 0; round < 40 && this.sent('prepare').length === 0; round += 1) {
+    for (let round = 0; round < 40 && this.sentMessages('prepare').length === 0; round += 1) {
       this.tick(STEP_MS);
       this.answerPings(promised);
     }
-    if (this.sent('prepare').length === 0) throw new Error('no campaign');
-    return this.sent('prepare').at(-1)!.ballot;
+    if (this.sentMessages('prepare').length === 0) throw new Error('no campaign');
+    return this.sentMessages('prepare').at(-1)!.ballot;
   }
 
   /** Makes the replica the leader, with an empty promise from kiosk 2. Returns its ballot. */
-  lead(): Ballot {
+  becomeLeader(): Ballot {
     const leaderBallot = this.campaign();
     this.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries: [] });
     return leaderBallot;
@@ -173,7 +173,7 @@ export const IDLE_STATUS: PeerStatus = {
 
 /** Makes a replica the leader and proposes slot 2. Then it sends votes from other ballots and from non-members. Returns the ballot. */
 export function sendInvalidVotes(node: TestReplica): Ballot {
-  const leaderBallot = node.lead();
+  const leaderBallot = node.becomeLeader();
   node.propose(buy('mine'));
   node.receive(2, { t: 'accepted', ballot: { ...leaderBallot, round: leaderBallot.round - 1 }, slots: [2] });
   node.receive(3, { t: 'accepted', ballot: { ...leaderBallot, incarnation: 'incarnation0' }, slots: [2] });

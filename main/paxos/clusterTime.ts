@@ -1,6 +1,6 @@
 import { voterKey } from './configurations';
 import type { Core } from './core';
-import { CLOCK_OFF_MS, type Millis } from './timing';
+import { CLOCK_SKEW_MAX_MS, type Millis } from './timing';
 import type { Identity } from './values';
 
 interface PeerClock {
@@ -22,23 +22,23 @@ export class ClusterTime {
 
   constructor(private readonly core: Core) {}
 
-  /** The cluster time in milliseconds since 1970. It is the local clock, unless that is more than CLOCK_OFF_MS from the median. */
+  /** The cluster time in milliseconds since 1970. It is the local clock, unless that is more than CLOCK_SKEW_MAX_MS from the median. */
   get now(): number {
-    return Math.round(this.core.config.clock() - this.offMs);
+    return Math.round(this.core.config.clock() - this.skewMs);
   }
 
   get isWrong(): boolean {
-    return this.offMs !== 0;
+    return this.skewMs !== 0;
   }
 
-  /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_OFF_MS. */
-  get offMs(): Millis {
+  /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_SKEW_MAX_MS. */
+  get skewMs(): Millis {
     const { core, peerEpochs } = this;
     if (peerEpochs.length === 0) return 0;
     const localEpoch = core.config.clock() - core.now;
     const epochs = (core.isVoter ? [localEpoch, ...peerEpochs] : [...peerEpochs]).sort((a, b) => a - b);
     const offsetMs = localEpoch - epochs[(epochs.length - 1) >> 1]!;
-    return Math.abs(offsetMs) > CLOCK_OFF_MS ? offsetMs : 0;
+    return Math.abs(offsetMs) > CLOCK_SKEW_MAX_MS ? offsetMs : 0;
   }
 
   /** Takes the latest readings of the peers' clocks. Only members count. */

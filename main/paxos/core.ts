@@ -5,7 +5,7 @@ import type { Amnesia, Envelope, Lsn, Ready, StateHash, WriteRequest } from './i
 import type { DurableState, JournalRecord } from './journal';
 import type { Log } from './log';
 import type { Message } from './messages';
-import { PeerMemory } from './peerMemory';
+import { ObservedVotes } from './peerMemory';
 import type { Rules } from './rules';
 import { type Millis, SLOW_DISK_MS } from './timing';
 import type { Bootstrap, Command, Member, RequestId, Snapshot } from './values';
@@ -37,7 +37,7 @@ export class Core {
    * they succeeded; see `recovery.ts`.
    */
   readonly unacknowledged: Set<RequestId>;
-  readonly peers: PeerMemory;
+  readonly peers: ObservedVotes;
   /** The first slot of the history that the application has archived. */
   firstSlot: Slot = 1;
   /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
@@ -65,7 +65,7 @@ export class Core {
     this.atStartup = { ballot: durable.promised, slot: durable.log.last };
     this.pending = durable.pending;
     this.unacknowledged = new Set(durable.pending.keys());
-    this.peers = new PeerMemory(durable.peers);
+    this.peers = new ObservedVotes(durable.peers);
     this.followedLog = durable.followed;
   }
 
@@ -100,13 +100,13 @@ export class Core {
   }
 
   /** Whether this node knows slot 1. It does not vote before that. */
-  get bootstrapped(): boolean {
+  get isBootstrapped(): boolean {
     return this.log.commitIndex > 0;
   }
 
   /** The id of the log that this node has. Its generation is 0 if the node has no log yet. */
   get logId(): LogId {
-    return this.bootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
+    return this.isBootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
   }
 
   /** The log that this node is learning. The node may not yet have reached the recovery entry that started that log. */
@@ -123,7 +123,7 @@ export class Core {
   }
 
   /** Whether this node's log or state may be wrong. It then neither votes nor sends entries to others. */
-  get suspended(): boolean {
+  get isSuspended(): boolean {
     return this.suspendedByApp || this.disputedBy.length > 0;
   }
 
@@ -147,12 +147,12 @@ export class Core {
   }
 
   /** Whether this incarnation was a member and no longer is. */
-  get removed(): boolean {
+  get isRemoved(): boolean {
     return this.removedFrom !== null;
   }
 
   get removedFrom(): Slot | null {
-    return this.bootstrapped && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
+    return this.isBootstrapped && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
   }
 
   /** Whether the newest configuration names another incarnation of this node. It cannot vote until it is readmitted. */
@@ -237,7 +237,7 @@ export class Output {
     this.messages.push({ to, message, after: lsn });
   }
 
-  readReady(id: RequestId, index: Slot): void {
+  confirmRead(id: RequestId, index: Slot): void {
     this.reads.push({ id, index });
   }
 

@@ -32,7 +32,7 @@ class Node {
   /** Gives the replica one input, and then does what it asks: write, send, apply. */
   step(input: Input<Counter>): void {
     this.replica.step(now, input);
-    const { writes, messages, committed } = this.replica.take();
+    const { writes, messages, committed } = this.replica.takeReady();
     // A real node syncs `writes` to its journal here, before it sends the messages that depend on them. This one never restarts.
     for (const { to, message } of messages) network.push(() => nodes.get(to)?.step({ type: 'message', from: this.self, message }));
     for (const command of committed.flatMap(({ value }) => commandsIn<Counter>(value))) {

@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots, type KioskId, sameBallot } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type KioskId } from '../../shared/ballot';
 import { ClusterTime } from './clusterTime';
 import { sameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
@@ -8,8 +8,7 @@ import { RoundTrip } from './roundTrip';
 import {
   BACK_OFF_MAX_MS,
   BACK_OFF_MS,
-  DEFER_MS,
-  EXTENSIONS_MAX,
+  CAMPAIGN_STAGGER_MS,
   HASH_INTERVAL,
   HEARTBEAT_MS,
   IDLE_AFTER_MS,
@@ -17,11 +16,12 @@ import {
   IDLE_TICK_MS,
   type Millis,
   REACH_ROUNDS,
+  ROUND_TRIP_MAX_MS,
   ROUNDS_IN_FLIGHT,
   STALL_TICKS,
   SUSPECT_ROUNDS,
   TICK_MS,
-  TRIP_MAX_MS,
+  TIMEOUT_EXTENSIONS_MAX,
 } from './timing';
 import type { Identity, Member } from './values';
 
@@ -49,7 +49,7 @@ export interface Neighbour {
 }
 
 /** The part of this node's status that depends on its leadership. `PeerStatus` describes the fields. */
-export interface Claim {
+export interface LeadershipClaim {
   readonly claims: boolean;
   readonly serves: boolean;
 }
@@ -88,7 +88,7 @@ export class Election {
 
   constructor(
     private readonly core: Core,
-    private readonly claim: () => Claim,
+    private readonly claim: () => LeadershipClaim,
   ) {
     this.round = core.config.firstRound;
     this.time = new ClusterTime(core);
@@ -138,12 +138,12 @@ export class Election {
   }
 
   /** Returns the neighbour only if it is connected in this incarnation. */
-  linked(identity: Identity): Neighbour | undefined {
+  findLinkedNeighbour(identity: Identity): Neighbour | undefined {
     const neighbour = this.neighbours.get(identity.kiosk);
     return neighbour !== undefined && sameIdentity(neighbour.peer, identity) ? neighbour : undefined;
   }
 
-  all(): readonly Neighbour[] {
+  allNeighbours(): readonly Neighbour[] {
     return [...this.neighbours.values()];
   }
 
@@ -159,12 +159,12 @@ export class Election {
   }
 
   /** Whether the cluster has been without activity for so long that heartbeats and ticks have slowed down. */
-  get idle(): boolean {
+  get isIdle(): boolean {
     return this.activeAt !== null && this.core.now - this.activeAt > IDLE_AFTER_MS;
   }
 
   private get heartbeatMs(): Millis {
-    return this.idle ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
+    return this.isIdle ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
   }
 
   /**
@@ -180,10 +180,10 @@ export class Election {
    * reachable get one normal timeout to respond, instead of failing the shorter timeout at once.
    */
   onActivity(at: Millis = this.core.now): void {
-    const { idle: wasIdle } = this;
-    const reachablePeers = wasIdle ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
+    const { isIdle: wasIdle } = this;
+    const reachablePeers = wasIdle ? this.allNeighbours().filter((neighbour) => this.reaches(neighbour)) : [];
     this.activeAt = Math.max(this.activeAt ?? at, at);
-    if (!wasIdle || this.idle) return;
+    if (!wasIdle || this.isIdle) return;
     this.tickAt = this.core.now;
     for (const neighbour of reachablePeers) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
     this.cachedMajority = null;
@@ -216,7 +216,7 @@ export class Election {
   }
 
   /** Returns the nodes that this one reaches, including itself. */
-  reached(): ReadonlySet<VoterKey> {
+  reachableVoters(): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>([voterKey(this.core.config.self)]);
     for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) voters.add(voterKey(neighbour.peer));
     return voters;
@@ -225,10 +225,10 @@ export class Election {
   /** Reports whether this node reaches a majority of the members that decide the next slot. */
   reachesMajority(): boolean {
     const { core, cachedMajority } = this;
-    if (!core.bootstrapped) return false;
+    if (!core.isBootstrapped) return false;
     const { voters } = core;
     if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.result;
-    const result = core.rules.quorum(voters, this.reached());
+    const result = core.rules.quorum(voters, this.reachableVoters());
     let until = Number.POSITIVE_INFINITY;
     for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) until = Math.min(until, this.reachedUntil(neighbour));
     this.cachedMajority = { result, voters, until };
@@ -240,7 +240,7 @@ export class Election {
    * peer that responds, still claims the ballot, and reports that it reaches a majority.
    */
   hasHealthyLeader(): boolean {
-    if (!this.core.bootstrapped) return false;
+    if (!this.core.isBootstrapped) return false;
     if (this.claim().claims) return this.reachesMajority();
     const leader = this.leaderNeighbour();
     return leader?.status?.connected === true;
@@ -248,9 +248,9 @@ export class Election {
 
   /** Returns the peer that owns the promised ballot and still claims it, unless it is suspected to have failed. */
   leaderNeighbour(): Neighbour | null {
-    const neighbour = this.linked(this.core.promised);
+    const neighbour = this.findLinkedNeighbour(this.core.promised);
     if (neighbour === undefined || this.isSuspected(neighbour) || neighbour.status === null) return null;
-    return neighbour.status.claims && sameBallot(neighbour.status.promised, this.core.promised) ? neighbour : null;
+    return neighbour.status.claims && isSameBallot(neighbour.status.promised, this.core.promised) ? neighbour : null;
   }
 
   /** Returns the reachable peer that reports that it serves as leader. If several do, the highest ballot wins. */
@@ -280,7 +280,7 @@ export class Election {
       slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
       wrongClock: this.time.isWrong,
-      reaches: this.all().flatMap((neighbour) => (this.reaches(neighbour) ? [neighbour.peer.kiosk] : [])),
+      reaches: this.allNeighbours().flatMap((neighbour) => (this.reaches(neighbour) ? [neighbour.peer.kiosk] : [])),
       ...(this.hash === undefined ? {} : { hash: this.hash }),
     };
   }
@@ -293,7 +293,7 @@ export class Election {
     this.round += 1;
     this.roundAt = this.core.now;
     this.rounds.set(this.round, { at: this.core.now, stalledMs: this.stalledMs });
-    for (const [round, { at }] of this.rounds) if (this.core.now - at > TRIP_MAX_MS) this.rounds.delete(round);
+    for (const [round, { at }] of this.rounds) if (this.core.now - at > ROUND_TRIP_MAX_MS) this.rounds.delete(round);
     const status = this.status();
     for (const [kiosk, neighbour] of this.neighbours) {
       if (isRoutine && this.core.now - neighbour.pingedAt < this.heartbeatIntervalMs(neighbour)) continue;
@@ -304,14 +304,14 @@ export class Election {
   }
 
   onPing(from: Identity, round: number, status: PeerStatus): void {
-    if (this.linked(from) === undefined) return;
+    if (this.findLinkedNeighbour(from) === undefined) return;
     this.updateStatus(from, status);
     this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
   }
 
   /** Records a response. Returns false if its round is unknown or too old to prove anything. */
   onPong(from: Identity, round: number, status: PeerStatus): boolean {
-    const neighbour = this.linked(from);
+    const neighbour = this.findLinkedNeighbour(from);
     const roundStart = this.rounds.get(round);
     if (neighbour === undefined || roundStart === undefined) return false;
     this.updateStatus(from, status);
@@ -345,12 +345,12 @@ export class Election {
    * waiting for its next heartbeat.
    */
   onClaim(from: Identity): void {
-    const neighbour = this.linked(from);
+    const neighbour = this.findLinkedNeighbour(from);
     if (neighbour?.status == null) return;
     neighbour.heardAt = this.core.now;
     const { status } = neighbour;
     const { promised } = this.core;
-    if (status.claims && status.connected && sameBallot(status.promised, promised)) return;
+    if (status.claims && status.connected && isSameBallot(status.promised, promised)) return;
     neighbour.status = { ...status, promised, claims: true, connected: true };
   }
 
@@ -367,11 +367,11 @@ export class Election {
     const { now } = this.core;
     const previousTickAt = this.tickAt;
     this.tickAt = now;
-    const tickMs = this.idle ? IDLE_TICK_MS : TICK_MS;
+    const tickMs = this.isIdle ? IDLE_TICK_MS : TICK_MS;
     if (now - previousTickAt <= STALL_TICKS * tickMs) return;
     this.stalledMs += now - previousTickAt - tickMs;
     for (const neighbour of this.neighbours.values()) {
-      if (previousTickAt - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= EXTENSIONS_MAX) continue;
+      if (previousTickAt - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= TIMEOUT_EXTENSIONS_MAX) continue;
       neighbour.extensions += 1;
       neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.suspectMs(neighbour) + HEARTBEAT_MS);
       this.cachedMajority = null;
@@ -380,7 +380,7 @@ export class Election {
 
   /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
   shouldCampaign(): boolean {
-    if (!this.core.bootstrapped || this.core.leaving || this.core.suspended || !this.core.isVoter || this.claim().claims) return false;
+    if (!this.core.isBootstrapped || this.core.leaving || this.core.isSuspended || !this.core.isVoter || this.claim().claims) return false;
     if (this.hasHealthyLeader()) {
       this.leaderlessSince = null;
       this.failedCampaigns = 0;
@@ -405,7 +405,7 @@ export class Election {
     if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
     const voters = new Set([voterKey(this.core.config.self), ...reachableResponders.map((neighbour) => voterKey(neighbour.peer))]);
     if (!this.core.rules.quorum(this.core.voters, voters)) return false;
-    return this.core.now - this.leaderlessSince >= this.rank(reachableResponders) * Math.max(DEFER_MS, this.responseMs());
+    return this.core.now - this.leaderlessSince >= this.rank(reachableResponders) * Math.max(CAMPAIGN_STAGGER_MS, this.responseMs());
   }
 
   /** Counts the peers that should campaign before this node. They rank by correct clock, then higher priority, then lower id. */
@@ -443,7 +443,7 @@ export class Election {
   }
 
   private updateStatus(from: Identity, status: PeerStatus): void {
-    const neighbour = this.linked(from);
+    const neighbour = this.findLinkedNeighbour(from);
     if (neighbour === undefined) return;
     // Messages may be reordered. Neither the promise nor the commit index ever decreases, so a lower one marks an older status.
     const previous = neighbour.status;

@@ -70,7 +70,7 @@ export interface DurableState {
  * @param promised the highest promise in the records that were deleted
  * @throws InvariantError if the records contradict each other, or if an entry below the commit index is missing
  */
-export function restore(records: readonly JournalRecord[], start: LogStart | null, promised: Ballot): DurableState {
+export function replayJournal(records: readonly JournalRecord[], start: LogStart | null, promised: Ballot): DurableState {
   const state: DurableState = {
     promised,
     signed: null,

@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots, type KioskId, type Slot, sameBallot } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { type Configuration, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
@@ -6,7 +6,7 @@ import type { Election } from './election';
 import type { Lsn } from './io';
 import { entryBytes, type Message, type MessageOf } from './messages';
 import type { PromiseState } from './rules';
-import { ALPHA, CAMPAIGN_MS, HAND_OVER_MS, type Millis, RESEND_MS } from './timing';
+import { ALPHA, CAMPAIGN_TIMEOUT_MS, HAND_OVER_TIMEOUT_MS, type Millis, RESEND_MS } from './timing';
 import { commandsIn, type Entry, type Identity, type Member, NO_OP, type Value } from './values';
 
 /** Supplies new values to the leader. `next` returns null if there is nothing to propose. */
@@ -61,7 +61,7 @@ export class Leadership {
   private prepareAt: Millis;
   /** The slot of the newest configuration whose members have been sent a Prepare. */
   private preparedConfigurationSlot: Slot;
-  /** Caches the last list of members for which `preparedFor` returned true. */
+  /** Caches the last list of members for which `isPreparedFor` returned true. */
   private preparedMembers: readonly Member[] | null = null;
   /** The members that have acknowledged the barrier: their commit index on disk is at least `barrierSlot` - 1. See `mayPropose`. */
   private readonly barrierAcks = new Set<VoterKey>();
@@ -99,7 +99,7 @@ export class Leadership {
   }
 
   /** Whether phase 1 is complete, so that the leader accepts new commands. */
-  get serves(): boolean {
+  get isServing(): boolean {
     return this.serving;
   }
 
@@ -108,11 +108,11 @@ export class Leadership {
    * cover everything that earlier leaders committed, so reads must wait for this.
    */
   get isUpToDate(): boolean {
-    return this.adopted.size === 0 && this.preparedFor(this.core.voters);
+    return this.adopted.size === 0 && this.isPreparedFor(this.core.voters);
   }
 
   /** Whether a configuration is proposed or committed, but not yet in force. */
-  get changePending(): boolean {
+  get isChangePending(): boolean {
     const { newest } = this.core.log.configurations;
     if (newest !== null && this.core.log.commitIndex < newest.from && newest.slot > 1) return true;
     // It is not enough to look at the slots in flight. A slot that is chosen before a lower one is neither in flight nor committed.
@@ -123,7 +123,7 @@ export class Leadership {
   }
 
   /** Whether every proposed slot is chosen. */
-  get idle(): boolean {
+  get isIdle(): boolean {
     return this.inFlight.size === 0;
   }
 
@@ -157,7 +157,7 @@ export class Leadership {
 
   /** Collects one page of a promise, adopts its values, and requests the next page if there is one. */
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
-    if (!sameBallot(message.ballot, this.ballot)) return;
+    if (!isSameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
     const promise = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
     // This page would leave a gap. It belongs to a promise that `onDisconnected` has discarded.
@@ -177,7 +177,7 @@ export class Leadership {
 
   /** Counts an acknowledgement, unless it is for another ballot or an earlier barrier. */
   onBarrierAck(from: Identity, message: MessageOf<'held'>): void {
-    if (sameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.barrierSlot) this.barrierAcks.add(voterKey(from));
+    if (isSameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.barrierSlot) this.barrierAcks.add(voterKey(from));
   }
 
   /** Counts those of this node's own votes that have reached the disk. */
@@ -217,7 +217,7 @@ export class Leadership {
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
     // Announce what was already committed at the previous tick. Under load, an Accept has carried that news by now.
-    for (const { peer } of this.election.all())
+    for (const { peer } of this.election.allNeighbours())
       if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
     for (const [slot, proposal] of this.inFlight) {
@@ -230,8 +230,8 @@ export class Leadership {
   }
 
   /** Whether the campaign has taken too long, and should be retried with a higher ballot. */
-  get timedOut(): boolean {
-    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_MS + 4 * this.election.responseMs();
+  get hasTimedOut(): boolean {
+    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * this.election.responseMs();
   }
 
   /** Phase 2a: proposes as many slots as the window, the promises and the queued work allow. It runs after every step. */
@@ -245,7 +245,7 @@ export class Leadership {
       const slot = this.nextSlot;
       if (!this.core.rules.withinWindow(slot, this.core.applied, ALPHA)) break;
       const members = this.core.electorate(slot);
-      if (!this.preparedFor(members)) break;
+      if (!this.isPreparedFor(members)) break;
       this.startServing(slot);
       const configuration = this.core.log.configurations.governing(slot);
       invariant(configuration !== null, `slot ${slot} is proposed before the bootstrap`);
@@ -282,10 +282,10 @@ export class Leadership {
     const { successor, core } = this;
     if (successor === null) return;
     if (successor.askedAt !== null) {
-      if (core.now - successor.askedAt > HAND_OVER_MS + 2 * this.election.responseMs(successor.kiosk)) this.successor = null;
+      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.election.responseMs(successor.kiosk)) this.successor = null;
       return;
     }
-    if (!this.idle || core.log.commitIndex + 1 < this.nextSlot) return;
+    if (!this.isIdle || core.log.commitIndex + 1 < this.nextSlot) return;
     successor.askedAt = core.now;
     this.sendHandOver(successor.kiosk);
   }
@@ -307,7 +307,7 @@ export class Leadership {
   }
 
   /** Reports whether a majority of these members has sent a promise that counts. */
-  private preparedFor(members: readonly Member[]): boolean {
+  private isPreparedFor(members: readonly Member[]): boolean {
     // The result can be cached, because a promise that counts is never discarded and the commit index only grows.
     if (this.preparedMembers === members) return true;
     const voters = new Set<VoterKey>();
@@ -350,7 +350,7 @@ export class Leadership {
 
   private propose(slot: Slot, value: Value): void {
     const { core, ballot } = this;
-    invariant(sameBallot(core.promised, ballot), `a leader proposes in ${ballot.round} after it promised ${core.promised.round}`);
+    invariant(isSameBallot(core.promised, ballot), `a leader proposes in ${ballot.round} after it promised ${core.promised.round}`);
     core.log.put(slot, ballot, value);
     const ownLsn = core.write({ t: 'accept', slot, ballot, value, chosen: core.log.commitIndex });
     this.inFlight.set(slot, { value, acks: new Set(), ownLsn, sentAt: core.now });
@@ -389,7 +389,7 @@ export class Leadership {
   }
 
   /** Whether this leader has been removed and has finished its part: the new members have passed the barrier, so it can hand over. */
-  get removed(): boolean {
+  get isRemovalComplete(): boolean {
     const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
     return this.isBarrierComplete(configuration) || this.core.log.commitIndex >= configuration.from;
@@ -476,7 +476,7 @@ export class Leadership {
   }
 
   /** Sends a node the commit index, unless it has already been sent. */
-  announceTo(kiosk: KioskId): void {
+  sendCommitIndex(kiosk: KioskId): void {
     const { commitIndex } = this.core.log;
     if (!this.serving || (this.sentCommitIndexes.get(kiosk) ?? 0) >= commitIndex) return;
     this.sentCommitIndexes.set(kiosk, commitIndex);
@@ -496,19 +496,19 @@ export class Leadership {
       const recipients =
         value.kind === 'batch' && value.commands.every(this.core.config.notifiesOriginOnly)
           ? value.commands
-          : this.election.all().map(({ peer }) => peer);
+          : this.election.allNeighbours().map(({ peer }) => peer);
       for (const { kiosk } of recipients) if (kiosk !== this.core.config.self.kiosk) this.commitRecipients.add(kiosk);
     }
     if (this.commitRecipients.size === 0) return;
-    for (const { peer } of this.election.all()) if (this.commitRecipients.has(peer.kiosk)) this.announceTo(peer.kiosk);
+    for (const { peer } of this.election.allNeighbours()) if (this.commitRecipients.has(peer.kiosk)) this.sendCommitIndex(peer.kiosk);
     this.commitRecipients.clear();
   }
 
   private sendToMember(member: Member, message: Message): void {
-    if (this.election.linked(member) !== undefined) this.core.out.send(member.kiosk, message);
+    if (this.election.findLinkedNeighbour(member) !== undefined) this.core.out.send(member.kiosk, message);
   }
 
-  isBelow(ballot: Ballot): boolean {
+  hasBallotBelow(ballot: Ballot): boolean {
     return compareBallots(this.ballot, ballot) < 0;
   }
 }

@@ -1,4 +1,4 @@
-import { type Ballot, type Slot, sameBallot } from '../../shared/ballot';
+import { type Ballot, isSameBallot, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
 import { Configurations, type MembershipEntry, toMembershipEntry } from './configurations';
@@ -67,7 +67,7 @@ export class Log {
   put(slot: Slot, ballot: Ballot, value: Value): void {
     if (slot <= this.baseSlot) return;
     const stored = this.get(slot);
-    if (stored !== undefined && (this.isChosen(slot) || sameBallot(stored.ballot, ballot))) {
+    if (stored !== undefined && (this.isChosen(slot) || isSameBallot(stored.ballot, ballot))) {
       invariant(sameValue(stored.value, value), `slot ${slot} would change its value, which is chosen or of the same ballot`);
       if (this.isChosen(slot)) return;
     }

@@ -2,16 +2,16 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
-import { BOOTSTRAPPED } from './cluster.fixtures';
+import { BOOTSTRAP_RECORD } from './cluster.fixtures';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import type { Election } from './election';
 import { ballot, batch, bootstrap, member, PAGE_BYTES } from './fixtures';
-import { type JournalRecord, restore } from './journal';
+import { type JournalRecord, replayJournal } from './journal';
 import { Log } from './log';
 import { entryBytes, type PeerStatus, takePage } from './messages';
-import { PeerMemory } from './peerMemory';
+import { ObservedVotes } from './peerMemory';
 import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 
@@ -67,23 +67,23 @@ describe('a voter', () => {
 
 describe('the votes heard from a peer', () => {
   it('only grow, are saved when they do, and are returned as copies', () => {
-    const memory = new PeerMemory(new Map());
+    const memory = new ObservedVotes(new Map());
     memory.observe(member(2), ZERO_BALLOT, 0);
-    expect(memory.of(2)).toHaveLength(0);
+    expect(memory.forKiosk(2)).toHaveLength(0);
     memory.observe(member(2), ballot(3), 0);
     memory.observe(member(2), ballot(3), 5);
-    const copy = memory.of(2);
+    const copy = memory.forKiosk(2);
     expect(copy).toEqual([{ kiosk: 2, incarnation: 'incarnation2', ballot: ballot(3), slot: 5 }]);
     expect(memory.takeUnsaved()).toMatchObject([{ t: 'peer', slot: 5 }]);
     memory.observe(member(2), ballot(2), 4);
     expect(memory.takeUnsaved()).toEqual([]);
     memory.observe(member(2), ballot(2), 6);
     memory.observe(member(2), ballot(4), 1);
-    expect(memory.of(2)).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
+    expect(memory.forKiosk(2)).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
     expect(memory.takeUnsaved()).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
     expect(copy).toMatchObject([{ ballot: ballot(3), slot: 5 }]);
     memory.observe(member(3), ballot(1), 0);
-    expect(memory.of(2)).toHaveLength(1);
+    expect(memory.forKiosk(2)).toHaveLength(1);
     expect(memory.all()).toHaveLength(2);
   });
 });
@@ -202,11 +202,11 @@ describe('the replayed journal', () => {
       { t: 'accept', slot: 2, ballot: ballot(5), value: NO_OP, chosen: 1 },
       { t: 'promise', ballot: ballot(4) },
     ];
-    expect(restore([BOOTSTRAPPED, ...records], null, ZERO_BALLOT).promised).toEqual(ballot(5));
+    expect(replayJournal([BOOTSTRAP_RECORD, ...records], null, ZERO_BALLOT).promised).toEqual(ballot(5));
   });
 
   it('never loses a promise or a chosen entry when records are added', () => {
-    const records: JournalRecord[] = [BOOTSTRAPPED];
+    const records: JournalRecord[] = [BOOTSTRAP_RECORD];
     for (let slot = 2; slot < 40; slot += 1) {
       if (slot % 7 === 0) records.push({ t: 'promise', ballot: ballot(slot) });
       records.push(
@@ -215,9 +215,9 @@ describe('the replayed journal', () => {
           : { t: 'accept', slot, ballot: ballot(slot), value: NO_OP, chosen: slot - 1 },
       );
     }
-    let previous = restore([], null, ZERO_BALLOT);
+    let previous = replayJournal([], null, ZERO_BALLOT);
     for (let length = 1; length <= records.length; length += 1) {
-      const state = restore(records.slice(0, length), null, ZERO_BALLOT);
+      const state = replayJournal(records.slice(0, length), null, ZERO_BALLOT);
       expect(compareBallots(state.promised, previous.promised)).toBeGreaterThanOrEqual(0);
       expect(state.log.commitIndex).toBeGreaterThanOrEqual(previous.log.commitIndex);
       previous = state;

@@ -10,7 +10,7 @@ import type { Identity } from './values';
  * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. So a peer is told
  * these values when it connects, and stops if its own disk is behind them. The check is best effort and can miss some losses.
  */
-export class PeerMemory {
+export class ObservedVotes {
   private readonly dirtyKeys = new Set<VoterKey>();
 
   constructor(private readonly votes: Map<VoterKey, ObservedVote>) {}
@@ -39,7 +39,7 @@ export class PeerMemory {
     return [...this.votes.values()];
   }
 
-  of(kiosk: KioskId): readonly ObservedVote[] {
+  forKiosk(kiosk: KioskId): readonly ObservedVote[] {
     return this.all().flatMap((vote) => (vote.kiosk === kiosk ? [{ ...vote }] : []));
   }
 }

@@ -14,7 +14,7 @@ import { commandsIn, NO_OP, type Recovery, type Value } from './values';
  * @throws InvariantError if this node does not know slot 1
  */
 export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
-  invariant(core.bootstrapped, 'a node that does not know slot 1 has nothing to recover');
+  invariant(core.isBootstrapped, 'a node that does not know slot 1 has nothing to recover');
   const { log, config } = core;
   const ballot = core.nextBallot();
   core.promise(ballot);

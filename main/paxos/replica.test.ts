@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { FIRST_LOG, peer, TestCluster, TestReplica } from './cluster.fixtures';
+import { FIRST_LOG_ID, peer, TestCluster, TestReplica } from './cluster.fixtures';
 import { batch, buy, cancel, PAGE_BYTES } from './fixtures';
 import type { JournalRecord } from './journal';
 import type { Command } from './values';
@@ -29,7 +29,7 @@ describe('a replica', () => {
     cluster.run(500);
     for (const node of [leader, follower, other]) {
       node.receive(node.kiosk === 1 ? 2 : 1, { t: 'log-request', from: 1, bytes: 2_000 });
-      expect(node.sent('log-page')[0]!.entries).toMatchObject(node.applied);
+      expect(node.sentMessages('log-page')[0]!.entries).toMatchObject(node.applied);
       expect([node.sold, node.view.bootstrap]).toEqual([['r1'], null]);
     }
   });
@@ -53,7 +53,7 @@ describe('a replica', () => {
 
   it('ignores a response that took too long, so that it never waits that long for a dead leader', () => {
     const node = new TestCluster([1, 2]).node(1);
-    const [ping] = node.sent('ping');
+    const [ping] = node.sentMessages('ping');
     node.tick(10_000);
     node.receive(2, { ...ping!, t: 'pong' });
     expect(node.replica.responseMs(2)).toBe(0);
@@ -66,7 +66,7 @@ describe('a replica', () => {
     };
     for (let round = 0; round <= 40; round += 1) {
       wait(200);
-      const ping = node.sent('ping').at(-1)!;
+      const ping = node.sentMessages('ping').at(-1)!;
       wait(round % 2 === 0 ? 25 : 300);
       node.receive(2, { ...ping, t: 'pong' });
     }
@@ -79,12 +79,12 @@ describe('a replica', () => {
     for (const slot of slots) leader.propose(buy(`long${slot}`, leader.kiosk, 'x'.repeat(PAGE_BYTES)));
     cluster.queue.splice(0);
     leader.step({ type: 'connected', peer: peer(follower.kiosk) });
-    const accepts = leader.sent('accept');
+    const accepts = leader.sentMessages('accept');
     expect(accepts.map(({ entries }) => entries.map(({ slot }) => slot))).toEqual(slots.map((slot) => [slot]));
     for (const message of accepts) follower.receive(leader.kiosk, message);
     const ballot = { ...accepts[0]!.ballot, round: 9, kiosk: other.kiosk, incarnation: `incarnation${other.kiosk}` };
     for (const from of slots) follower.receive(other.kiosk, { t: 'prepare', ballot, from });
-    expect(follower.sent('promise').map(({ entries, more }) => [entries.map(({ slot }) => slot), more])).toEqual([
+    expect(follower.sentMessages('promise').map(({ entries, more }) => [entries.map(({ slot }) => slot), more])).toEqual([
       [[slots[0]], slots[1]],
       [[slots[1]], slots[2]],
       [[slots[2]], undefined],
@@ -97,7 +97,7 @@ describe('a replica', () => {
     const { cluster, leader, follower } = elect([1, 2]);
     const { ballot, commitIndex } = leader.view;
     for (const id of ['first', 'second']) sell(leader, id);
-    const [first, second] = leader.sent('accept');
+    const [first, second] = leader.sentMessages('accept');
     expect(first!.entries[0]!.slot).toBe(commitIndex + 1);
     cluster.queue.splice(0);
     follower.receive(1, second!);
@@ -106,12 +106,12 @@ describe('a replica', () => {
     cluster.run(500);
     expect([leader.view.role, leader.sold]).toEqual(['leader', ['first', 'second']]);
     sell(leader, 'third');
-    const [third] = leader.sent('accept');
+    const [third] = leader.sentMessages('accept');
     const entries = third!.entries.map((entry) => ({ ...entry, ballot: third!.ballot }));
-    leader.receive(2, { t: 'log-page', ...FIRST_LOG, entries, chosen: commitIndex + 3 });
+    leader.receive(2, { t: 'log-page', ...FIRST_LOG_ID, entries, chosen: commitIndex + 3 });
     cluster.queue.splice(0);
     leader.tick(200);
-    expect([leader.sold, leader.sent('accept')]).toEqual([['first', 'second', 'third'], []]);
+    expect([leader.sold, leader.sentMessages('accept')]).toEqual([['first', 'second', 'third'], []]);
   });
 
   it('saves the votes that it has heard from peers once a second, whatever the traffic', () => {
@@ -142,10 +142,10 @@ describe('a replica', () => {
     const oldBallot = leader.view.ballot;
     const slot = learner.view.commitIndex + 1;
     const newBallot = { ...oldBallot, round: oldBallot.round + 5, kiosk: 2, incarnation: 'incarnation2' };
-    learner.receive(2, { t: 'log-page', ...FIRST_LOG, entries: [{ slot, ballot: newBallot, value: batch('newer') }], chosen: slot });
+    learner.receive(2, { t: 'log-page', ...FIRST_LOG_ID, entries: [{ slot, ballot: newBallot, value: batch('newer') }], chosen: slot });
     // The old leader was cut off when it was replaced, and still proposes its own value.
     learner.receive(leader.kiosk, { t: 'accept', ballot: oldBallot, chosen: slot - 1, entries: [{ slot, value: batch('older') }] });
-    expect([learner.sold, learner.sent('accepted')]).toEqual([['newer'], []]);
+    expect([learner.sold, learner.sentMessages('accepted')]).toEqual([['newer'], []]);
   });
 
   it('knows the outcome of every chosen command after a restart, even without a majority', () => {
@@ -194,8 +194,8 @@ describe('a replica', () => {
     takeRecords();
     sell(follower, 'sold');
     expect(takeRecords()).toEqual([]);
-    leader.receive(follower.kiosk, follower.sent('forward')[0]!);
-    follower.receive(leader.kiosk, leader.sent('accept')[0]!);
+    leader.receive(follower.kiosk, follower.sentMessages('forward')[0]!);
+    follower.receive(leader.kiosk, leader.sentMessages('accept')[0]!);
     expect(takeRecords()).toMatchObject([{ t: 'pending' }, { t: 'accept' }]);
     // From here on, the leader gets no messages.
     sell(follower, 'unanswered');

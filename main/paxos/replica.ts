@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots, type KioskId, type Slot, sameBallot, ZERO_BALLOT } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { Acceptor } from './acceptor';
 import { Bootstrapper } from './bootstrap';
@@ -9,7 +9,7 @@ import { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import { Election } from './election';
 import type { Input, Peer, Ready } from './io';
-import { type JournalRecord, type ObservedVote, type PersistedState, restore } from './journal';
+import { type JournalRecord, type ObservedVote, type PersistedState, replayJournal } from './journal';
 import { Leadership } from './leadership';
 import type { LogStart } from './log';
 import type { Message, MessageOf, PeerStatus } from './messages';
@@ -21,14 +21,14 @@ import { IDLE_TICK_MS, type Millis, SAVE_VOTES_MS, TICK_MS } from './timing';
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
 
-/** The most entries that one `take` returns, so that replaying a long log does not block everything else. */
+/** The most entries that one `takeReady` returns, so that replaying a long log does not block everything else. */
 const COMMITTED_MAX = 1_000;
 
 /**
  * One node of a Multi-Paxos cluster: an acceptor, a learner and, while it leads, a proposer.
  *
  * Like RawNode in etcd/raft, it is a deterministic state machine that does no I/O. The driver passes every event to `step`, and then
- * calls `take` and does what the result says, until nothing is left to do. `counter.test.ts` has a complete driver.
+ * calls `takeReady` and does what the result says, until nothing is left to do. `counter.test.ts` has a complete driver.
  *
  * Only this class is generic. Its components see just the fields that Paxos needs, and hand back only values that came from the
  * application, which is why the casts at this boundary are sound.
@@ -46,7 +46,7 @@ export class Replica<A extends App = App> {
   private leadership: Leadership | null = null;
   /** The peers that have connected since this run started. */
   private readonly seenPeers = new Set<KioskId>();
-  /** The last slot that `take` has returned. */
+  /** The last slot that `takeReady` has returned. */
   private takenTo: Slot = 0;
   private hadHealthyLeader = false;
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -67,12 +67,12 @@ export class Replica<A extends App = App> {
     this.core = new Core(
       withDefaults(config as unknown as ReplicaConfig),
       rules,
-      restore(records as readonly JournalRecord[], start, promised),
+      replayJournal(records as readonly JournalRecord[], start, promised),
     );
     this.takenTo = this.core.log.base;
     this.election = new Election(this.core, () => ({
       claims: this.leadership !== null,
-      serves: this.leadership?.serves === true && !this.core.leaving,
+      serves: this.leadership?.isServing === true && !this.core.leaving,
     }));
     this.acceptor = new Acceptor(this.core);
     this.snapshots = new SnapshotExchange(this.core, this.election);
@@ -97,7 +97,7 @@ export class Replica<A extends App = App> {
   }
 
   /** Returns the work that has accumulated since the last call. Call it again if it returned committed entries, as there may be more. */
-  take(): Ready<A> {
+  takeReady(): Ready<A> {
     const committed: Entry[] = [];
     while (this.takenTo < this.core.log.commitIndex && committed.length < COMMITTED_MAX) {
       this.takenTo += 1;
@@ -116,7 +116,7 @@ export class Replica<A extends App = App> {
   }
 
   /** Returns a local client's command if it may take effect but has no known outcome, and otherwise null. */
-  pending(id: RequestId): A['command'] | null {
+  findPending(id: RequestId): A['command'] | null {
     return this.core.pending.get(id) ?? null;
   }
 
@@ -127,7 +127,7 @@ export class Replica<A extends App = App> {
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */
   get tickMs(): Millis {
-    return this.election.idle ? IDLE_TICK_MS : TICK_MS;
+    return this.election.isIdle ? IDLE_TICK_MS : TICK_MS;
   }
 
   /** Returns the time within which a peer almost always responds to a small message, or 0 if that is not known. */
@@ -156,7 +156,7 @@ export class Replica<A extends App = App> {
   }
 
   private get isReady(): boolean {
-    return this.core.bootstrapped && !this.core.suspended && this.catchUp.lag === 0;
+    return this.core.isBootstrapped && !this.core.isSuspended && this.catchUp.lag === 0;
   }
 
   view(now: Millis): ReplicaView<A> {
@@ -231,8 +231,8 @@ export class Replica<A extends App = App> {
 
   private onMessage(from: Identity, message: Message): void {
     // Ignore late messages from a closed link or from an earlier incarnation.
-    if (this.election.linked(from) === undefined) return;
-    if (this.core.suspended && message.t !== 'ping' && message.t !== 'pong') return;
+    if (this.election.findLinkedNeighbour(from) === undefined) return;
+    if (this.core.isSuspended && message.t !== 'ping' && message.t !== 'pong') return;
     switch (message.t) {
       case 'ping':
         this.election.onPing(from, message.round, message.status);
@@ -262,7 +262,7 @@ export class Replica<A extends App = App> {
         this.catchUp.onCommit(from, message.ballot, message.chosen);
         return;
       case 'hold':
-        if (this.core.bootstrapped) this.acceptor.onBarrier(from, message);
+        if (this.core.isBootstrapped) this.acceptor.onBarrier(from, message);
         return;
       case 'held':
         this.leadership?.onBarrierAck(from, message);
@@ -275,7 +275,7 @@ export class Replica<A extends App = App> {
       case 'log-page':
         // A leader that learns of a value chosen in a higher ballot must step down. Its followers may have accepted another value for
         // that slot in its own ballot, and would commit that value when they saw its commit index.
-        if (this.leadership?.serves && message.entries.some(({ ballot }) => this.leadership?.isBelow(ballot))) this.stepDown();
+        if (this.leadership?.isServing && message.entries.some(({ ballot }) => this.leadership?.hasBallotBelow(ballot))) this.stepDown();
         this.catchUp.onPage(from, message);
         return;
       case 'snapshot-request':
@@ -283,9 +283,9 @@ export class Replica<A extends App = App> {
         return;
       case 'snapshot-page':
         this.snapshots.onPage(from, message);
-        this.core.installing = this.snapshots.installing;
+        this.core.installing = this.snapshots.isInstalling;
         // A leader that installs a snapshot must step down too, because the snapshot's slots may have been chosen in a higher ballot.
-        if (this.core.installing && this.leadership?.serves) this.stepDown();
+        if (this.core.installing && this.leadership?.isServing) this.stepDown();
         return;
       case 'forward':
         this.routing.onForward(message);
@@ -301,7 +301,7 @@ export class Replica<A extends App = App> {
         return;
       case 'hand-over':
         this.catchUp.onCommit(from, message.ballot, message.chosen);
-        if (sameBallot(message.ballot, this.core.promised) && this.mayLead() && this.election.reachesMajority()) this.campaign();
+        if (isSameBallot(message.ballot, this.core.promised) && this.mayLead() && this.election.reachesMajority()) this.campaign();
         return;
     }
   }
@@ -310,8 +310,8 @@ export class Replica<A extends App = App> {
   private advance(): void {
     this.bootstrapper.advance();
     this.leadership?.onDurable();
-    if (this.leadership !== null && !this.keepsLeading()) {
-      if (this.leadership.timedOut) this.election.onCampaignFailed();
+    if (this.leadership !== null && !this.shouldKeepLeading()) {
+      if (this.leadership.hasTimedOut) this.election.onCampaignFailed();
       this.stepDown();
     }
     if (this.leadership === null && this.election.shouldCampaign()) this.campaign();
@@ -322,14 +322,14 @@ export class Replica<A extends App = App> {
     for (const { id, from, index } of this.work.takeConfirmedReads()) {
       if (from === this.core.config.self.kiosk) this.routing.onReadIndex(id, index);
       else {
-        this.leadership?.announceTo(from);
+        this.leadership?.sendCommitIndex(from);
         this.core.out.send(from, { t: 'read-index', id, index });
       }
     }
     const verdict = this.divergence.verdict();
     if (verdict?.kind === 'wrong') this.core.out.reportDivergence(verdict.own);
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
-    if (this.core.suspended) this.stepDown();
+    if (this.core.isSuspended) this.stepDown();
     const hasHealthyLeader = this.election.hasHealthyLeader();
     // Peers do not campaign while this node reports a healthy leader, so tell them of the loss at once.
     if (this.hadHealthyLeader && !hasHealthyLeader) this.election.broadcastStatus();
@@ -374,8 +374,8 @@ export class Replica<A extends App = App> {
   private onPrepare(from: Identity, message: MessageOf<'prepare'>): void {
     this.core.peers.observe(from, message.ballot, 0);
     // A node does not vote until it knows which cluster it belongs to.
-    if (!this.core.bootstrapped) return;
-    if (this.leadership?.isBelow(message.ballot)) this.stepDown();
+    if (!this.core.isBootstrapped) return;
+    if (this.leadership?.hasBallotBelow(message.ballot)) this.stepDown();
     if (this.acceptor.onPrepare(from, message)) this.election.onClaim(from);
   }
 
@@ -386,11 +386,11 @@ export class Replica<A extends App = App> {
   }
 
   private onAccept(from: Identity, message: MessageOf<'accept'>): void {
-    if (!this.core.bootstrapped) {
+    if (!this.core.isBootstrapped) {
       this.catchUp.requestPage(from.kiosk);
       return;
     }
-    if (this.leadership?.isBelow(message.ballot)) this.stepDown();
+    if (this.leadership?.hasBallotBelow(message.ballot)) this.stepDown();
     if (!this.acceptor.onAccept(from, message)) return;
     this.election.onClaim(from);
     this.catchUp.onCommit(from, message.ballot, message.chosen);
@@ -398,7 +398,7 @@ export class Replica<A extends App = App> {
 
   /** Steps down if a member has promised a higher ballot. A non-member, such as a removed node, cannot depose the leader. */
   private onHigherPromise(from: Identity, promised: Ballot): void {
-    if (this.leadership?.isBelow(promised) === true && this.isVotingMember(from)) this.stepDown();
+    if (this.leadership?.hasBallotBelow(promised) === true && this.isVotingMember(from)) this.stepDown();
   }
 
   /** Reports whether the node is a member for any uncommitted slot. */
@@ -408,17 +408,17 @@ export class Replica<A extends App = App> {
   }
 
   private mayLead(): boolean {
-    return this.core.bootstrapped && this.core.isVoter && !this.core.leaving && this.leadership === null;
+    return this.core.isBootstrapped && this.core.isVoter && !this.core.leaving && this.leadership === null;
   }
 
   /** Reports whether this node should remain leader or candidate. If it gives way voluntarily, this also tells a successor to campaign. */
-  private keepsLeading(): boolean {
+  private shouldKeepLeading(): boolean {
     const { core, leadership } = this;
     if (leadership === null) return false;
     // A leader that has lost its majority steps down, as with CheckQuorum in etcd/raft. So does a candidate that has timed out.
-    if (!this.election.reachesMajority() || leadership.timedOut) return false;
-    if (leadership.removed || ((core.leaving || this.shouldYield()) && leadership.idle)) {
-      const successor = this.successor();
+    if (!this.election.reachesMajority() || leadership.hasTimedOut) return false;
+    if (leadership.isRemovalComplete || ((core.leaving || this.shouldYield()) && leadership.isIdle)) {
+      const successor = this.findSuccessor();
       if (successor !== undefined) leadership.sendHandOver(successor.kiosk);
       return false;
     }
@@ -426,9 +426,9 @@ export class Replica<A extends App = App> {
   }
 
   /** Returns the best reachable successor, ranked by correct clock, then highest commit index, then highest priority, then lowest id. */
-  private successor(): Peer | undefined {
+  private findSuccessor(): Peer | undefined {
     return this.election
-      .all()
+      .allNeighbours()
       .filter((neighbour) => isMember(this.core.voters, neighbour.peer) && this.election.reaches(neighbour) && neighbour.status !== null)
       .sort(
         (a, b) =>
@@ -447,7 +447,7 @@ export class Replica<A extends App = App> {
     const { core, election } = this;
     if (!core.hasSlowDisk && !election.time.isWrong) return false;
     return election
-      .all()
+      .allNeighbours()
       .some(
         (other) =>
           election.reaches(other) &&
@@ -514,13 +514,13 @@ export class Replica<A extends App = App> {
    * where they become `Peer.remembers`.
    */
   observedVotes(kiosk: KioskId): readonly ObservedVote[] {
-    return this.core.peers.of(kiosk);
+    return this.core.peers.forKiosk(kiosk);
   }
 
   private campaign(): void {
     const ballot = this.core.nextBallot();
     this.leadership = new Leadership(this.core, this.election, this.work, ballot);
-    this.work.lead(this.leadership);
+    this.work.setLeadership(this.leadership);
     this.election.onCampaignStarted();
   }
 
@@ -528,7 +528,7 @@ export class Replica<A extends App = App> {
     if (this.leadership === null) return;
     if (!this.election.reachesMajority()) noteUnacknowledged(this.core);
     this.leadership = null;
-    this.work.lead(null);
+    this.work.setLeadership(null);
     this.election.broadcastStatus();
   }
 }

@@ -1,4 +1,4 @@
-import { type Millis, SLOW_GAPS, TRIP_MAX_MS } from './timing';
+import { type Millis, ROUND_TRIP_MAX_MS, SLOW_LINK_GAP_COUNT } from './timing';
 
 interface Estimate {
   /** The smoothed round-trip time and its mean deviation. */
@@ -23,7 +23,7 @@ export class RoundTrip {
 
   /** The time within which almost every response arrives, or 0 before the first one. */
   get timeoutMs(): Millis {
-    return this.estimate === null ? 0 : Math.min(TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
+    return this.estimate === null ? 0 : Math.min(ROUND_TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
   }
 
   /**
@@ -43,8 +43,8 @@ export class RoundTrip {
     const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
     const isLate = wasHeldUp && ms > gapMs;
     if (!isLate) this.gapCount = 0;
-    // After SLOW_GAPS gaps in a row, the link really has become slow, and late responses count.
-    else if (this.gapCount < SLOW_GAPS) return;
+    // After SLOW_LINK_GAP_COUNT gaps in a row, the link really has become slow, and late responses count.
+    else if (this.gapCount < SLOW_LINK_GAP_COUNT) return;
     // Of the responses that one gap held up, only the newest counts, because it has waited least.
     this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);
   }

@@ -140,11 +140,11 @@ export class Routing {
 
   /** Whether this node is the serving leader, or reaches it directly or through one other node. */
   get reachesLeader(): boolean {
-    return this.work.accepting || this.nextHop() !== null;
+    return this.work.isAccepting || this.nextHop() !== null;
   }
 
   onForward(message: MessageOf<'forward'>): void {
-    if (this.work.accepting) {
+    if (this.work.isAccepting) {
       for (const command of message.commands) this.work.enqueue(command);
       return;
     }
@@ -154,7 +154,7 @@ export class Routing {
   }
 
   onRead(from: Identity, message: MessageOf<'read'>): void {
-    if (this.work.accepting) {
+    if (this.work.isAccepting) {
       this.work.read(message.id, from.kiosk);
       return;
     }
@@ -166,7 +166,7 @@ export class Routing {
   }
 
   onReadIndex(id: RequestId, index: Slot): void {
-    if (this.reads.delete(id)) this.core.out.readReady(id, index);
+    if (this.reads.delete(id)) this.core.out.confirmRead(id, index);
     const origin = this.relayedReads.get(id);
     if (origin === undefined) return;
     this.relayedReads.delete(id);
@@ -177,7 +177,7 @@ export class Routing {
   advance(): void {
     if (this.commands.size === 0 && this.reads.size === 0) return;
     const self = this.core.config.self.kiosk;
-    const target = this.work.accepting ? self : this.nextHop();
+    const target = this.work.isAccepting ? self : this.nextHop();
     if (target !== this.target) {
       this.target = target;
       this.unsent = [...this.commands.values()];
@@ -241,10 +241,10 @@ export class Routing {
 
   /** Returns the serving leader, or else a peer that has a healthy leader and can relay. A removed node has no route. */
   private nextHop(): KioskId | null {
-    if (this.core.removed) return null;
+    if (this.core.isRemoved) return null;
     const leader = this.servingLeader();
     if (leader !== null) return leader;
-    for (const neighbour of this.election.all()) {
+    for (const neighbour of this.election.allNeighbours()) {
       const { status } = neighbour;
       if (status?.content === true && !status.claims && this.election.reaches(neighbour)) return neighbour.peer.kiosk;
     }
@@ -301,15 +301,15 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   ) {}
 
   /** Starts a leadership, or ends it if given null. The queues are cleared, because the origins resend their requests to a new leader. */
-  lead(leadership: Leadership | null): void {
+  setLeadership(leadership: Leadership | null): void {
     this.leadership = leadership;
     this.commands.clear();
     this.changes.clear();
     this.reads = [];
   }
 
-  get accepting(): boolean {
-    return this.leadership?.serves === true && !this.core.leaving;
+  get isAccepting(): boolean {
+    return this.leadership?.isServing === true && !this.core.leaving;
   }
 
   get hasWork(): boolean {
@@ -395,9 +395,9 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   /** Returns a version entry if all members support a newer version of commands than the log has, and otherwise null. */
   private nextVersion(): Value | null {
     const { self, supports, logVersion } = this.core.config;
-    if (supports <= logVersion() || this.leadership?.changePending === true) return null;
+    if (supports <= logVersion() || this.leadership?.isChangePending === true) return null;
     const commonVersion = this.core.voters.reduce((version, member) => {
-      const supportedVersion = sameIdentity(member, self) ? supports : (this.election.linked(member)?.peer.supports ?? 0);
+      const supportedVersion = sameIdentity(member, self) ? supports : (this.election.findLinkedNeighbour(member)?.peer.supports ?? 0);
       return Math.min(version, supportedVersion);
     }, supports);
     return commonVersion > logVersion() && this.leadership?.isProposingKind('version') !== true

@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots as compare, type Slot, sameBallot } from '../../shared/ballot';
+import { type Ballot, compareBallots as compare, isSameBallot, type Slot } from '../../shared/ballot';
 import { type Configurations, isMajority, type VoterKey } from './configurations';
 import type { Member, Value } from './values';
 
@@ -29,7 +29,7 @@ export const RULES = {
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose: (installing: boolean): boolean => !installing,
   /** An acceptance counts only in the leader's own ballot. In another ballot it may have been for another value. */
-  acceptanceCounts: (leaderBallot: Ballot, acceptedBallot: Ballot): boolean => sameBallot(leaderBallot, acceptedBallot),
+  acceptanceCounts: (leaderBallot: Ballot, acceptedBallot: Ballot): boolean => isSameBallot(leaderBallot, acceptedBallot),
   /**
    * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
    * committed entries, so the candidate would otherwise fill their slots with no-ops.
@@ -44,7 +44,7 @@ export const RULES = {
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
   /** A leader's commit index proves a follower's value to be chosen only if the follower accepted it in that leader's ballot. */
-  commitCounts: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => sameBallot(acceptedBallot, leaderBallot),
+  commitCounts: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => isSameBallot(acceptedBallot, leaderBallot),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
   withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,
   /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */

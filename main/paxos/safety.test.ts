@@ -1,6 +1,6 @@
 /** Tests the safety rules by sending one replica hand-written messages. S1, S2 and so on refer to the scenarios in docs/protocol.md. */
 import { describe, expect, it } from 'vitest';
-import { BOOTSTRAPPED, FIRST_LOG, IDLE_STATUS, peer, sendInvalidVotes, snapshotPage, TestReplica } from './cluster.fixtures';
+import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, snapshotPage, TestReplica } from './cluster.fixtures';
 import { ballot, batch, buy, cancel, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { ALPHA } from './timing';
@@ -20,7 +20,7 @@ function listProposals(node: TestReplica): readonly { readonly slot: number; rea
 /** Returns a log page with slots 2 to 4, each a sale whose id is `prefix` and the slot. */
 function salesPage(chosenIn: ReturnType<typeof ballot>, prefix: string) {
   const entries = [2, 3, 4].map((slot) => ({ slot, ballot: chosenIn, value: batch(`${prefix}${slot}`) }));
-  return { t: 'log-page', ...FIRST_LOG, chosen: 4, entries } as const;
+  return { t: 'log-page', ...FIRST_LOG_ID, chosen: 4, entries } as const;
 }
 
 describe('what a disk holds', () => {
@@ -31,7 +31,7 @@ describe('what a disk holds', () => {
     ['a higher slot', 3, 3, true],
     ['nothing more', 3, 2, false],
   ])('S13: counts as lost data only if a peer has heard more: %s', (_, round, slot, hasAmnesia) => {
-    const node = new TestReplica(1, [BOOTSTRAPPED, acceptRecord]);
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptRecord]);
     const { kiosk, incarnation } = member(1);
     node.step({ type: 'connected', peer: { ...peer(9), remembers: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
     expect(node.hasAmnesia).toBe(hasAmnesia);
@@ -39,23 +39,23 @@ describe('what a disk holds', () => {
 
   it('S16: does not change while a snapshot is being installed, whatever arrives', () => {
     const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('held'), chosen: 1 };
-    const node = new TestReplica(1, [BOOTSTRAPPED, acceptedRecord]);
-    node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptedRecord]);
+    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
     node.receive(3, { t: 'snapshot-page', slot: 30, hash: 'x', part: 0, parts: 1, kind: 'head', size: 1, at: 0, bytes: new Uint8Array(1) });
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('held') }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('held') }] });
     node.receive(2, { t: 'commit', ballot: ballot(1, 2), chosen: 2 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
   });
 
   it('S5: has no entry above a gap', () => {
     const node = new TestReplica(1);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: batch('third') }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: batch('third') }] });
     expect(node.records).toEqual([]);
   });
 
   it('S16: repeats open requests and votes heard from peers after a snapshot', () => {
     const node = new TestReplica(1);
-    const myBallot = node.lead();
+    const myBallot = node.becomeLeader();
     node.propose(cancel('x1', 1, 'r1'));
     node.records.splice(0);
     node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [] } });
@@ -69,7 +69,7 @@ describe('what a disk holds', () => {
 
 describe('choosing values, message by message', () => {
   it('S2: the value of the highest ballot is proposed again, even if only one member accepted it', () => {
-    const node = new TestReplica(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
     const myBallot = node.campaign(ballot(5, 3));
     const entries = [
       { slot: 2, ballot: ballot(5, 3), value: batch('newer') },
@@ -80,56 +80,56 @@ describe('choosing values, message by message', () => {
   });
 
   it('S2: nothing is proposed before a majority has promised', () => {
-    const node = new TestReplica(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
     node.campaign();
-    expect(node.sent('accept')).toEqual([]);
+    expect(node.sentMessages('accept')).toEqual([]);
   });
 
   it('S1: a promise that leaves out chosen slots counts only once this kiosk has them', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
     node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 4, entries: [] });
-    expect(node.sent('accept')).toEqual([]);
-    expect(node.sent('log-request').at(-1)).toMatchObject({ t: 'log-request', from: 2 });
+    expect(node.sentMessages('accept')).toEqual([]);
+    expect(node.sentMessages('log-request').at(-1)).toMatchObject({ t: 'log-request', from: 2 });
     node.receive(2, salesPage(ballot(1, 2), 's'));
     node.propose(buy('mine'));
-    expect(node.sent('accept').at(-1)?.entries[0]?.slot).toBe(5);
+    expect(node.sentMessages('accept').at(-1)?.entries[0]?.slot).toBe(5);
   });
 
   it('S6: a value of an old ballot is not applied when the commit index passes it', () => {
-    const node = new TestReplica(3, [BOOTSTRAPPED]);
+    const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
     node.receive(1, { t: 'accept', ballot: ballot(1, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
     node.receive(2, { t: 'commit', ballot: ballot(2, 2), chosen: 4 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
-    expect(node.sent('log-request')).toMatchObject([{ t: 'log-request', from: 2 }]);
+    expect(node.sentMessages('log-request')).toMatchObject([{ t: 'log-request', from: 2 }]);
     node.receive(2, salesPage(ballot(2, 2), 'bob'));
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([batch('bob2'), batch('bob3'), batch('bob4')]);
   });
 
   it('S6: a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
     const node = new TestReplica(1);
-    const myBallot = node.lead();
+    const myBallot = node.becomeLeader();
     // Suppose that kiosk 2 accepts this sale, while a newer leader, kiosk 3, chooses another value for the same slot. Kiosk 9, a learner
     // that has promised nothing, then sends that value in a log page.
     node.propose(buy('overruled'));
     node.step({ type: 'connected', peer: peer(9) });
     node.network.queue.splice(0);
     const page = [{ slot: 2, ballot: ballot(50, 3), value: batch('chosen') }];
-    node.receive(9, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: page });
+    node.receive(9, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: page });
     node.tick(25);
     expect(node.applied.at(-1)?.value).toEqual(batch('chosen'));
     expect(node.view.role).not.toBe('leader');
-    const commitIndexes = [...node.sent('commit'), ...node.sent('accept')].map(({ chosen }) => chosen);
-    const leaderPings = node.sent('ping').filter(({ status }) => status.claims && status.promised.round === myBallot.round);
+    const commitIndexes = [...node.sentMessages('commit'), ...node.sentMessages('accept')].map(({ chosen }) => chosen);
+    const leaderPings = node.sentMessages('ping').filter(({ status }) => status.claims && status.promised.round === myBallot.round);
     expect([...commitIndexes, ...leaderPings.map(({ status }) => status.chosen)]).not.toContain(2);
   });
 
   it('S6: a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
     const node = new TestReplica(1);
-    node.lead();
+    node.becomeLeader();
     node.propose(buy('overruled'));
     expect(node.view.role).toBe('leader');
-    node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
+    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
     node.receive(3, { t: 'snapshot-page', slot: 30, hash: 'x', part: 0, parts: 1, kind: 'head', size: 1, at: 0, bytes: new Uint8Array(1) });
     expect(node.view.role).not.toBe('leader');
   });
@@ -143,31 +143,31 @@ describe('choosing values, message by message', () => {
   });
 
   it('S9: the accepted ballot never goes back', () => {
-    const node = new TestReplica(3, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: batch('bob'), chosen: 1 }]);
+    const node = new TestReplica(3, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: batch('bob'), chosen: 1 }]);
     node.receive(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
     expect(node.records).toEqual([]);
-    expect(node.sent('reject')).toEqual([{ t: 'reject', ballot: ballot(3, 1), promised: ballot(4, 2) }]);
+    expect(node.sentMessages('reject')).toEqual([{ t: 'reject', ballot: ballot(3, 1), promised: ballot(4, 2) }]);
     // The promise that an accept implies also holds after a restart.
     node.receive(1, { t: 'prepare', ballot: ballot(3, 1), from: 2 });
-    expect(node.sent('promise')).toEqual([]);
+    expect(node.sentMessages('promise')).toEqual([]);
   });
 
   it('S10: a late Prepare of an earlier leader is refused, and a repeated one gets the same answer', () => {
-    const node = new TestReplica(3, [BOOTSTRAPPED]);
+    const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
     for (let attempt = 0; attempt < 2; attempt += 1) node.receive(2, { t: 'prepare', ballot: ballot(7, 2), from: 2 });
-    expect(node.sent('promise')).toHaveLength(2);
+    expect(node.sentMessages('promise')).toHaveLength(2);
     expect(node.records.filter(({ t }) => t === 'promise')).toHaveLength(1);
     node.receive(1, { t: 'prepare', ballot: ballot(6, 1), from: 2 });
     node.receive(1, { t: 'accept', ballot: ballot(6, 1), chosen: 1, entries: [{ slot: 2, value: batch('late') }] });
-    expect(node.sent('reject')).toHaveLength(2);
-    expect(node.sent('accepted')).toEqual([]);
+    expect(node.sentMessages('reject')).toHaveLength(2);
+    expect(node.sentMessages('accepted')).toEqual([]);
   });
 
   it('S3: if a third leader finds changes by two earlier ones, the first counts', () => {
     // Kiosk 1 proposed its change in slot 2. Kiosk 2 led next, unaware of that change. Of its own proposals for slots 2 and 3,
     // only its change in slot 3 reached kiosk 3.
     const node = new TestReplica(1, [
-      BOOTSTRAPPED,
+      BOOTSTRAP_RECORD,
       { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 1, 2, 3, 4), chosen: 1 },
     ]);
     const myBallot = node.campaign(ballot(2, 2));
@@ -186,9 +186,9 @@ describe('choosing values, message by message', () => {
     // As leader, kiosk 3 completed the change and then sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
     const otherBallot = ballot(1, 3);
     const records = acceptedEntries.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: otherBallot, chosen: 1 }));
-    const node = new TestReplica(1, [BOOTSTRAPPED, ...records]);
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, ...records]);
     node.step({ type: 'disconnected', kiosk: 3 });
-    const myBallot = node.lead();
+    const myBallot = node.becomeLeader();
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
     node.step({ type: 'read', id: 'stale' });
     node.answerPings(otherBallot);
@@ -210,8 +210,8 @@ describe('choosing values, message by message', () => {
   it('S3: a read whose index is before the last slot of the old members is confirmed by them', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
-    const myBallot = node.lead();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
+    const myBallot = node.becomeLeader();
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
     const slots = Array.from({ length: ALPHA - 1 }, (_, index) => index + 3);
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: slots.slice(0, -1) });
     expect(node.applied.at(-1)?.slot).toBe(ALPHA);
@@ -226,9 +226,9 @@ describe('choosing values, message by message', () => {
 
   it('S29: an answer to a round that this run did not begin confirms nothing', () => {
     const node = new TestReplica(1);
-    const myBallot = node.lead();
+    const myBallot = node.becomeLeader();
     node.step({ type: 'read', id: 'stale' });
-    const { status, round } = node.sent('ping').at(-1)!;
+    const { status, round } = node.sentMessages('ping').at(-1)!;
     node.receive(2, { t: 'pong', round: round + 1_000, status: { ...status, claims: false, serves: false } });
     expect(node.reads).toEqual([]);
     node.answerPings(myBallot);
@@ -237,9 +237,9 @@ describe('choosing values, message by message', () => {
 
   it('S29: an answer to a round from before a sleep confirms nothing', () => {
     const node = new TestReplica(1);
-    const myBallot = node.lead();
+    const myBallot = node.becomeLeader();
     expect(node.view.role).toBe('leader');
-    const ping = node.sent('ping').at(-1)!;
+    const ping = node.sentMessages('ping').at(-1)!;
     node.network.now += 10_000;
     node.receive(2, { t: 'pong', round: ping.round, status: { ...IDLE_STATUS, promised: myBallot, content: true } });
     expect(node.view.role).not.toBe('leader');
@@ -267,30 +267,30 @@ describe('a candidate', () => {
     expect(listProposals(node)).toEqual([]);
     node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: entries.slice(0, 1), more: 3 });
     expect(listProposals(node)).toEqual([]);
-    expect(node.sent('prepare').at(-1)).toMatchObject({ from: 3 });
+    expect(node.sentMessages('prepare').at(-1)).toMatchObject({ from: 3 });
     node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
     expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: batch(`s${slot}`) })));
   });
 
   it('is never a learner, even if the leader is gone or hands over to it', () => {
-    const learner = new TestReplica(9, [BOOTSTRAPPED]);
+    const learner = new TestReplica(9, [BOOTSTRAP_RECORD]);
     expect(() => learner.campaign()).toThrow('no campaign');
-    const successor = new TestReplica(9, [BOOTSTRAPPED]);
+    const successor = new TestReplica(9, [BOOTSTRAP_RECORD]);
     const leaderBallot = ballot(3, 2);
     successor.receive(2, { t: 'prepare', ballot: leaderBallot, from: 2 });
     successor.answerPings(leaderBallot);
     expect(successor.view).toMatchObject({ ballot: leaderBallot, majority: true });
     successor.receive(2, { t: 'hand-over', ballot: leaderBallot, chosen: 1 });
-    expect(successor.sent('prepare')).toEqual([]);
+    expect(successor.sentMessages('prepare')).toEqual([]);
   });
 });
 
 describe('a leader', () => {
   it('S31: gives up when a member has promised a higher ballot, but not when a non-member says so', () => {
     const node = new TestReplica(1);
-    const myBallot = node.lead();
+    const myBallot = node.becomeLeader();
     node.step({ type: 'connected', peer: peer(9) });
-    const { round, status } = node.sent('ping').at(-1)!;
+    const { round, status } = node.sentMessages('ping').at(-1)!;
     const higherStatus = { ...status, promised: ballot(50, 9), claims: false, serves: false };
     node.receive(9, { t: 'reject', ballot: myBallot, promised: ballot(50, 9) });
     node.receive(9, { t: 'ping', round: 1, status: higherStatus });
@@ -303,12 +303,12 @@ describe('a leader', () => {
   it('starts a new configuration only by answers that hold all earlier slots and belong to this ballot', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
-    const myBallot = node.lead();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
+    const myBallot = node.becomeLeader();
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
     node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
-    expect(node.sent('hold').at(-1)).toEqual({ t: 'hold', ballot: myBallot, slot: ALPHA + 1 });
-    const hasProposedFirstSlot = () => node.sent('accept').some(({ entries }) => entries.some(({ slot }) => slot === ALPHA + 2));
+    expect(node.sentMessages('hold').at(-1)).toEqual({ t: 'hold', ballot: myBallot, slot: ALPHA + 1 });
+    const hasProposedFirstSlot = () => node.sentMessages('accept').some(({ entries }) => entries.some(({ slot }) => slot === ALPHA + 2));
     node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA });
     node.receive(5, { t: 'held', ballot: ballot(myBallot.round - 1, 1), slot: ALPHA + 1 });
     expect(hasProposedFirstSlot()).toBe(false);
@@ -325,7 +325,7 @@ describe('an acceptor', () => {
       node.receive(2, { t: 'accept', ballot: foreignBallot, chosen: 1, entries: [{ slot: 2, value: batch('foreign') }] });
     }
     expect(node.records).toEqual([]);
-    expect([...node.sent('promise'), ...node.sent('accepted')]).toEqual([]);
+    expect([...node.sentMessages('promise'), ...node.sentMessages('accepted')]).toEqual([]);
     node.receive(2, { t: 'accept', ballot: ballot(5, 2), chosen: 1, entries: [{ slot: 2, value: batch('own') }] });
     expect(node.records).toMatchObject([{ t: 'accept', slot: 2 }]);
   });
@@ -334,30 +334,30 @@ describe('an acceptor', () => {
 describe('a kiosk that learns', () => {
   it('refuses the log of another site', () => {
     const node = new TestReplica(9, []);
-    const { slot, ballot: firstBallot, value } = BOOTSTRAPPED;
+    const { slot, ballot: firstBallot, value } = BOOTSTRAP_RECORD;
     const foreignBootstrap = { ...value, uid: 'uid00001' } as Value;
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
     expect(node.applied).toEqual([]);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: firstBallot, value }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 1, entries: [{ slot, ballot: firstBallot, value }] });
     expect(node.applied).toEqual([{ slot, value }]);
   });
 
   it('learns from one generation when linked with two, and says which one before it has the log', () => {
-    const { slot, ballot: firstBallot, value } = BOOTSTRAPPED;
+    const { slot, ballot: firstBallot, value } = BOOTSTRAP_RECORD;
     const bootstrapEntry = { slot, ballot: firstBallot, value };
     const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
     const firstNode = new TestReplica(9, []);
-    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...FIRST_LOG });
+    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...FIRST_LOG_ID });
     firstNode.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: batch('new') }], ...recoveredLog });
     firstNode.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
-    expect([firstNode.applied.length, firstNode.sent('snapshot-request').length]).toEqual([1, 0]);
-    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
+    expect([firstNode.applied.length, firstNode.sentMessages('snapshot-request').length]).toEqual([1, 0]);
+    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG_ID });
     expect(firstNode.applied.at(-1)?.value).toEqual(batch('old'));
-    expect(firstNode.view).toMatchObject(FIRST_LOG);
+    expect(firstNode.view).toMatchObject(FIRST_LOG_ID);
 
     // A page that only points to a snapshot commits the kiosk to that generation until the snapshot is fetched.
     const secondNode = new TestReplica(9, []);
-    secondNode.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG });
+    secondNode.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG_ID });
     secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...recoveredLog });
     expect(secondNode.applied).toEqual([]);
     secondNode.step({ type: 'disconnected', kiosk: 2 });
@@ -366,8 +366,8 @@ describe('a kiosk that learns', () => {
     expect(secondNode.view).toMatchObject({ ...recoveredLog, members: [{}, {}, {}] });
     secondNode.step({ type: 'connected', peer: peer(2) });
     secondNode.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
-    expect(secondNode.sent('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
-    secondNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG });
+    expect(secondNode.sentMessages('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
+    secondNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG_ID });
     const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
     secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
     expect(secondNode.applied.map((entry) => entry.value)).toEqual([value, recovery]);
@@ -377,7 +377,7 @@ describe('a kiosk that learns', () => {
 
   it('S16: never mixes two snapshots: all parts must belong to the state that the first part names', () => {
     const node = new TestReplica(1);
-    node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
+    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
     for (const part of [snapshotPage('one', 0), snapshotPage('other', 1)]) node.receive(3, part);
     expect(node.installs).toEqual([]);
     node.receive(3, snapshotPage('one', 1));
@@ -391,7 +391,7 @@ describe('a recovery', () => {
     const records = acceptedValues.map(
       (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }),
     );
-    const node = new TestReplica(3, [BOOTSTRAPPED, ...records]);
+    const node = new TestReplica(3, [BOOTSTRAP_RECORD, ...records]);
     node.step({ type: 'recover', at: 7 });
     expect(node.applied.slice(1, 4).map(({ value }) => value)).toEqual([
       batch('held'),

@@ -46,17 +46,17 @@ export class SnapshotExchange {
   ) {}
 
   /** Whether a snapshot is being fetched or installed. No log pages are requested meanwhile. */
-  get busy(): boolean {
+  get isBusy(): boolean {
     return (this.download !== null && this.download.from !== null) || this.installingSlot !== null;
   }
 
-  get installing(): boolean {
+  get isInstalling(): boolean {
     return this.installingSlot !== null;
   }
 
   get progress(): Progress | null {
     if (this.installingSlot !== null) return { have: 1, of: 1 };
-    return this.download === null || !this.busy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.of) };
+    return this.download === null || !this.isBusy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.of) };
   }
 
   /** Sets the snapshot that is served to peers. */
@@ -66,7 +66,7 @@ export class SnapshotExchange {
 
   /** Starts or resumes a transfer from this peer, unless one is running. */
   start(from: KioskId): void {
-    if (this.busy) return;
+    if (this.isBusy) return;
     if (this.download === null || this.download.slot <= this.core.log.commitIndex)
       this.download = { ...EMPTY_DOWNLOAD, parts: [], chunks: [] };
     this.download.from = from;

@@ -9,7 +9,7 @@ export const ALPHA = 16;
 /** Nodes compare their state hashes at every slot that is a multiple of this. */
 export const HASH_INTERVAL = 64;
 /** A wall clock that is further than this from the median of the members' clocks counts as wrong. */
-export const CLOCK_OFF_MS: Millis = 60_000;
+export const CLOCK_SKEW_MAX_MS: Millis = 60_000;
 /** The interval between ticks, normally and while idle. It is the resolution of every timeout. */
 export const TICK_MS: Millis = 50;
 export const IDLE_TICK_MS: Millis = 250;
@@ -34,18 +34,18 @@ export const REACH_ROUNDS = 3.5;
  */
 export const SUSPECT_ROUNDS = 2.5;
 /** A response to a round that is older than this is ignored. */
-export const TRIP_MAX_MS: Millis = 5_000;
+export const ROUND_TRIP_MAX_MS: Millis = 5_000;
 /** Late responses enter the round-trip estimate only after this many silent periods in a row, because fewer may just be outages. */
-export const SLOW_GAPS = 3;
+export const SLOW_LINK_GAP_COUNT = 3;
 /** If two ticks are more than this many intervals apart, the node itself has stalled, and its peers' silence proves nothing. */
 export const STALL_TICKS = 2;
 /**
  * How many times in a row a stall of this node may extend a peer's timeout. Without a limit, a node that keeps stalling
  * would never replace a dead leader.
  */
-export const EXTENSIONS_MAX = 3;
+export const TIMEOUT_EXTENSIONS_MAX = 3;
 /** A node delays its campaign by this much for each peer that ranks before it, so that usually only one campaigns. */
-export const DEFER_MS: Millis = 100;
+export const CAMPAIGN_STAGGER_MS: Millis = 100;
 /** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
 /** The smallest chunk of a bulk transfer, and the time that one chunk should take; see `ChunkSizer`. */
@@ -63,9 +63,9 @@ export const SAVE_VOTES_MS: Millis = 1_000;
 /** A leader hands over if a write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 1_000;
 /** A leader abandons a transfer of leadership if the target has not taken over after this long, plus two response times. */
-export const HAND_OVER_MS: Millis = 300;
+export const HAND_OVER_TIMEOUT_MS: Millis = 300;
 /** A campaign fails if phase 1 is not complete after this long, plus four response times. */
-export const CAMPAIGN_MS: Millis = 1_500;
+export const CAMPAIGN_TIMEOUT_MS: Millis = 1_500;
 /** After a failed campaign, a node waits for a random time up to this. The limit doubles with each failure, up to the maximum. */
 export const BACK_OFF_MS: Millis = 250;
 export const BACK_OFF_MAX_MS: Millis = 4_000;

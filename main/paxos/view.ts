@@ -78,7 +78,7 @@ export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): 
     leader: leadership !== null ? core.config.self.kiosk : findLeader(deps),
     canPropose,
     majority: election.reachesMajority(),
-    connected: election.all().map(({ peer }) => peer.kiosk),
+    connected: election.allNeighbours().map(({ peer }) => peer.kiosk),
     commitIndex: core.log.commitIndex,
     applied: core.applied,
     members: newest?.members ?? [],
@@ -88,12 +88,12 @@ export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): 
     removedFrom: core.removedFrom,
     lostData: core.lostData,
     disputedBy: core.disputedBy,
-    clockOffMs: election.time.offMs,
+    clockOffMs: election.time.skewMs,
     diskMs: core.out.diskDelayMs(now),
     fetching: catchUp.progress,
     pending: [...core.pending.values()],
     bootstrap: bootstrapper.status,
-    peers: election.all().map((neighbour) => ({
+    peers: election.allNeighbours().map((neighbour) => ({
       kiosk: neighbour.peer.kiosk,
       incarnation: neighbour.peer.incarnation,
       heardMs: Math.max(0, now - neighbour.heardAt),
@@ -112,8 +112,8 @@ function findLeader({ core, election }: ReplicaDeps): KioskId | null {
 }
 
 function currentRole({ core, election, bootstrapper, leadership }: ReplicaDeps): ReplicaView['role'] {
-  if (!core.bootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
-  if (leadership !== null) return leadership.serves ? 'leader' : 'candidate';
-  if (!core.isVoter) return core.removed ? 'removed' : 'learner';
+  if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
+  if (leadership !== null) return leadership.isServing ? 'leader' : 'candidate';
+  if (!core.isVoter) return core.isRemoved ? 'removed' : 'learner';
   return election.hasHealthyLeader() ? 'follower' : 'candidate';
 }

@@ -40,9 +40,9 @@ export class Claims {
   /** Claims jobs that have the same sale, kind and clerk, and returns those that may now be printed. */
   async claim(group: readonly PrintJob[]): Promise<readonly PrintJob[]> {
     const { id, sale, kind, clerk } = group[0]!;
-    for (const job of group) await this.jobs.set(job, { state: 'rendering', reason: null, detail: null });
+    for (const job of group) await this.jobs.update(job, { state: 'rendering', reason: null, detail: null });
     // A clerk may have removed some of these jobs while their new state was being saved.
-    const remainingJobs = this.jobs.in('rendering').filter((job) => group.some((other) => other.id === job.id));
+    const remainingJobs = this.jobs.inState('rendering').filter((job) => group.some((other) => other.id === job.id));
     if (remainingJobs.length === 0) return [];
     const tickets = remainingJobs.flatMap((job) => job.tickets).map(({ event, number }) => ({ event, number }));
     // Each claim gets a new request id, because after a `no_majority` refusal the next claim may cover a different set of jobs.
@@ -68,9 +68,9 @@ export class Claims {
       ...(claim.receipt === undefined ? {} : { receipt: claim.receipt }),
       id: claim.requestId,
     });
-    const remainingJobs = () => this.jobs.in('rendering').filter(({ id }) => claim.jobs.includes(id));
+    const remainingJobs = () => this.jobs.inState('rendering').filter(({ id }) => claim.jobs.includes(id));
     if (!response.ok && response.reason === 'timeout') {
-      for (const job of remainingJobs()) await this.jobs.set(job, { reason: 'no_majority' });
+      for (const job of remainingJobs()) await this.jobs.update(job, { reason: 'no_majority' });
       return [];
     }
     this.pendingClaims.delete(claim);
@@ -81,7 +81,7 @@ export class Claims {
           : REFUND_REASONS.has(response.reason)
             ? { state: 'queued' }
             : { state: 'failed', reason: 'refused', detail: response.said ?? response.message };
-      for (const job of remainingJobs()) await this.jobs.set(job, change);
+      for (const job of remainingJobs()) await this.jobs.update(job, change);
       return [];
     }
     const copies = response.op === 'print' ? response.copies : [];
@@ -92,7 +92,7 @@ export class Claims {
         copy: copies[claim.tickets.findIndex((other) => isSameTicket(other, ticket))] ?? null,
       }));
       const copy = claim.receipt === true ? (copies[0] ?? null) : null;
-      claimedJobs.push(await this.jobs.set(job, { tickets, copy, reason: null }));
+      claimedJobs.push(await this.jobs.update(job, { tickets, copy, reason: null }));
     }
     return claimedJobs;
   }

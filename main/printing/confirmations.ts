@@ -21,7 +21,7 @@ export class Confirmations {
     private readonly jobs: Jobs,
     private readonly deps: Pick<QueueDeps, 'sale' | 'owns' | 'isOffline' | 'execute' | 'log'>,
   ) {
-    for (const { id } of jobs.in('done')) this.printedAt.set(id, 0);
+    for (const { id } of jobs.inState('done')) this.printedAt.set(id, 0);
   }
 
   get hasPending(): boolean {
@@ -58,18 +58,18 @@ export class Confirmations {
         missing: unprintedCopies,
       });
       if (!response.ok && isRetryable(response)) return;
-      await this.jobs.set(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
+      await this.jobs.update(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
     }
   }
 
   async flush(): Promise<void> {
     const now = performance.now();
     if (now < this.retryAt) return;
-    const printedJobs = this.jobs.in('done').filter(({ id }) => this.printedAt.has(id));
+    const printedJobs = this.jobs.inState('done').filter(({ id }) => this.printedAt.has(id));
     for (const saleId of new Set(printedJobs.map(({ sale }) => sale))) {
       if (needsNetwork(this.deps, saleId)) continue;
       const saleJobs = printedJobs.filter(({ sale }) => sale === saleId);
-      const hasUnfinishedJobs = this.jobs.unfinished(saleId).length > 0;
+      const hasUnfinishedJobs = this.jobs.unfinishedForSale(saleId).length > 0;
       if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_MS)) continue;
       if (!(await this.confirm(saleId, saleJobs))) {
         this.retryAt = performance.now() + RETRY_MS;

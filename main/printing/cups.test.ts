@@ -2,22 +2,22 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import type { SpooledState } from './spooler';
-import { missingTools, PrivateCups } from './testing/cups';
+import { cupsSkipReason, TestCupsServer } from './testing/cups';
 
-const skipReason = missingTools();
+const skipReason = cupsSkipReason();
 const PDF = new TextEncoder().encode(
   '%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 300]>>endobj\ntrailer<</Root 1 0 R>>\n',
 );
 
 describe('a real CUPS', () => {
   skipAllBecause(skipReason);
-  let cups: PrivateCups;
+  let cups: TestCupsServer;
   const spooler = new CupsSpooler();
   let jobCount = 0;
 
   beforeAll(async () => {
     if (skipReason !== null) return;
-    cups = await PrivateCups.start();
+    cups = await TestCupsServer.start();
     vi.stubEnv('CUPS_SERVER', cups.socket);
   }, 60_000);
   afterAll(async () => {
@@ -25,8 +25,8 @@ describe('a real CUPS', () => {
     if (skipReason === null) await cups.stop();
   });
   beforeEach(async () => {
-    await cups.mode('ok');
-    await cups.enable('front');
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
     await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('ready'), WAIT);
   });
 
@@ -63,25 +63,25 @@ describe('a real CUPS', () => {
   });
 
   it('stops when the printer says so, and prints once it is enabled again', async () => {
-    await cups.mode('stop');
+    await cups.setMode('stop');
     const name = await submit();
     await vi.waitFor(async () => expect(await findPrinter('front')).toMatchObject({ state: 'stopped', detail: 'the cover is open' }), WAIT);
-    await cups.mode('ok');
-    await cups.enable('front');
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
     await waitForJobState(name, { state: 'done' });
   });
 
   it('reports a failed job, and one that was cancelled at the printer', async () => {
-    await cups.mode('fail');
+    await cups.setMode('fail');
     const failedJob = await submit('back');
     await waitForJobState(failedJob, { state: 'failed', reason: 'aborted', detail: expect.stringContaining('fire') as string }, 'back');
-    await cups.mode('cancel');
+    await cups.setMode('cancel');
     const cancelledJob = await submit();
     await waitForJobState(cancelledJob, { state: 'failed', reason: 'cancelled', detail: null });
   });
 
   it('cancels a job by its name', async () => {
-    await cups.mode('paper');
+    await cups.setMode('paper');
     const name = await submit();
     await waitForJobState(name, { state: 'printing' });
     await spooler.cancel('front', name);

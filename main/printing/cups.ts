@@ -1,7 +1,7 @@
 import type { Group } from '@sealsystems/ipp';
 import type { Paper, PrinterState, PrinterView } from '../../shared/api/printing';
 import { localized } from '../../shared/i18n/messages';
-import { NoResponseError, sendRequest, statusIsOk, toGroups } from './ipp';
+import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
 
 /** The maximum number of jobs that are searched for a name. CUPS keeps 500 by default. */
@@ -36,7 +36,7 @@ export class CupsSpooler implements Spooler {
   async printers(): Promise<readonly PrinterView[] | null> {
     try {
       const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
-      if (!statusIsOk(response)) return [];
+      if (!isSuccessful(response)) return [];
       const defaultResponse = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
       const defaultName = toGroups(defaultResponse['printer-attributes-tag'])[0]?.['printer-name'];
       return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
@@ -54,7 +54,7 @@ export class CupsSpooler implements Spooler {
         { 'job-name': name, 'document-format': 'application/pdf' },
         { job: { media: MEDIA[paper], copies: 1 }, data: document },
       );
-      if (statusIsOk(response)) return { kind: 'taken' };
+      if (isSuccessful(response)) return { kind: 'taken' };
       const message = response['operation-attributes-tag']?.['status-message'];
       return { kind: 'refused', detail: typeof message === 'string' ? message : response.statusCode };
     } catch (error) {
@@ -86,7 +86,7 @@ export class CupsSpooler implements Spooler {
           'which-jobs': jobFilter,
           'requested-attributes': JOB_ATTRIBUTES,
         });
-        for (const group of statusIsOk(response) ? toGroups(response['job-attributes-tag']) : []) {
+        for (const group of isSuccessful(response) ? toGroups(response['job-attributes-tag']) : []) {
           const name = group['job-name'];
           if (typeof name === 'string' && names.includes(name) && !jobsByName.has(name)) jobsByName.set(name, group);
         }

@@ -23,7 +23,7 @@ export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): 
   }
 }
 
-export async function isWritten(folder: string, job: PrintJob): Promise<boolean> {
+export async function pdfExists(folder: string, job: PrintJob): Promise<boolean> {
   return access(pdfFile(folder, job)).then(
     () => true,
     () => false,

@@ -1,4 +1,4 @@
-import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
+import { centsPerUnit, currencyFormatOptions } from '../../shared/domain/money';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 
 export type PrintTexts = Catalogue['paper'];
@@ -9,7 +9,7 @@ export function formatPrice(cents: number, currency: string, texts: PrintTexts):
 }
 
 export function formatAmount(cents: number, currency: string, { locale }: PrintTexts): string {
-  return new Intl.NumberFormat(locale, moneyFormat(currency)).format(cents / centsPerUnit(currency));
+  return new Intl.NumberFormat(locale, currencyFormatOptions(currency)).format(cents / centsPerUnit(currency));
 }
 
 export function formatDate(at: string | number, timeZone: string, { locale }: PrintTexts): string {

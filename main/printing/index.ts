@@ -1,5 +1,5 @@
 export { CupsSpooler } from './cups';
-export { type DocumentPrinter, type PageDeps, type PageSize, renderJob, ticketDocuments } from './pages';
+export { type DocumentPrinter, type PageDeps, type PageSize, renderJob, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';
 export type { SavedQueue } from './records';
 export type { SpooledState, Spooler, Submission, SubmitResult as Submitted } from './spooler';

@@ -89,7 +89,7 @@ function parseResponse(ipp: Awaited<ReturnType<typeof loadLibrary>>, response: B
   }
 }
 
-export function statusIsOk({ statusCode }: Response): boolean {
+export function isSuccessful({ statusCode }: Response): boolean {
   return statusCode.startsWith('successful');
 }
 

@@ -4,8 +4,8 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { spyOnSync } from '../storage/testing/sync';
 import { Jobs } from './jobs';
-import { Records } from './records';
-import { job } from './testing/job';
+import { PrintQueueStore } from './records';
+import { makeJob } from './testing/job';
 
 let folder: string;
 beforeEach(async () => {
@@ -14,22 +14,22 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
 it('if saving an order of several pages fails half-way, none of them is queued, also after a restart', async () => {
-  const records = new Records(folder, () => {});
+  const records = new PrintQueueStore(folder, () => {});
   const jobs = new Jobs(records, [], () => {});
-  await jobs.add([job(1)]);
+  await jobs.add([makeJob(1)]);
   (await spyOnSync()).mockRejectedValueOnce(Object.assign(new Error('full'), { code: 'ENOSPC' }));
-  await expect(jobs.add([job(2), job(3), job(4)])).rejects.toMatchObject({ said: { code: 'queue_unwritable' } });
-  for (const queuedJobs of [jobs.all.list(), (await new Records(folder, () => {}).load()).jobs])
+  await expect(jobs.add([makeJob(2), makeJob(3), makeJob(4)])).rejects.toMatchObject({ said: { code: 'queue_unwritable' } });
+  for (const queuedJobs of [jobs.all.list(), (await new PrintQueueStore(folder, () => {}).load()).jobs])
     expect(queuedJobs.map(({ id }) => id)).toEqual(['qk-1-a-1']);
-  expect(jobs.unfinished('2.1').map(({ id }) => id)).toEqual(['qk-1-a-1']);
+  expect(jobs.unfinishedForSale('2.1').map(({ id }) => id)).toEqual(['qk-1-a-1']);
 });
 
 it('damage does not bring back the claim of a page that was sent since, which the queue would take back', async () => {
-  const records = new Records(folder, () => {});
+  const records = new PrintQueueStore(folder, () => {});
   const tickets = [{ event: 'match', number: 1, copy: 0 }];
-  await records.add([job(1), job(2)]);
-  for (const state of ['rendering', 'submitted'] as const) await records.save({ ...job(1), tickets, state });
+  await records.add([makeJob(1), makeJob(2)]);
+  for (const state of ['rendering', 'submitted'] as const) await records.save({ ...makeJob(1), tickets, state });
   const file = path.join(folder, 'jobs.db');
   await writeFile(file, (await readFile(file, 'utf8')).replace('submitted', 'submitteD'));
-  expect((await new Records(folder, () => {}).load()).jobs).toEqual([job(1), job(2)]);
+  expect((await new PrintQueueStore(folder, () => {}).load()).jobs).toEqual([makeJob(1), makeJob(2)]);
 });

@@ -1,6 +1,6 @@
 import { isInProgress, needsClerk, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import type { PrintJob, Records } from './records';
+import type { PrintJob, PrintQueueStore } from './records';
 
 /** An index of the jobs that meet a condition, grouped by sale, in the order in which the sales were added. `Jobs` keeps it up to date. */
 export class JobGroup {
@@ -25,7 +25,7 @@ export class JobGroup {
   }
 
   /** Returns the jobs of up to `count` sales. Each call continues where the last one ended, and starts over after the last sale. */
-  next(count: number): readonly PrintJob[] {
+  nextBatch(count: number): readonly PrintJob[] {
     const result: (readonly PrintJob[])[] = [];
     while (result.length < Math.min(count, this.sales.size)) {
       const { done, value } = this.cursor.next();
@@ -52,11 +52,11 @@ export class Jobs {
   private lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(
-    private readonly records: Records,
+    private readonly records: PrintQueueStore,
     savedJobs: readonly PrintJob[],
     private readonly onChange: () => void,
   ) {
-    this.append(savedJobs.map(afterRestart));
+    this.append(savedJobs.map(failIfUnsent));
   }
 
   /** Returns the group with this name, and creates it on first use. A name must always come with the same condition. */
@@ -75,7 +75,7 @@ export class Jobs {
   }
 
   /** Returns the jobs that are in any of these states. */
-  in(...states: readonly PrintState[]): readonly PrintJob[] {
+  inState(...states: readonly PrintState[]): readonly PrintJob[] {
     return this.group(states.join(), ({ state }) => states.includes(state)).list();
   }
 
@@ -84,7 +84,7 @@ export class Jobs {
   }
 
   /** Returns a sale's unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
-  unfinished(sale: string): readonly PrintJob[] {
+  unfinishedForSale(sale: string): readonly PrintJob[] {
     return [...this.ofSale(sale).filter(isInProgress), ...this.unsavedJobs.filter((job) => job.sale === sale)];
   }
 
@@ -101,7 +101,7 @@ export class Jobs {
   }
 
   /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
-  set(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
+  update(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
     return this.enqueue(async () => {
       const current = this.ofSale(job.sale).find(({ id }) => id === job.id);
       if (current === undefined) return { ...job, ...change };
@@ -148,7 +148,7 @@ export class Jobs {
 }
 
 /** Fails a job that had not reached a printer before a restart. The customer may have left, so a clerk decides whether to print it. */
-function afterRestart(job: PrintJob): PrintJob {
+function failIfUnsent(job: PrintJob): PrintJob {
   return job.state === 'queued' || job.state === 'rendering' ? { ...job, state: 'failed', reason: 'restarted' } : job;
 }
 

@@ -33,7 +33,7 @@ const TICKETS_PER_SHEET = 4;
 const CUT_MARK_MM = 6;
 
 /** Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be. */
-export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
+export function renderTicketPreviews(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
     item.tickets.flatMap((number, ticketIndex) => {
       if (sale.status === 'live' && item.states[ticketIndex] === 'void') return [];
@@ -55,12 +55,12 @@ export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly Ticket
 export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDocument: DocumentPrinter): Promise<Uint8Array> {
   const svgs =
     job.kind === 'receipt'
-      ? receiptSvgs(sale, deps.site, deps.language, claimNumber(job))
+      ? receiptSvgs(sale, deps.site, deps.language, requireCopyNumber(job))
       : job.tickets.map((ticket) => drawTicket(ticket, sale, deps));
   return printDocument(job.paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[job.paper]);
 }
 
-function claimNumber({ sale, copy }: PrintJob): number {
+function requireCopyNumber({ sale, copy }: PrintJob): number {
   if (copy === null) throw new Error(`the receipt of sale ${sale} was not claimed`);
   return copy;
 }

@@ -41,7 +41,7 @@ export class Printers {
     if (printer === null) return Number.POSITIVE_INFINITY;
     if (!this.responding) return 0;
     const state = this.systemPrinters.find(({ name }) => name === printer)?.state ?? 'none';
-    const inFlightCount = this.jobs.in('submitted', 'printing').filter((job) => job.printer === printer).length;
+    const inFlightCount = this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer).length;
     return Math.max(0, IN_FLIGHT_MAX[state] - inFlightCount);
   }
 

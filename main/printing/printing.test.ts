@@ -3,12 +3,12 @@ import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { formatAmount } from './format';
-import { type PageDeps, ticketDocuments } from './index';
+import { type PageDeps, renderTicketPreviews } from './index';
 import { layOutSheets, renderJob } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { measureText } from './svg';
-import { job as queuedJob } from './testing/job';
+import { makeJob as queuedJob } from './testing/job';
 import { ticketSvg } from './ticket';
 
 const DEPS: PageDeps = {
@@ -95,7 +95,7 @@ function findOverlaps(svg: string): string[] {
 }
 
 describe('a ticket', () => {
-  const [first, second, third] = ticketDocuments(SALE, DEPS).map((document) => ({ ...document, words: extractText(document.svg) }));
+  const [first, second, third] = renderTicketPreviews(SALE, DEPS).map((document) => ({ ...document, words: extractText(document.svg) }));
 
   it('is drawn once per number, with its own code, and tells whether it would be a copy and whether it was printed', () => {
     expect([first, second, third].map((ticket) => [ticket!.number, ticket!.code, ticket!.copy, ticket!.onPaper])).toEqual([
@@ -117,12 +117,12 @@ describe('a ticket', () => {
 
   it('is marked as a copy or as void', () => {
     expect(second!.words).toContain('COPY 2');
-    const [voidTicket] = ticketDocuments({ ...SALE, status: 'void' }, DEPS);
+    const [voidTicket] = renderTicketPreviews({ ...SALE, status: 'void' }, DEPS);
     expect(extractText(voidTicket!.svg).filter((word) => word === 'VOID')).toHaveLength(2);
   });
 
   it('speaks German', () => {
-    const words = extractText(ticketDocuments(SALE, { ...DEPS, language: 'de' })[1]!.svg).join(' ');
+    const words = extractText(renderTicketPreviews(SALE, { ...DEPS, language: 'de' })[1]!.svg).join(' ');
     for (const part of ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 $', 'KATEGORIE']) expect(words).toContain(part);
   });
 

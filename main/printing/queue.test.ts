@@ -14,15 +14,15 @@ import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import type { QueueDeps } from './deps';
 import { PrintQueue } from './queue';
-import { Records } from './records';
+import { PrintQueueStore } from './records';
 import type { Spooler, SubmitResult } from './spooler';
-import { missingTools, PrivateCups } from './testing/cups';
-import { job as queuedJob } from './testing/job';
+import { cupsSkipReason, TestCupsServer } from './testing/cups';
+import { makeJob as queuedJob } from './testing/job';
 
 const execFileAsync = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
-const skipReason = missingTools();
-const loadQueue = (folder: string) => new Records(path.join(folder, 'printing'), () => undefined).load();
+const skipReason = cupsSkipReason();
+const loadQueue = (folder: string) => new PrintQueueStore(path.join(folder, 'printing'), () => undefined).load();
 
 function makePdf(text: string): Uint8Array {
   const content = `BT /F1 12 Tf 10 100 Td (${text}) Tj ET`;
@@ -138,7 +138,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
   };
   log = new FakeLog(1);
   await openQueue({
-    saved: { records: {} as Records, jobs, choice: null },
+    saved: { records: {} as PrintQueueStore, jobs, choice: null },
     spooler: { tracksJobs: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
     sale: (id) => {
       rounds.at(-1)!.push(id);
@@ -147,7 +147,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
     render: vi.fn(),
     log: expect.unreachable,
   });
-  await vi.waitFor(() => expect(new Set(rounds.flat()).size).toBe(500), WAIT).finally(() => queue.end());
+  await vi.waitFor(() => expect(new Set(rounds.flat()).size).toBe(500), WAIT).finally(() => queue.stop());
   expect(Math.max(...rounds.map(({ length }) => length))).toBe(50);
 });
 
@@ -169,12 +169,12 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     const add = (id: string) => queue.add({ sale: { ...sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'ticket' });
     await Promise.all(jobs.map((_, index) => add(`${index}.3`)));
     await vi.waitFor(() => expect(printers.mock.calls.length).toBeGreaterThan(2), WAIT);
-    await queue.end();
+    await queue.stop();
     reads = 0;
     await add('1.1');
     // The queue has ended, so this is its only round.
     // biome-ignore lint/complexity/useLiteralKeys: the method is private
-    await queue['work']();
+    await queue['runRound']();
     const { jobs: listedJobs, ...counts } = queue.view();
     expect(counts).toMatchObject({ needClerk: backlogSize, inProgress: backlogSize + 1, blockedSales: offline ? backlogSize + 1 : 0 });
     expect(listedJobs.at(-1)!.sale).toBe('1.1');
@@ -190,7 +190,7 @@ beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
 });
 afterEach(async () => {
-  await queue?.end();
+  await queue?.stop();
   await rm(folder, { recursive: true });
 });
 
@@ -324,7 +324,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await waitForStates('unknown', 'unknown');
     expect(jobs().map(({ reason }) => reason)).toEqual(['not_told', 'not_told']);
     expect(log.item).toMatchObject({ printed: [1, 1], confirmed: [false, false] });
-    await queue.end();
+    await queue.stop();
     await open();
     await waitForStates('unknown', 'unknown');
     await queue.decide(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
@@ -342,7 +342,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     hangs = true;
     log = new FakeLog(12);
     await add();
-    await queue.end();
+    await queue.stop();
     await open();
     expect(jobs().flatMap(({ tickets }) => tickets.map(({ number }) => number))).toEqual(log.item.tickets);
   });
@@ -355,7 +355,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await vi.waitFor(() => expect(queue.view().printers[0]?.state).toBe('unreachable'), WAIT);
     findCalls = 0;
     queue.wake();
-    await queue.end();
+    await queue.stop();
     expect([findCalls, sentDocuments.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
     hangs = false;
     await open();
@@ -392,7 +392,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await waitForStates('failed');
     submitResult = { kind: 'taken' };
     sentDocuments.length = 0;
-    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'ticket' });
     await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
     await waitForStates('unknown');
     expect(sentDocuments).toHaveLength(1);
@@ -400,12 +400,12 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   });
 
   it('two simultaneous answers, about a job or the printer, are both saved', async () => {
-    await Promise.all([queue.choose({ printer: 'front', paper: 'a4' }), queue.choose({ printer: 'front', paper: 'ticket' })]);
+    await Promise.all([queue.setChoice({ printer: 'front', paper: 'a4' }), queue.setChoice({ printer: 'front', paper: 'ticket' })]);
     await add();
     await waitForStates('unknown', 'unknown');
     const [{ id }] = jobs() as [PrintJobView];
     await Promise.all([queue.decide(id, 'printed'), queue.decide(id, 'printed')]);
-    await queue.end();
+    await queue.stop();
     await open();
     expect(queue.view().choice.paper).toBe('ticket');
   });
@@ -422,7 +422,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await add();
     await dropDecision;
     await waitForStates('unknown');
-    await queue.end();
+    await queue.stop();
     await open();
     expect(jobs().map(({ id }) => id)).not.toContain(droppedId);
     expect([sentDocuments, log.item.printed]).toEqual([['ticket 1 copy 0'], [1, 0]]);
@@ -464,11 +464,11 @@ describe('the print queue on a system that reports nothing about its jobs', () =
 
 describe('the print queue with a real CUPS', () => {
   skipAllBecause(skipReason);
-  let cups: PrivateCups;
+  let cups: TestCupsServer;
 
   beforeAll(async () => {
     if (skipReason !== null) return;
-    cups = await PrivateCups.start();
+    cups = await TestCupsServer.start();
     vi.stubEnv('CUPS_SERVER', cups.socket);
   }, 60_000);
   afterAll(async () => {
@@ -477,9 +477,9 @@ describe('the print queue with a real CUPS', () => {
   });
   beforeEach(async () => {
     log = new FakeLog(3);
-    await cups.mode('ok');
-    await cups.enable('front');
-    for (const page of await cups.pages()) await rm(page);
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
+    for (const page of await cups.printedPages()) await rm(page);
   });
 
   const open = (render = async (job: PrintJobView) => makePdf(describeTickets(job))) => openQueue({ spooler: new CupsSpooler(), render });
@@ -487,7 +487,7 @@ describe('the print queue with a real CUPS', () => {
     vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)?.state).toBe(state), WAIT);
   const printedTexts = async () => {
     const pages: string[] = [];
-    for (const page of await cups.pages()) pages.push((await execFileAsync('pdftotext', [page, '-'])).stdout.trim());
+    for (const page of await cups.printedPages()) pages.push((await execFileAsync('pdftotext', [page, '-'])).stdout.trim());
     return pages.sort();
   };
   /** Reads the saved jobs from a copy of the queue's folder, because loading rewrites the file. */
@@ -502,7 +502,7 @@ describe('the print queue with a real CUPS', () => {
     expect(ids).toHaveLength(3);
     await waitForStates('done', 'done', 'done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 3 copy 0']);
-    const names = (await cups.pages()).map((page) => /-(qk-1-\w+-\d+)\.pdf$/.exec(page)![1]);
+    const names = (await cups.printedPages()).map((page) => /-(qk-1-\w+-\d+)\.pdf$/.exec(page)![1]);
     expect(names.sort()).toEqual([...ids].sort());
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, true]), WAIT);
     expect(log.requests.map(({ op }) => op)).toEqual(['print', 'confirm']);
@@ -511,11 +511,11 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('never prints a ticket twice by itself', async () => {
-    await cups.mode('paper');
+    await cups.setMode('paper');
     await open();
     await add();
     await expect(add('front', [2])).rejects.toThrow(/already being printed/);
-    await cups.mode('ok');
+    await cups.setMode('ok');
     await waitForStates('done', 'done', 'done');
     await add('front', [2]);
     await vi.waitFor(
@@ -526,43 +526,43 @@ describe('the print queue with a real CUPS', () => {
 
   it('out of paper: some pages wait, the others stay unclaimed and could be printed elsewhere', async () => {
     log = new FakeLog(8);
-    await cups.mode('paper');
+    await cups.setMode('paper');
     await open();
     await add();
     await waitForPrinter('front', 'out_of_paper');
     expect(log.item.printed.filter((claims) => claims > 0).length).toBeLessThanOrEqual(5);
     expect(states().at(-1)).toBe('queued');
-    await cups.mode('ok');
+    await cups.setMode('ok');
     await waitForStates(...Array<'done'>(8).fill('done'));
     expect(await printedTexts()).toHaveLength(8);
   });
 
   it('stopped: nothing is claimed until the queue runs again, and the waiting page is then printed', async () => {
-    await cups.mode('stop');
+    await cups.setMode('stop');
     await open();
     await add('front', [1]);
     await waitForPrinter('front', 'stopped');
     await add('front', [2]);
     await waitForStates('submitted', 'queued');
     expect(log.item.printed).toEqual([1, 0, 0]);
-    await cups.mode('ok');
-    await cups.enable('front');
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
     await waitForStates('done', 'done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
   it('failed or cancelled: the clerk is asked, and a page printed again is a copy', async () => {
-    await cups.mode('fail');
+    await cups.setMode('fail');
     await open();
     await add('back', [1]);
     await waitForStates('failed');
     const [failedJob] = jobs();
     expect(failedJob).toMatchObject({ reason: 'aborted', detail: expect.stringContaining('fire') });
-    await cups.mode('cancel');
+    await cups.setMode('cancel');
     await add('front', [2]);
     await waitForStates('failed', 'failed');
-    await cups.mode('ok');
-    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await cups.setMode('ok');
+    await queue.setChoice({ printer: 'front', paper: 'ticket' });
     await queue.decide(failedJob!.id, 'copy');
     await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
@@ -572,24 +572,24 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('a printer that fails half-way prints the whole page once when it is back', async () => {
-    await cups.mode('half');
+    await cups.setMode('half');
     await open();
     await add('front', [1]);
     await waitForPrinter('front', 'stopped');
     expect(await printedTexts()).toEqual([]);
-    await cups.mode('ok');
-    await cups.enable('front');
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
   });
 
   it('if the kiosk dies while its pages are at the printer, it finds them by name and sends nothing again', async () => {
-    await cups.mode('paper');
+    await cups.setMode('paper');
     await open();
     await add('front', [1]);
     await waitForStates('printing');
-    await queue.end();
-    await cups.mode('ok');
+    await queue.stop();
+    await cups.setMode('ok');
     await open();
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
@@ -598,26 +598,26 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('if both die and the spooler has forgotten the page, only a clerk can print it again', async () => {
-    await cups.mode('paper');
+    await cups.setMode('paper');
     await open();
     await add('front', [1]);
     await waitForStates('printing');
-    await queue.end();
+    await queue.stop();
     await cups.kill();
     // Simulate a power cut that struck before the spooler had saved its jobs.
-    await cups.forget();
+    await cups.clearJobs();
     await open();
     // The spooler is down, so the job's outcome can't be determined yet.
     await waitForPrinter('front', 'unreachable');
     expect(states()).toEqual(['printing']);
-    await cups.mode('ok');
+    await cups.setMode('ok');
     await cups.run();
     await waitForStates('unknown');
     const [job] = jobs();
     expect(job).toMatchObject({ reason: 'vanished' });
     await expect(queue.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
     expect(await printedTexts()).toEqual([]);
-    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'ticket' });
     await queue.decide(job!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 1']);
@@ -638,13 +638,13 @@ describe('the print queue with a real CUPS', () => {
     const diskCopy = path.join(folder, 'left');
     await execFileAsync('cp', ['-r', path.join(folder, 'printing'), diskCopy]);
     failRender(new Error('the renderer is gone'));
-    await queue.end();
+    await queue.stop();
     await rm(path.join(folder, 'printing'), { recursive: true });
     await execFileAsync('mv', [diskCopy, path.join(folder, 'printing')]);
     await open();
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
-    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'ticket' });
     await queue.decide(jobs()[0]!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
@@ -675,11 +675,11 @@ describe('the print queue with a real CUPS', () => {
     expect(log.requests.map(({ op }) => op)).toEqual(['print', 'print']);
     expect(log.item.printed).toEqual([0, 0, 0]);
     await vi.waitFor(async () => expect(await loadSavedJobs()).toEqual([]), WAIT);
-    await cups.mode('fail');
+    await cups.setMode('fail');
     await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'back', paper: 'ticket' });
     await waitForStates('done', 'done', 'failed');
-    await cups.mode('ok');
-    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await cups.setMode('ok');
+    await queue.setChoice({ printer: 'front', paper: 'ticket' });
     await queue.decide(jobs().at(-1)!.id, 'copy');
     await waitForStates('done', 'done', 'done');
     expect(await printedTexts()).toContain('receipt copy 3');
@@ -694,7 +694,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('the clerk is no longer asked about tickets that another kiosk has printed', async () => {
-    await cups.mode('fail');
+    await cups.setMode('fail');
     await open();
     await add('back', [1]);
     await waitForStates('failed');
@@ -737,7 +737,7 @@ describe('the print queue with a real CUPS', () => {
   it('waits for pages on their way when the kiosk is stopped', async () => {
     await open();
     await add();
-    await queue.finish(30_000);
+    await queue.drainAndStop(30_000);
     expect(await printedTexts()).toHaveLength(3);
   });
 });

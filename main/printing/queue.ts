@@ -13,7 +13,7 @@ import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
 import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
-import { isWritten, writePdf } from './folder';
+import { pdfExists, writePdf } from './folder';
 import { includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Printers } from './printers';
 import type { PrintJob } from './records';
@@ -92,7 +92,7 @@ export class PrintQueue {
       return;
     }
     if (this.timer !== null) clearTimeout(this.timer);
-    this.currentRound = this.work().finally(() => {
+    this.currentRound = this.runRound().finally(() => {
       this.currentRound = null;
       if (this.ended) return;
       const delayMs = this.wakeRequested ? 0 : this.jobs.isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? RETRY_MS : IDLE_POLL_MS;
@@ -112,7 +112,7 @@ export class PrintQueue {
       : (tickets ?? sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number }))));
     // A ticket that is named twice would get two originals.
     const uniqueTickets = requestedTickets.filter((ticket, index) => !includesTicket(requestedTickets.slice(0, index), ticket));
-    const unfinishedJobs = this.jobs.unfinished(sale.sale);
+    const unfinishedJobs = this.jobs.unfinishedForSale(sale.sale);
     if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
     if (unfinishedJobs.some(({ tickets: queued }) => queued.some((ticket) => includesTicket(uniqueTickets, ticket))))
       throw appError('print_under_way', sale.sale);
@@ -155,33 +155,33 @@ export class PrintQueue {
   decide(id: string, decision: PrintDecision): Promise<void> {
     const pendingDecision = this.pendingDecisions.get(id);
     if (pendingDecision !== undefined) return pendingDecision;
-    const result = this.execute(id, decision).finally(() => this.pendingDecisions.delete(id));
+    const result = this.applyDecision(id, decision).finally(() => this.pendingDecisions.delete(id));
     this.pendingDecisions.set(id, result);
     return result;
   }
 
   /** Saves the printer and paper that the clerk has selected. */
-  async choose(choice: PrintChoice): Promise<void> {
+  async setChoice(choice: PrintChoice): Promise<void> {
     await this.deps.saved.records.saveChoice(choice);
     this.choice = choice;
     this.publish();
   }
 
   /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
-  async finish(timeoutMs: number): Promise<void> {
+  async drainAndStop(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
     while (this.jobs.isBusy && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_POLL_MS));
-    await this.end();
+    await this.stop();
   }
 
   /** Stops the queue after the current round. The next process resumes from the saved jobs. */
-  async end(): Promise<void> {
+  async stop(): Promise<void> {
     this.ended = true;
     if (this.timer !== null) clearTimeout(this.timer);
     await this.currentRound;
   }
 
-  private async execute(id: string, decision: PrintDecision): Promise<void> {
+  private async applyDecision(id: string, decision: PrintDecision): Promise<void> {
     const job = this.find(id);
     if (job === undefined) throw appError('print_gone');
     switch (decision) {
@@ -189,7 +189,7 @@ export class PrintQueue {
         return this.printAgain(job);
       case 'printed':
         if (!needsClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
-        await this.jobs.set(job, { state: 'done', reason: null, detail: null });
+        await this.jobs.update(job, { state: 'done', reason: null, detail: null });
         await this.confirmations.add(job);
         return this.wake();
       case 'drop':
@@ -197,11 +197,11 @@ export class PrintQueue {
     }
   }
 
-  private async work(): Promise<void> {
+  private async runRound(): Promise<void> {
     try {
       await this.printers.refresh();
-      const waitingJobs = this.jobs.group('waiting', isWaiting).next(SALES_PER_ROUND);
-      await this.pollSpooler([...this.jobs.in('submitted', 'printing'), ...waitingJobs.filter(({ state }) => state === 'unknown')]);
+      const waitingJobs = this.jobs.group('waiting', isWaiting).nextBatch(SALES_PER_ROUND);
+      await this.pollSpooler([...this.jobs.inState('submitted', 'printing'), ...waitingJobs.filter(({ state }) => state === 'unknown')]);
       await this.prune(waitingJobs);
       await this.confirmations.releaseUnprintedClaims();
       await this.confirmations.flush();
@@ -227,10 +227,10 @@ export class PrintQueue {
         const spoolerJob = spoolerStates.get(job.id);
         if (spoolerJob === undefined) {
           const reason = this.deps.spooler.tracksJobs ? 'vanished' : 'not_told';
-          if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason, detail: null });
-        } else if (spoolerJob.state === 'failed') await this.jobs.set(job, spoolerJob);
+          if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason, detail: null });
+        } else if (spoolerJob.state === 'failed') await this.jobs.update(job, spoolerJob);
         else if (spoolerJob.state !== job.state) {
-          await this.jobs.set(job, { state: spoolerJob.state, reason: null, detail: null });
+          await this.jobs.update(job, { state: spoolerJob.state, reason: null, detail: null });
           if (spoolerJob.state === 'done') await this.confirmations.add(job);
         }
       }
@@ -239,11 +239,11 @@ export class PrintQueue {
 
   /** Resolves a PDF job that a crash left in doubt, by checking whether its file exists. */
   private async checkFile(job: PrintJob): Promise<void> {
-    if (!(await isWritten(this.deps.ticketFolder, job))) {
-      if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason: 'vanished', detail: null });
+    if (!(await pdfExists(this.deps.ticketFolder, job))) {
+      if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason: 'vanished', detail: null });
       return;
     }
-    await this.jobs.set(job, { state: 'done', reason: null });
+    await this.jobs.update(job, { state: 'done', reason: null });
     await this.confirmations.add(job);
   }
 
@@ -257,21 +257,21 @@ export class PrintQueue {
     for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
       const sale = this.deps.sale(job.sale);
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
-      if (sale?.unreported && job.reason === 'no_majority') await this.jobs.set(job, { reason: null });
+      if (sale?.unreported && job.reason === 'no_majority') await this.jobs.update(job, { reason: null });
       if (sale === null || job.kind === 'receipt') continue;
       const isUnneeded = needsClerk(job) ? isObsolete : isVoid;
       const tickets = job.tickets.filter((ticket) => !isUnneeded(sale, ticket));
       if (tickets.length === 0) await this.remove(job);
-      else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.set(job, { tickets });
+      else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
     }
-    const confirmedJobs = this.jobs.in('done').filter((job) => !this.confirmations.isPending(job));
+    const confirmedJobs = this.jobs.inState('done').filter((job) => !this.confirmations.isPending(job));
     for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED)) await this.remove(job);
   }
 
   /** Sends each printer as many pages as it can take. */
   private async send(): Promise<void> {
     for (const job of this.deps.isOffline() ? this.unblockedJobs() : [])
-      if (needsNetwork(this.deps, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
+      if (needsNetwork(this.deps, job.sale)) await this.jobs.update(job, { reason: 'no_majority' });
     await this.renderAndSubmit(await this.claims.retry());
     for (const printer of this.jobs.printers) {
       if (this.claims.isWaiting) return;
@@ -290,7 +290,7 @@ export class PrintQueue {
     const printerJobs = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
     const oldestJobs = this.deps.isOffline()
       ? this.unblockedJobs()
-      : printerJobs.list(this.jobs.in('rendering', 'submitted', 'printing').length + 1);
+      : printerJobs.list(this.jobs.inState('rendering', 'submitted', 'printing').length + 1);
     const queuedJobs = oldestJobs.filter((job) => job.state === 'queued' && job.printer === printer && !needsNetwork(this.deps, job.sale));
     const [first] = queuedJobs;
     if (first === undefined) return [];
@@ -308,7 +308,7 @@ export class PrintQueue {
     if (sale === null) return;
     if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(await this.claims.claim(group));
     for (const job of group)
-      await this.jobs.set(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
+      await this.jobs.update(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
   }
 
   /** Renders claimed jobs and submits them. Once a job is saved as submitted, only the spooler knows its outcome. */
@@ -322,27 +322,28 @@ export class PrintQueue {
         await this.remove(claimedJob);
         continue;
       }
-      const job = tickets.length === claimedJob.tickets.length ? claimedJob : await this.jobs.set(claimedJob, { tickets });
+      const job = tickets.length === claimedJob.tickets.length ? claimedJob : await this.jobs.update(claimedJob, { tickets });
       let document: Uint8Array;
       try {
         document = await this.deps.render(job, sale);
       } catch (error) {
-        await this.jobs.set(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
+        await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
         continue;
       }
-      const submittedJob = await this.jobs.set(job, { state: 'submitted' });
+      const submittedJob = await this.jobs.update(job, { state: 'submitted' });
       if (submittedJob.printer === null) {
         const result = await writePdf(this.deps.ticketFolder, submittedJob, document);
-        if (!result.ok) await this.jobs.set(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
+        if (!result.ok) await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
         else {
-          await this.jobs.set(submittedJob, { state: 'done', file: result.file });
+          await this.jobs.update(submittedJob, { state: 'done', file: result.file });
           await this.confirmations.add(job);
         }
         continue;
       }
       const { id: name, printer, paper } = submittedJob;
       const response = await this.deps.spooler.submit({ name, printer: printer!, paper, document });
-      if (response.kind === 'refused') await this.jobs.set(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
+      if (response.kind === 'refused')
+        await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
     }
     this.wakeRequested ||= jobs.length > 0;
   }
@@ -382,7 +383,7 @@ export class PrintQueue {
   private buildView(): Omit<PrintQueueView, 'version'> {
     const choice = this.choice ?? this.printers.defaultChoice();
     const { needClerk, inProgress } = this.jobs;
-    const listedJobs = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.in('done')];
+    const listedJobs = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.inState('done')];
     const sales = new Set([...listedJobs.map(({ sale }) => sale), ...this.recentSales]);
     return {
       jobs: [...sales].flatMap((sale) => this.ofSale(sale)).sort((a, b) => a.at - b.at),

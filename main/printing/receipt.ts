@@ -1,10 +1,10 @@
 import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { formatAmount, formatDate, formatTime, type PrintTexts } from './format';
 import { box, fitText, INK, line, measureText, PAPER, text } from './svg';
-import { fittedText, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
+import { drawFittedText, drawVoidStamp, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite } from './ticket';
 
 const WIDTH = TICKET_WIDTH_MM * 10;
 const HEIGHT = TICKET_HEIGHT_MM * 10;
@@ -27,7 +27,7 @@ export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language
       page === pageCount - 1 ? drawTotals(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
       text(MARGIN, HEIGHT - 44, 20, texts.noTaxInvoice, { weight: 400 }),
       pageCount === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, texts.page(page + 1, pageCount), { anchor: 'end', weight: 500 }),
-      sale.status === 'live' ? '' : voidStamp(texts),
+      sale.status === 'live' ? '' : drawVoidStamp(texts),
     ];
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${parts.join('')}</svg>`;
   });
@@ -39,7 +39,7 @@ function drawHeader(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: n
   const markWidth = measureText(mark) * 30 + mark.length * 2 + 40;
   const right = WIDTH - MARGIN;
   return [
-    fittedText(MARGIN, 110, place, CONTENT_WIDTH, 52, 26, { weight: 800 }),
+    drawFittedText(MARGIN, 110, place, CONTENT_WIDTH, 52, 26, { weight: 800 }),
     text(MARGIN, 176, 34, texts.receipt.toUpperCase(), { weight: 600, spacing: 5 }),
     text(WIDTH - MARGIN, 176, 34, `${texts.sale} ${sale.sale}`, { anchor: 'end', weight: 700 }),
     line(MARGIN, 205, WIDTH - MARGIN, 205, `stroke="${INK}" stroke-width="5"`),
@@ -49,7 +49,7 @@ function drawHeader(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: n
       ? ''
       : box(right - markWidth, 217, markWidth, 50, `rx="25" fill="${INK}"`) +
         text(right - markWidth / 2, 253, 30, mark, { anchor: 'middle', weight: 800, spacing: 2, fill: PAPER }),
-    fittedText(MARGIN, 298, `${texts.kiosk} ${sale.kiosk} · ${texts.clerk}: ${sale.clerk}`, CONTENT_WIDTH, 27, 20, {}),
+    drawFittedText(MARGIN, 298, `${texts.kiosk} ${sale.kiosk} · ${texts.clerk}: ${sale.clerk}`, CONTENT_WIDTH, 27, 20, {}),
     line(MARGIN, 328, WIDTH - MARGIN, 328, `stroke="${INK}" stroke-width="2"`),
   ].join('');
 }
@@ -60,10 +60,12 @@ function drawItem(item: SaleView['items'][number], y: number, site: TicketSite, 
   const price = ` · ${formatAmount(item.price, site.currency, texts)}`;
   const category = fitText(item.categoryName, CONTENT_WIDTH - measureText(price) * 23, 23, 23).content;
   return [
-    fittedText(MARGIN, y, `${ticketCount} × ${item.eventName}`, CONTENT_WIDTH - measureText(lineTotal) * 30 - GAP, 30, 20, { weight: 700 }),
+    drawFittedText(MARGIN, y, `${ticketCount} × ${item.eventName}`, CONTENT_WIDTH - measureText(lineTotal) * 30 - GAP, 30, 20, {
+      weight: 700,
+    }),
     text(WIDTH - MARGIN, y, 30, lineTotal, { anchor: 'end', weight: 700 }),
     text(MARGIN, y + 35, 23, `${category}${price}`, { weight: 400 }),
-    fittedText(MARGIN, y + 66, texts.tickets(ticketRanges(item.tickets), ticketCount), CONTENT_WIDTH, 23, 16, { weight: 400 }),
+    drawFittedText(MARGIN, y + 66, texts.tickets(formatTicketRanges(item.tickets), ticketCount), CONTENT_WIDTH, 23, 16, { weight: 400 }),
   ].join('');
 }
 

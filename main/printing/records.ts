@@ -49,13 +49,13 @@ export type PrintJob = PrintJobView;
 
 /** The print queue as loaded from disk. The jobs are sorted oldest first. */
 export interface SavedQueue {
-  readonly records: Records;
+  readonly records: PrintQueueStore;
   readonly jobs: readonly PrintJob[];
   readonly choice: PrintChoice | null;
 }
 
 /** The print jobs and the choice of printer on disk. A change resolves once it is durable, or rejects with a message for the clerk. */
-export class Records {
+export class PrintQueueStore {
   private readonly jobs: Collection<PrintJob>;
   private readonly choice: Collection<PrintChoice>;
 

@@ -21,7 +21,7 @@ const LEADING = 1.08;
  */
 const FONT = "Arial,'DejaVu Sans',sans-serif";
 
-export interface Style {
+export interface TextStyle {
   readonly anchor?: 'start' | 'middle' | 'end';
   readonly weight?: number;
   readonly spacing?: number;
@@ -33,7 +33,7 @@ export function text(
   y: number,
   size: number,
   content: string,
-  { anchor = 'start', weight = 500, spacing = 0, fill = INK }: Style = {},
+  { anchor = 'start', weight = 500, spacing = 0, fill = INK }: TextStyle = {},
 ): string {
   return `<text x="${x}" y="${y}" font-family="${FONT}" font-size="${size}" font-weight="${weight}" letter-spacing="${spacing}" text-anchor="${anchor}" fill="${fill}">${escapeXml(content)}</text>`;
 }
@@ -47,7 +47,7 @@ export function line(x1: number, y1: number, x2: number, y2: number, attributes 
 }
 
 /** Draws a QR code as a single path, including its quiet zone. */
-export function qr(code: string, x: number, y: number, side: number): string {
+export function drawQrCode(code: string, x: number, y: number, side: number): string {
   const { data, size } = encode(code, { ecc: 'M', border: 2 });
   // Each run of dark modules in a row is one rectangle.
   const runs = data.flatMap((modules, row) =>

@@ -2,7 +2,7 @@ import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { formatDate, formatPrice, formatTime, type PrintTexts } from './format';
-import { box, escapeXml, fitText, INK, line, measureText, PAPER, qr, type Style, text, wrapText } from './svg';
+import { box, drawQrCode, escapeXml, fitText, INK, line, measureText, PAPER, type TextStyle, text, wrapText } from './svg';
 
 export const TICKET_WIDTH_MM = 80;
 export const TICKET_HEIGHT_MM = 127;
@@ -24,7 +24,7 @@ export interface TicketSite {
   readonly timeZone: string;
 }
 
-export interface TicketDrawing {
+export interface TicketRenderOptions {
   readonly sale: SaleView;
   readonly item: SaleView['items'][number];
   readonly number: number;
@@ -36,7 +36,7 @@ export interface TicketDrawing {
 }
 
 /** Draws an 80 x 127 mm ticket: the event, date and price above the tear line, and the QR code and numbers for the gate below it. */
-export function ticketSvg(drawing: TicketDrawing): string {
+export function ticketSvg(drawing: TicketRenderOptions): string {
   const texts = CATALOGUES[drawing.language].paper;
   const { item, number } = drawing;
   const label = escapeXml(`${texts.ticket} ${number}, ${item.eventName}`);
@@ -46,13 +46,13 @@ export function ticketSvg(drawing: TicketDrawing): string {
     drawDetails(drawing, texts),
     drawTearLine(),
     drawStub(drawing, texts),
-    drawing.sale.status === 'live' ? '' : voidStamp(texts),
+    drawing.sale.status === 'live' ? '' : drawVoidStamp(texts),
   ];
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${parts.join('')}</svg>`;
 }
 
 /** Draws the black header with the event's name, large enough to be read across a counter. */
-function drawHeader({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): string {
+function drawHeader({ sale, item, copy, site }: TicketRenderOptions, texts: PrintTexts): string {
   const place = (site.place || site.id).toUpperCase();
   const isLive = sale.status === 'live';
   const mark = (isLive ? (copy === 0 ? texts.admit : texts.copy(copy)) : texts.void).toUpperCase();
@@ -71,19 +71,19 @@ function drawHeader({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts
   );
   return [
     box(0, 0, WIDTH, 400, `fill="${INK}"`),
-    fittedText(MARGIN, 85, place, placeWidth, 25, 18, { weight: 600, spacing: 3, fill: PAPER }),
+    drawFittedText(MARGIN, 85, place, placeWidth, 25, 18, { weight: 600, spacing: 3, fill: PAPER }),
     pill,
     ...lines,
   ].join('');
 }
 
-function drawDetails({ item, site }: TicketDrawing, texts: PrintTexts): string {
+function drawDetails({ item, site }: TicketRenderOptions, texts: PrintTexts): string {
   const date = item.starts === null ? texts.open : formatDate(item.starts, site.timeZone, texts);
   const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, texts);
   const price = formatPrice(item.price, site.currency, texts);
   const rightColumnX = 530;
   const field = (x: number, y: number, name: string, value: string, width: number, weight: number) =>
-    text(x, y, 22, name.toUpperCase(), { weight: 500, spacing: 3 }) + fittedText(x, y + 56, value, width, 46, 22, { weight });
+    text(x, y, 22, name.toUpperCase(), { weight: 500, spacing: 3 }) + drawFittedText(x, y + 56, value, width, 46, 22, { weight });
   return [
     field(MARGIN, 456, texts.date, date, rightColumnX - MARGIN - 20, 700),
     time === '' ? '' : field(rightColumnX, 456, texts.time, time, WIDTH - MARGIN - rightColumnX, 700),
@@ -102,18 +102,19 @@ function drawTearLine(): string {
   );
 }
 
-function drawStub({ sale, item, number, code, copy }: TicketDrawing, texts: PrintTexts): string {
+function drawStub({ sale, item, number, code, copy }: TicketRenderOptions, texts: PrintTexts): string {
   const left = MARGIN + QR_SIZE + 34;
   const width = WIDTH - MARGIN - left;
   const top = 752;
   const numberSize = fitText(String(number), width, 150, 40).size;
   const smallField = (y: number, name: string, value: string) =>
-    text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) + fittedText(left, y + 38, value, width, 34, 20, { weight: 700 });
+    text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) +
+    drawFittedText(left, y + 38, value, width, 34, 20, { weight: 700 });
   const mark = sale.status !== 'live' ? texts.void : copy > 0 ? texts.copy(copy) : null;
   const suffix = ` · ${number}${mark === null ? '' : ` · ${mark.toUpperCase()}`}`;
   const event = fitText(item.event, CONTENT_WIDTH - measureText(suffix) * 21, 21, 21).content;
   return [
-    qr(code, MARGIN - 18, top - 18, QR_SIZE + 36),
+    drawQrCode(code, MARGIN - 18, top - 18, QR_SIZE + 36),
     text(left, top + 22, 20, texts.ticket.toUpperCase(), { weight: 500, spacing: 2 }),
     text(left, top + 36 + numberSize * 0.78, numberSize, String(number), { weight: 800 }),
     smallField(top + 200, texts.sale, sale.sale),
@@ -126,13 +127,21 @@ function drawStub({ sale, item, number, code, copy }: TicketDrawing, texts: Prin
 }
 
 /** Draws VOID across the whole page, so that nobody mistakes it for a valid ticket. */
-export function voidStamp(texts: PrintTexts): string {
+export function drawVoidStamp(texts: PrintTexts): string {
   const { size, content } = fitText(texts.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
   return `<g transform="rotate(-32 ${WIDTH / 2} ${HEIGHT / 2})">${box(-40, HEIGHT / 2 - 130, WIDTH + 80, 200, `fill="${PAPER}" stroke="${INK}" stroke-width="10"`)}${text(WIDTH / 2, HEIGHT / 2 - 30 + size * 0.36, size, content, { anchor: 'middle', weight: 800, spacing: STAMP_SPACING })}</g>`;
 }
 
 /** Draws a text on one line, shrinking or truncating it to fit the width. */
-export function fittedText(x: number, y: number, content: string, width: number, size: number, minSize: number, style: Style): string {
+export function drawFittedText(
+  x: number,
+  y: number,
+  content: string,
+  width: number,
+  size: number,
+  minSize: number,
+  style: TextStyle,
+): string {
   const fitted = fitText(content, width, size, minSize, style.spacing);
   return text(x, y, fitted.size, fitted.content, style);
 }

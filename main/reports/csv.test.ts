@@ -4,7 +4,7 @@ import { CsvTable } from './csv';
 function toCsv(...rows: Parameters<CsvTable['add']>[0]): string {
   const table = new CsvTable(['a', 'b'], { decimalComma: false, currency: 'USD', timeZone: 'America/Los_Angeles' });
   table.add(rows);
-  return table.text();
+  return table.toText();
 }
 
 describe('a CSV file', () => {
@@ -37,7 +37,7 @@ describe('a CSV file', () => {
   it('keeps ages from being dates, and ids from being formulas', () => {
     const table = new CsvTable(['a', 'b', 'c'], { decimalComma: false, currency: 'USD', timeZone: 'UTC' });
     table.add([['6-12', '3/4 seats', { id: '=1+1' }]]);
-    expect(table.text()).toContain("\r\n\t6-12,\t3/4 seats,'=1+1\r\n");
+    expect(table.toText()).toContain("\r\n\t6-12,\t3/4 seats,'=1+1\r\n");
   });
 
   it('has money as numbers, also negative ones', () => {
@@ -47,7 +47,7 @@ describe('a CSV file', () => {
   it('is one for a German spreadsheet: separator, decimal mark, local time, and ids that stay text', () => {
     const table = new CsvTable(['a', 'b', 'c', 'd'], { decimalComma: true, currency: 'EUR', timeZone: 'Europe/Berlin' });
     table.add([[{ id: '12.10' }, { at: Date.UTC(2026, 10, 28, 18, 50, 3) }, { cents: 123_405 }, 'one; two']]);
-    expect(table.text()).toBe('\uFEFFa;b;c;d\r\n\t12.10;2026-11-28 19:50:03;1234,05;"one; two"\r\n');
+    expect(table.toText()).toBe('\uFEFFa;b;c;d\r\n\t12.10;2026-11-28 19:50:03;1234,05;"one; two"\r\n');
     expect(table.rows).toBe(1);
   });
 });

@@ -1,5 +1,5 @@
-import { wallClock } from '../../shared/domain/day';
-import { plainMoney } from '../../shared/domain/money';
+import { toWallClock } from '../../shared/domain/day';
+import { formatPlainAmount } from '../../shared/domain/money';
 
 /** Without a byte order mark, spreadsheets assume a legacy encoding instead of UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
@@ -37,7 +37,7 @@ export class CsvTable {
     return this;
   }
 
-  text(): string {
+  toText(): string {
     return this.parts.join('');
   }
 
@@ -55,9 +55,9 @@ export class CsvTable {
     const { decimalComma, currency, timeZone } = this.format;
     if (typeof cell === 'number') return String(cell);
     if (typeof cell === 'string') return DATE_PATTERN.test(cell) ? `\t${cell}` : escapeFormula(cell);
-    if ('id' in cell) return asText(cell.id);
-    if ('at' in cell) return new Date(wallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
-    const amount = plainMoney(cell.cents, currency);
+    if ('id' in cell) return escapeId(cell.id);
+    if ('at' in cell) return new Date(toWallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
+    const amount = formatPlainAmount(cell.cents, currency);
     return decimalComma ? amount.replace('.', ',') : amount;
   }
 }
@@ -66,7 +66,7 @@ export class CsvTable {
 const DATE_PATTERN = /^\d+\s?[-/.]\s?\d+/;
 
 /** Prefixes an invisible tab to an id that a spreadsheet would convert, such as sale 12.10 to the number 12.1, or "mar-4" to a date. */
-function asText(id: string): string {
+function escapeId(id: string): string {
   return /^(\d|[a-z]{3,9}\W?\d)/i.test(id) ? `\t${id}` : escapeFormula(id);
 }
 

@@ -6,7 +6,7 @@ import type { Locality } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import type { Language } from '../../shared/i18n/languages';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
 
 type CsvTexts = Catalogue['csv'];
@@ -42,7 +42,7 @@ export interface ExportDeps {
 /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
 export async function exportCsv(query: ExportQuery, language: Language, deps: ExportDeps): Promise<CsvFile> {
   const table = await buildTable(query, CATALOGUES[language].csv, deps);
-  return { name: `${deps.site}-${query.what}.csv`, text: table.text(), rows: table.rows };
+  return { name: `${deps.site}-${query.what}.csv`, text: table.toText(), rows: table.rows };
 }
 
 async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
@@ -99,7 +99,7 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
         item.eventName,
         item.categoryName,
         tickets.length,
-        { id: ticketRanges(tickets) },
+        { id: formatTicketRanges(tickets) },
         { cents: item.price },
         { cents: item.price * tickets.length },
         { id: sale.requestId },

@@ -4,14 +4,14 @@ import type { SaleView } from '../../shared/api/service';
 import type { Command } from '../../shared/commands';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
-import { refunds } from '../requests/handlers/refunds';
+import { handleRefunds } from '../requests/handlers/refunds';
 import { Tickets } from '../tickets';
 import { batch, bootstrap, buy, event, PIN } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
-import { Hours } from './hours';
+import { HourBuckets } from './hours';
 import { Reports } from './reports';
-import { SalesTotals, Sums } from './salesTotals';
+import { ReportAccumulator, SalesTotals } from './salesTotals';
 import { searchSales } from './search';
 
 const HOUR_MS = 3_600_000;
@@ -90,7 +90,7 @@ function searchDeps(tickets: Tickets) {
 }
 
 function createTotals(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
-  return new SalesTotals({ tickets, hours: new Hours(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
+  return new SalesTotals({ tickets, hours: new HourBuckets(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
 }
 
 function exportDeps(tickets: Tickets): Parameters<typeof exportCsv>[2] {
@@ -250,7 +250,7 @@ describe('an open screen', () => {
     );
 
   it('repeats its queries after a sale with work that does not depend on the history', async () => {
-    const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(Sums.prototype, 'add')];
+    const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(ReportAccumulator.prototype, 'add')];
     onTestFinished(() => void vi.restoreAllMocks());
     const measure = async (saleCount: number) => {
       const tickets = createSeason(saleCount);
@@ -261,7 +261,7 @@ describe('an open screen', () => {
         Promise.all([
           reports.search({ event: 'gala', limit: 60 }),
           reports.report({}),
-          refunds({ op: 'refunds' }, tickets),
+          handleRefunds({ op: 'refunds' }, tickets),
           reports.membershipChanges(),
         ]);
       await runQueries();
@@ -425,13 +425,13 @@ describe('reports', () => {
 
   it("use the hours of the site's time zone", () => {
     const at = Date.UTC(2026, 10, 28, 19, 50);
-    expect(new Hours(() => 'America/Los_Angeles').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19));
-    expect(new Hours(() => 'Asia/Kolkata').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 30));
-    expect(new Hours(() => 'Asia/Kathmandu').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 15));
+    expect(new HourBuckets(() => 'America/Los_Angeles').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19));
+    expect(new HourBuckets(() => 'Asia/Kolkata').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 30));
+    expect(new HourBuckets(() => 'Asia/Kathmandu').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 15));
   });
 
   it('count the repeated hour at the end of summer time separately', async () => {
-    const hours = new Hours(() => 'America/Los_Angeles');
+    const hours = new HourBuckets(() => 'America/Los_Angeles');
     const hourStart = (utc: string) => hours.hourStart(Date.parse(utc));
     expect(hourStart('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
     expect(hourStart('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));

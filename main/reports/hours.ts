@@ -5,7 +5,7 @@ const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 /** The size of the cache, which is enough for several years of opening hours. */
 const CACHE_SIZE_MAX = 100_000;
 
-export class Hours {
+export class HourBuckets {
   private minuteFormat: Intl.DateTimeFormat | null = null;
   private readonly hourStarts = new Map<number, number>();
 

@@ -1,7 +1,7 @@
 import type { Tickets } from '../tickets';
 
 /** Caches the result of the last query. An open screen repeats its query after each sale, which would otherwise reread all sales. */
-export class LastResult<T> {
+export class LastResultCache<T> {
   private readonly cache = new WeakMap<Tickets, { readonly key: string; readonly value: T }>();
 
   /** Returns the cached value if `tickets` is the same object as last time and `inputs` are equal as JSON. Otherwise calls `create`. */

@@ -4,7 +4,7 @@ import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { SaleFacts, Tickets } from '../tickets';
-import type { Hours } from './hours';
+import type { HourBuckets } from './hours';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_TURN = 500;
@@ -30,7 +30,7 @@ type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
-  readonly hours: Hours;
+  readonly hours: HourBuckets;
   readonly kioskName: (kiosk: KioskId) => string;
 }
 
@@ -41,7 +41,7 @@ export interface TotalsDeps {
 export class SalesTotals {
   private cells = new Map<string, Cell>();
   /** The sums for the last query. New sales are added to them too, so that an open report need not add up all cells again. */
-  private sums: Sums | null = null;
+  private sums: ReportAccumulator | null = null;
   private countedState: Tickets | null = null;
   private nextSale = 0;
   private nextReversal = 0;
@@ -87,7 +87,7 @@ export class SalesTotals {
   }
 
   private countSale(tickets: Tickets): void {
-    const facts = tickets.sales.facts(this.nextSale);
+    const facts = tickets.sales.readFacts(this.nextSale);
     this.nextSale += 1;
     if (facts !== null) this.add(facts, facts, 1);
   }
@@ -95,7 +95,7 @@ export class SalesTotals {
   private countReversal(tickets: Tickets): void {
     const reversal = tickets.reversals.read(this.nextReversal);
     this.nextReversal += 1;
-    const facts = tickets.sales.facts(reversal.sale);
+    const facts = tickets.sales.readFacts(reversal.sale);
     if (facts === null) return;
     // A sale that was cancelled before anybody had a ticket counts as if it had never been made.
     if (reversal.status === 'cancelled') this.add(facts, facts, -1);
@@ -163,7 +163,7 @@ export class SalesTotals {
     const applied = tickets.applied;
     const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
     if (!isDeepStrictEqual(this.sums?.filter, { only: onlyEvent, from, to })) {
-      this.sums = new Sums({ only: onlyEvent, from, to });
+      this.sums = new ReportAccumulator({ only: onlyEvent, from, to });
       for (const [index, cell] of [...this.cells.values()].entries()) {
         this.sums.add(cell);
         if (index % ROWS_PER_TURN === ROWS_PER_TURN - 1) await setImmediate();
@@ -176,7 +176,7 @@ export class SalesTotals {
       totals: { ...totals },
       events: eventStates.flatMap(({ id, name, capacity, remaining }, index) => {
         if (onlyEvent !== undefined && index !== onlyEvent) return [];
-        const categoryRows = tickets.event(index).categories.map((category, categoryIndex) => ({
+        const categoryRows = tickets.eventAt(index).categories.map((category, categoryIndex) => ({
           category: category.id,
           name: category.name,
           ...(categories.get(`${index} ${categoryIndex}`) ?? zeroFigures()),
@@ -197,14 +197,14 @@ function emptyCell({ hour, event, category, kiosk, clerk, payment }: Omit<Cell, 
   return { hour, event, category, kiosk, clerk, payment, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
 }
 
-export class Sums {
+export class ReportAccumulator {
   readonly totals = zeroFigures();
-  readonly events = new Groups<number>();
-  readonly categories = new Groups<string>();
-  readonly hours = new Groups<number>();
-  readonly kiosks = new Groups<KioskId>();
-  readonly clerks = new Groups<string>();
-  readonly payments = new Groups<PaymentKind>();
+  readonly events = new FiguresByKey<number>();
+  readonly categories = new FiguresByKey<string>();
+  readonly hours = new FiguresByKey<number>();
+  readonly kiosks = new FiguresByKey<KioskId>();
+  readonly clerks = new FiguresByKey<string>();
+  readonly payments = new FiguresByKey<PaymentKind>();
 
   /** @param filter the index of the only event to count, if any, and the period [from, to) */
   constructor(readonly filter: { readonly only: number | undefined; readonly from: number; readonly to: number }) {}
@@ -212,10 +212,16 @@ export class Sums {
   add({ hour, event, category, kiosk, clerk, payment, figures }: Cell): void {
     const { only: onlyEvent, from, to } = this.filter;
     if (hour < from || hour >= to || (onlyEvent !== undefined && event !== onlyEvent)) return;
-    for (const group of [this.totals, this.hours.of(hour), this.kiosks.of(kiosk), this.clerks.of(clerk), this.payments.of(payment)])
+    for (const group of [
+      this.totals,
+      this.hours.getOrCreate(hour),
+      this.kiosks.getOrCreate(kiosk),
+      this.clerks.getOrCreate(clerk),
+      this.payments.getOrCreate(payment),
+    ])
       addFigures(group, onlyEvent === undefined ? figures.site : figures.event);
-    addFigures(this.events.of(event), figures.event);
-    addFigures(this.categories.of(`${event} ${category}`), figures.category);
+    addFigures(this.events.getOrCreate(event), figures.event);
+    addFigures(this.categories.getOrCreate(`${event} ${category}`), figures.category);
   }
 }
 
@@ -231,11 +237,11 @@ function selectLines(lines: SaleFacts['lines'], isSelected: (index: number) => b
   return selectedLines.filter(({ tickets }) => tickets > 0);
 }
 
-class Groups<K> {
+class FiguresByKey<K> {
   private readonly byKey = new Map<K, MutableFigures>();
 
   /** Returns the figures for a key, and creates them on first use. */
-  of(key: K): MutableFigures {
+  getOrCreate(key: K): MutableFigures {
     const existing = this.byKey.get(key);
     if (existing !== undefined) return existing;
     const figures = zeroFigures();

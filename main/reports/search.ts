@@ -4,7 +4,7 @@ import type { SaleView } from '../../shared/api/service';
 import type { CodeCheck } from '../../shared/domain/codes';
 import { saleIdSchema } from '../../shared/domain/ids';
 import { SaleMatcher, type Tickets } from '../tickets';
-import { LastResult } from './lastResult';
+import { LastResultCache } from './lastResult';
 
 /** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
 const ROWS_PER_TURN = 5_000;
@@ -13,7 +13,7 @@ const BLOCK_ROWS = 100;
 const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
 
 /** The ranges of rows in which the last search found nothing. Each maps the row after a range to the first row of that range. */
-const lastGaps = new LastResult<Map<number, number>>();
+const lastGaps = new LastResultCache<Map<number, number>>();
 
 export interface SearchDeps {
   readonly tickets: () => Tickets;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DELAYED_MS } from '../../shared/api/actions';
+import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import type { Reason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { quarantine } from '../storage/quarantine';
@@ -60,7 +60,7 @@ it('saves a command before it is sent, and keeps it until its own clerk has seen
   await respond(SUCCESS);
   actions.acknowledge('a', (clerk) => clerk === 'bob');
   expect(actions.view(allVisible).actions).toEqual([]);
-  vi.advanceTimersByTime(DELAYED_MS);
+  vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   expect(actions.view(allVisible).actions).toMatchObject([{ command: { requestId: 'a' }, response: SUCCESS }]);
   expect(actions.view(() => false).actions).toEqual([]);
   actions.acknowledge('a', allVisible);
@@ -115,7 +115,7 @@ it('warns of the actions that went into quarantine with the data folder, and doe
   await quarantine(path.dirname(file));
   const { actions } = start();
   expect(actions.warning).toMatchObject({ code: 'actions_lost' });
-  expect(actions.openCommand('a')).toBeNull();
+  expect(actions.findOpenCommand('a')).toBeNull();
   writeFileSync(file, '[]');
   await quarantine(path.dirname(file));
   expect(start().actions.warning).toBeNull();
@@ -149,7 +149,7 @@ it.each([
   const { actions, inFlight: startInFlight } = start(refusal('cancelled'));
   const [respondToBuy, respondToCancel] = [await startInFlight(BUY), await startInFlight(CANCEL)];
   const outcome = respondToBuy(SUCCESS);
-  await vi.advanceTimersByTimeAsync(DELAYED_MS);
+  await vi.advanceTimersByTimeAsync(DELAY_THRESHOLD_MS);
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true, response: null }]);
   await respondToCancel(cancellation);
   expect(await outcome).toEqual(expected);
@@ -159,10 +159,10 @@ it.each([
 it('shows a cancellation only once it is on disk', async () => {
   const { actions, inFlight: startInFlight } = start();
   await startInFlight(BUY);
-  vi.advanceTimersByTime(DELAYED_MS);
+  vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   const pendingSend = startInFlight(CANCEL);
   await Promise.resolve();
-  expect(actions.openCommand('c')).toBe(CANCEL);
+  expect(actions.findOpenCommand('c')).toBe(CANCEL);
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: false }]);
   await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true }]);

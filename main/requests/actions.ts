@@ -2,8 +2,8 @@ import { EventEmitter } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ActionsView } from '../../shared/api/actions';
-import { DELAYED_MS } from '../../shared/api/actions';
-import { commandView } from '../../shared/api/log';
+import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
+import { toCommandView } from '../../shared/api/log';
 import type { ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { RequestId } from '../../shared/domain/ids';
@@ -88,9 +88,9 @@ export class Actions extends EventEmitter<{ change: [] }> {
     const action = this.byId.get(command.requestId);
     if (action?.command !== null) return null;
     const refuse = refusalFactory(action.op, command.requestId);
-    if (this.repeatsOpenAction(command)) return refuse('no_majority', messageFields('still_checking'));
+    if (this.duplicatesOpenAction(command)) return refuse('no_majority', messageFields('still_checking'));
     Object.assign(action, { command, durable: true, unsaved: true });
-    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAYED_MS).unref();
+    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAY_THRESHOLD_MS).unref();
     const errorCode = await this.write();
     if (errorCode !== null) action.durable = false;
     else action.unsaved = false;
@@ -99,7 +99,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   }
 
   /** Returns the command of an action whose outcome is still unknown, or null. */
-  openCommand(id: RequestId): Command | null {
+  findOpenCommand(id: RequestId): Command | null {
     const action = this.byId.get(id);
     return action?.response === null ? action.command : null;
   }
@@ -115,7 +115,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
       // A cancellation is not listed itself. It shows as `cancelling` on the action that it cancels.
       if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk, command.op)) return [];
       const cancellation = this.findCancellation(id);
-      return [{ command: commandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.unsaved }];
+      return [{ command: toCommandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.unsaved }];
     });
     return { version: this.version, actions };
   }
@@ -173,10 +173,10 @@ export class Actions extends EventEmitter<{ change: [] }> {
    * Reports whether the clerk already has an identical action pending, as happens after filling in a dialog twice. Sales are exempt,
    * because identical sales are common.
    */
-  private repeatsOpenAction(command: Command): boolean {
+  private duplicatesOpenAction(command: Command): boolean {
     // All shift commands count as identical, because a clerk who repeats a cash pay-out may word its free-text reason differently.
     const fingerprint = (candidate: Command) => (candidate.op === 'shift' ? candidate.op : commandFingerprint(candidate).toLowerCase());
-    const openCommands = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
+    const openCommands = [...this.byId.keys()].flatMap((id) => this.findOpenCommand(id) ?? []);
     return (
       command.op !== 'buy' && openCommands.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command))
     );

@@ -1,7 +1,7 @@
 import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
 import { AppError, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { type TicketKey, ticketCode, verifyCode } from '../signing/code';
+import { signTicketCode, type TicketKey, verifyCode } from '../signing/code';
 import type { Result } from '../site/load';
 import type { Tickets } from '../tickets';
 
@@ -12,7 +12,7 @@ export function readCode(text: string, key: Result<TicketKey>): CodeCheck {
 }
 
 /** Reports whether a ticket code was not signed with the current key. The current key is the first in `publicKeys`. */
-export function hasOtherKey(text: string, key: Result<TicketKey>): boolean {
+export function failsCurrentKey(text: string, key: Result<TicketKey>): boolean {
   return key.ok && !verifyCode(text, { ...key.value, publicKeys: key.value.publicKeys.slice(0, 1) }).ok;
 }
 
@@ -21,5 +21,5 @@ export function writeCode(ticket: Omit<TicketCode, 'secret'>, key: Result<Ticket
   if (!key.ok) throw new AppError(key.said);
   const secret = sales.saleSecret(ticket.sale);
   invariant(secret !== null, `there is no sale ${ticket.sale} to print a ticket of`);
-  return ticketCode({ ...ticket, secret }, key.value);
+  return signTicketCode({ ...ticket, secret }, key.value);
 }

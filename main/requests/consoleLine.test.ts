@@ -4,7 +4,7 @@ import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
 import { formatResponse } from '../client/format';
-import { runLine } from './consoleLine';
+import { runConsoleLine } from './consoleLine';
 
 const LAST_APPLIED_SLOT = 25_000;
 
@@ -27,13 +27,13 @@ async function outputLines(line: string, applied = LAST_APPLIED_SLOT, firstSlot 
     if (request.op !== 'show') throw new Error(request.op);
     return showResponse(request, applied, firstSlot);
   };
-  return (await runLine(execute, line, 'USD')).text.split('\n');
+  return (await runConsoleLine(execute, line, 'USD')).text.split('\n');
 }
 
 describe('a console line', () => {
   it('prints each step of a change once, before the answer', async () => {
     const response: Response = { ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, members: [1, 2, 3, 4], inForce: 9 } as Response;
-    const { text, ok } = await runLine(
+    const { text, ok } = await runConsoleLine(
       async (_, onProgress) => {
         for (const percent of [80, 80, 100])
           onProgress({ ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, progress: 'catching_up', percent } as never);
@@ -48,13 +48,16 @@ describe('a console line', () => {
 
   it("is refused with the client's message, and the kiosk is not asked", async () => {
     const rejectAll = () => Promise.reject(new Error('asked'));
-    expect(await runLine(rejectAll, 'buy two --id x', 'USD')).toMatchObject({
+    expect(await runConsoleLine(rejectAll, 'buy two --id x', 'USD')).toMatchObject({
       ok: false,
       text: expect.stringMatching(/^buy: bad_request: .*\(x\)$/),
     });
-    expect(await runLine(rejectAll, '', 'USD')).toEqual({ text: '', ok: true });
+    expect(await runConsoleLine(rejectAll, '', 'USD')).toEqual({ text: '', ok: true });
     // `--watch` is refused because the console can't update its output: it would show one status, as if nothing ever changed.
-    expect(await runLine(rejectAll, 'status --watch', 'USD')).toMatchObject({ ok: false, text: expect.stringContaining('Kiosks screen') });
+    expect(await runConsoleLine(rejectAll, 'status --watch', 'USD')).toMatchObject({
+      ok: false,
+      text: expect.stringContaining('Kiosks screen'),
+    });
   });
 
   it('shows the same part of the log as the client, and says what it leaves out of a long one', async () => {

@@ -5,12 +5,12 @@ import type { ProgressResponse, Response, ShowResponse } from '../../shared/api/
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 import { messageFields } from '../../shared/i18n/messages';
 import { formatResponse, progressText } from '../client/format';
-import { showWhole } from '../client/show';
+import { collectShowResponse } from '../client/show';
 
 type Execute = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response>;
 
 /** Runs a line typed in the window's console, and returns what the command-line client would print: any progress, then the result. */
-export async function runLine(execute: Execute, line: string, currency: string): Promise<ConsoleOutput> {
+export async function runConsoleLine(execute: Execute, line: string, currency: string): Promise<ConsoleOutput> {
   const parsed = parseLine(line, currency);
   if (parsed === null) return { text: '', ok: true };
   if (!parsed.ok) {
@@ -28,7 +28,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
   };
   // The log comes in pages. Read all of them, as the client does.
   const response =
-    request.op === 'show' ? await showWhole((page) => execute(page, onProgress), request) : await execute(request, onProgress);
+    request.op === 'show' ? await collectShowResponse((page) => execute(page, onProgress), request) : await execute(request, onProgress);
   lines.push(formatResponse(response, currency));
   if (response.ok && response.op === 'show' && request.op === 'show') lines.push(...describeOmissions(request, response));
   return { text: lines.join('\n'), ok: response.ok, requestId: 'requestId' in response ? response.requestId : undefined };

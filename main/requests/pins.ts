@@ -36,7 +36,7 @@ export class PinThrottle {
   constructor(private readonly now: () => number) {}
 
   /** Returns the milliseconds until this clerk's PIN may be tried again, or 0 if it may be tried now. */
-  waitMs(clerk: string): number {
+  remainingBackoffMs(clerk: string): number {
     return Math.max(0, Math.ceil((this.attempts.get(clerk)?.retryAt ?? 0) - this.now()));
   }
 

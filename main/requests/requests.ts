@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import path from 'node:path';
 import { HELP_TEXT } from '../../shared/api/commandLine';
-import { isChanging, type Request } from '../../shared/api/requests';
+import { isMutating, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
@@ -16,20 +16,20 @@ import type { ShiftRequest } from '../../shared/commands/shift';
 import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { nextTimeOfDay } from '../../shared/domain/day';
-import { askedItems } from '../../shared/domain/reserves';
+import { toBuyItems } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { Actions } from './actions';
-import { admit, submitAdmit, verify } from './handlers/admit';
-import { Membership } from './handlers/membership';
-import { recover } from './handlers/recover';
-import { refunds } from './handlers/refunds';
+import { handleAdmit, handleVerify, submitAdmit } from './handlers/admit';
+import { MembershipHandler } from './handlers/membership';
+import { handleRecover } from './handlers/recover';
+import { handleRefunds } from './handlers/refunds';
 import { Reprinter } from './handlers/reprint';
-import { importLedger, writeOff } from './handlers/reserves';
-import { show } from './handlers/show';
-import { status } from './handlers/status';
-import { type HandlerDeps, refusalFactory, resultResponse, Submitter } from './handlers/submitter';
+import { handleImport, handleWriteOff } from './handlers/reserves';
+import { handleShow } from './handlers/show';
+import { handleStatus } from './handlers/status';
+import { type HandlerDeps, refusalFactory, resultToResponse, Submitter } from './handlers/submitter';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
@@ -39,7 +39,7 @@ const EXIT_DELAY_MS = 20;
 /** The exclusive upper bound of a sale's secret, a random 32-bit number that goes into the code of each of its tickets. */
 const SECRET_LIMIT = 2 ** 32;
 
-type CommandBase = ReturnType<Submitter['base']>;
+type CommandBase = ReturnType<Submitter['baseFields']>;
 
 type OnProgress = (progress: ProgressResponse) => void;
 
@@ -53,21 +53,21 @@ export class Requests implements KioskService {
   readonly reprinter: Reprinter;
   readonly meter = new Meter(Date.now());
   private readonly submitter: Submitter;
-  private readonly membership: Membership;
+  private readonly membership: MembershipHandler;
 
   constructor(private readonly deps: HandlerDeps) {
     const { self, files, engine, driver, feed, log } = deps;
     this.actions = new Actions(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
     this.session = new ClerkSession({ kiosk: self.id, demo: files.site.demo ?? false, engine, driver, feed, requests: this });
     this.submitter = new Submitter(deps, this.actions);
-    this.membership = new Membership(deps, this.actions);
+    this.membership = new MembershipHandler(deps, this.actions);
     this.reprinter = new Reprinter(deps);
   }
 
   async handle(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
-    if (clerk === undefined || !isChanging(request)) return this.attempt(request, actor, onProgress);
-    const { op, id = this.submitter.newId() } = request;
+    if (clerk === undefined || !isMutating(request)) return this.attempt(request, actor, onProgress);
+    const { op, id = this.submitter.newRequestId() } = request;
     const response = await this.actions.run(id, { op, clerk }, (reportProgress) =>
       this.attempt({ ...request, id }, actor, (progress) => {
         reportProgress(progress);
@@ -80,7 +80,7 @@ export class Requests implements KioskService {
   }
 
   private async attempt(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {
-    const authorization = actor.kind === 'operator' ? { request } : await this.session.check(request, actor.approval);
+    const authorization = actor.kind === 'operator' ? { request } : await this.session.authorize(request, actor.approval);
     if ('ok' in authorization) return authorization;
     const startedAt = performance.now();
     const response = await this.execute(authorization.request, authorization.approver, onProgress);
@@ -91,7 +91,7 @@ export class Requests implements KioskService {
   /** Returns this kiosk's command with this id if its outcome is still unknown, or else null. A retry of a completed sale gives null. */
   openCommand(id: string): Command | null {
     const { engine } = this.deps;
-    const command = this.actions.openCommand(id) ?? engine.pending(id);
+    const command = this.actions.findOpenCommand(id) ?? engine.findPending(id);
     if (command === null || engine.wasServedOffline(id)) return null;
     const sale = engine.tickets.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;
@@ -123,42 +123,42 @@ export class Requests implements KioskService {
     const { deps, submitter } = this;
     switch (request.op) {
       case 'buy':
-        return this.buy(request, submitter.base(request, approver));
+        return this.buy(request, submitter.baseFields(request, approver));
       case 'cancel':
-        return this.cancel(request, submitter.base(request, approver));
+        return this.cancel(request, submitter.baseFields(request, approver));
       case 'print':
-        return this.print(request, submitter.base(request, approver));
+        return this.print(request, submitter.baseFields(request, approver));
       case 'void':
-        return this.voidSale(request, submitter.base(request, approver));
+        return this.voidSale(request, submitter.baseFields(request, approver));
       case 'hold':
-        return this.hold(request, submitter.base(request, approver));
+        return this.hold(request, submitter.baseFields(request, approver));
       case 'clerk':
-        return this.changeClerk(request, submitter.base(request, approver));
+        return this.changeClerk(request, submitter.baseFields(request, approver));
       case 'shift':
-        return this.changeShift(request, submitter.base(request, approver));
+        return this.changeShift(request, submitter.baseFields(request, approver));
       case 'reprint':
-        return this.reprinter.reprint(request, request.id ?? submitter.newId());
+        return this.reprinter.reprint(request, request.id ?? submitter.newRequestId());
       case 'admit':
-        return admit(request, approver, submitter, deps);
+        return handleAdmit(request, approver, submitter, deps);
       case 'verify':
-        return verify(request, deps);
+        return handleVerify(request, deps);
       case 'import':
-        return importLedger(request, approver, submitter, deps);
+        return handleImport(request, approver, submitter, deps);
       case 'write-off':
-        return writeOff(request, approver, submitter, deps);
+        return handleWriteOff(request, approver, submitter, deps);
       case 'recover':
-        return recover(request, deps);
+        return handleRecover(request, deps);
       case 'show':
-        return show(request, deps);
+        return handleShow(request, deps);
       case 'refunds':
-        return refunds(request, deps.engine.tickets);
+        return handleRefunds(request, deps.engine.tickets);
       case 'status':
-        return status(deps);
+        return handleStatus(deps);
       case 'help':
         return { ok: true, op: 'help', text: HELP_TEXT };
       case 'add_kiosk':
       case 'change':
-        return this.membership.change(request, submitter.base(request, approver), onProgress);
+        return this.membership.change(request, submitter.baseFields(request, approver), onProgress);
       case 'stop':
         void deps.kiosk.stop();
         return { ok: true, op: 'stop' };
@@ -168,7 +168,7 @@ export class Requests implements KioskService {
       default: {
         // All other requests become commands unchanged.
         const { id: _, timeoutMs, ...fields } = request;
-        return submitter.submit({ ...fields, ...submitter.base(request, approver) }, timeoutMs);
+        return submitter.submit({ ...fields, ...submitter.baseFields(request, approver) }, timeoutMs);
       }
     }
   }
@@ -193,14 +193,14 @@ export class Requests implements KioskService {
     const refusal = await this.submitter.checkReady('buy', requestId);
     if (refusal !== null) return refusal;
     // If this is a retry of a pending request or of a completed sale, look up the items of the earlier attempt.
-    const pending = engine.pending(requestId);
+    const pending = engine.findPending(requestId);
     const pendingBuy = pending?.op === 'buy' ? pending : null;
     const offlineSale = engine.escrow.ledger.findByRequest(requestId);
-    const previousItems = offlineSale === undefined ? (pendingBuy?.items ?? engine.tickets.findItems(requestId)) : askedItems(offlineSale);
+    const previousItems = offlineSale === undefined ? (pendingBuy?.items ?? engine.tickets.findItems(requestId)) : toBuyItems(offlineSale);
     // When selling from a hold, an item that names no event defaults to the hold's event.
-    const event = request.hold === undefined ? undefined : engine.tickets.inventory.hold(request.hold)?.pool.spec.id;
+    const event = request.hold === undefined ? undefined : engine.tickets.inventory.findHold(request.hold)?.pool.spec.id;
     const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
-    const resolution = engine.tickets.resolve(items, base.at, previousItems);
+    const resolution = engine.tickets.resolveItems(items, base.at, previousItems);
     if (!resolution.ok) return refusalFactory('buy', requestId)('bad_request', resolution.refusal);
     // A retry keeps the first payment unless the client gives another.
     const payment = request.payment ?? pendingBuy?.payment;
@@ -235,19 +235,19 @@ export class Requests implements KioskService {
     const { engine, driver } = this.deps;
     const { requestId } = command;
     const startedAt = performance.now();
-    const outcome = await this.submitter.outcome(command, timeoutMs);
+    const outcome = await this.submitter.submitForOutcome(command, timeoutMs);
     if ('ok' in outcome) {
       // Add why the offline reserve couldn't make the sale either. Keep the reason `no_majority`, because any other would look final.
       return outcome.reason === 'no_majority' ? { ...outcome, ...engine.escrow.findRefusal(command), reason: outcome.reason } : outcome;
     }
-    if (outcome.own || !outcome.result.ok) return resultResponse('buy', requestId, outcome.result);
+    if (outcome.own || !outcome.result.ok) return resultToResponse('buy', requestId, outcome.result);
     // The sale was made by an earlier attempt. It may have been cancelled or voided since, in a part of the log that this kiosk does not
     // have yet, so ask a majority first.
     const remainingMs = Math.max(0, timeoutMs - (performance.now() - startedAt));
     if (!(await driver.confirm(remainingMs)))
       return refusalFactory('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
     const result = engine.escrow.ledger.knownResult(command) ?? engine.tickets.knownResult(command) ?? outcome.result;
-    return resultResponse('buy', requestId, result);
+    return resultToResponse('buy', requestId, result);
   }
 
   /** Cancels a request. The cancellation is saved at once, and takes effect when it is committed. */
@@ -265,7 +265,7 @@ export class Requests implements KioskService {
     const command = { ...fields, ...base };
     const sale = tickets.sale(command.sale);
     // If the same request was also sold offline from the reserve, the log will cancel this sale once the offline one is reported.
-    const isReplaced = escrow.ledger.unreported().some(({ requestId }) => requestId === sale?.requestId);
+    const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
     const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
     // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
     if (isBeingCancelled && tickets.knownResult(command) === null)
@@ -296,7 +296,7 @@ export class Requests implements KioskService {
     const { deps, submitter } = this;
     if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
-    const resolution = deps.engine.tickets.resolve([{ n, event }], base.at);
+    const resolution = deps.engine.tickets.resolveItems([{ n, event }], base.at);
     if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
     const time = until.includes('T') ? until : nextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
     return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } }, timeoutMs);
@@ -305,7 +305,7 @@ export class Requests implements KioskService {
   /** Returns the event that an earlier attempt of this request chose, if there was one. */
   private findHoldEvent(id: string): string | undefined {
     const { engine } = this.deps;
-    const pending = engine.pending(id);
+    const pending = engine.findPending(id);
     if (pending?.op === 'hold' && pending.action.kind === 'make') return pending.action.event;
     const result = engine.tickets.requests.findResult(id, engine.tickets.applied)?.result;
     return result?.ok && result.op === 'hold' ? result.event : undefined;

@@ -5,12 +5,12 @@ import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
-import { electron, electronState, reset } from '../window/testing/electron';
-import { createRouter, type KioskRoutes, type RouteDeps, runningRoutes, startRoutes } from './routes';
+import { electron, electronState, resetElectronState } from '../window/testing/electron';
+import { createRouter, createRunningRoutes, createStartupRoutes, type KioskRoutes, type RouteDeps } from './routes';
 import type { SettingsFile } from './settings';
 import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
 
-beforeEach(reset);
+beforeEach(resetElectronState);
 
 /** The items of every fake sale. The second ticket has been claimed for printing, and so has the receipt of every sale except 2.1. */
 const ITEMS = [{ event: 'match', tickets: [1, 2], printed: [0, 1] }];
@@ -56,7 +56,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
     desktop: { openPath: electron.openPath },
     mode,
   } as unknown as RouteDeps;
-  return { ...startRoutes(deps.kiosk, { get: () => DEFAULT_SETTINGS } as SettingsFile, mode), ...runningRoutes(deps) };
+  return { ...createStartupRoutes(deps.kiosk, { get: () => DEFAULT_SETTINGS } as SettingsFile, mode), ...createRunningRoutes(deps) };
 }
 
 function routerFor(session: Session, routes = routesFor(session)) {

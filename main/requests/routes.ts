@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
 import { PAPERS, PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
-import { isChanging, type PageRequest, requestSchema } from '../../shared/api/requests';
+import { isMutating, type PageRequest, requestSchema } from '../../shared/api/requests';
 import type { Actor, KioskView } from '../../shared/api/service';
 import { signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
@@ -15,10 +15,10 @@ import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
-import { type PageDeps, type PrintQueue, ticketDocuments } from '../printing';
+import { type PageDeps, type PrintQueue, renderTicketPreviews } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
-import { runLine } from './consoleLine';
+import { runConsoleLine } from './consoleLine';
 import type { OpenSales } from './openSales';
 import type { SettingsFile } from './settings';
 
@@ -43,13 +43,13 @@ export interface RouteDeps {
 }
 
 /** The route table of a kiosk's window. The page takes its types from it. */
-export type KioskRoutes = ReturnType<typeof startRoutes> & ReturnType<typeof runningRoutes>;
+export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<typeof createRunningRoutes>;
 
 const CLERK_ACTOR: Actor = { kind: 'clerk', approval: null };
 
 const noArgument = z.void();
 const pageRequestSchema = requestSchema.refine(
-  (request) => !isChanging(request) || request.id !== undefined,
+  (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
 /** A printer of null means "PDF to a folder". */
@@ -76,7 +76,11 @@ const singleSettingSchema = settingsSchema
 >;
 
 /** The routes that the page needs for its first render. They are served while the kiosk is still starting. */
-export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' | 'session'>, settings: SettingsFile, mode: WindowMode) {
+export function createStartupRoutes(
+  { service, session }: Pick<RunningKiosk, 'service' | 'session'>,
+  settings: SettingsFile,
+  mode: WindowMode,
+) {
   let savedTill = { till: EMPTY_TILL, clerk: '' };
   return {
     view: route('anyone', noArgument, () => redact(service.view())),
@@ -100,14 +104,14 @@ export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' |
 }
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
-export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, pages, mode }: RouteDeps) {
+export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, desktop, pages, mode }: RouteDeps) {
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const currentClerkId = () => session.clerk!.id;
   /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
-    owner === currentClerkId() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
+    owner === currentClerkId() || hasAccess(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   const findSale = (id: string) => {
     const sale = service.sale(id);
     if (sale === null) throw appError('not_committed', id);
@@ -139,7 +143,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       ({ request, approval }) => service.handle(request, { kind: 'clerk', approval }),
     ),
     console: route(['kiosks'], z.string().max(2_000), (line) =>
-      runLine((request, onProgress) => service.handle(request, CLERK_ACTOR, onProgress), line, service.currency),
+      runConsoleLine((request, onProgress) => service.handle(request, CLERK_ACTOR, onProgress), line, service.currency),
     ),
     actions: route('clerk', noArgument, () => actions.view(isVisible)),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
@@ -166,7 +170,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       ['sell', 'reports'],
       z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
       ({ before, limit }) =>
-        reports.shifts(before, limit).filter((shift) => shift.clerk === currentClerkId() || allows(session.view(), ['reports'])),
+        reports.shifts(before, limit).filter((shift) => shift.clerk === currentClerkId() || hasAccess(session.view(), ['reports'])),
     ),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
@@ -203,11 +207,11 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       // A preview is usually followed by a print.
       desktop.warmPrintPage();
       const deps = pages();
-      const mayReprint = allows(session.view(), ['reprint']);
+      const mayReprint = hasAccess(session.view(), ['reprint']);
       // A preview with a valid code could serve as a copy, so printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
         mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
-      return ticketDocuments(findSale(id), { ...deps, encodeTicket });
+      return renderTicketPreviews(findSale(id), { ...deps, encodeTicket });
     }),
     /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(
@@ -226,7 +230,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_DECISIONS) }),
       ({ id, answer: decision }) => queue.decide(id, decision),
     ),
-    printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.choose(choice)),
+    printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
     /** Returns the details of the open sales. The page requests them only while the list is visible. */
@@ -251,11 +255,11 @@ function redact(view: KioskView): KioskView {
   const { session, events, pending } = view;
   return {
     ...view,
-    events: allows(session, ['sell'])
+    events: hasAccess(session, ['sell'])
       ? events
       : events.map((event) => (event.holds ? { ...event, holds: event.holds.map((hold) => ({ ...hold, for: '' })) } : event)),
-    session: allows(session, 'clerk') ? session : { ...session, shift: null },
-    pending: allows(session, ['kiosks']) ? pending : [],
+    session: hasAccess(session, 'clerk') ? session : { ...session, shift: null },
+    pending: hasAccess(session, ['kiosks']) ? pending : [],
   };
 }
 
@@ -272,7 +276,7 @@ export function route<Argument, Result>(
 }
 
 /** Returns a router that calls a handler only with a valid argument, and only if the current session has access. */
-export function createRouter(routes: RouteTable, session: () => Parameters<typeof allows>[0], log: (line: string) => void): Router {
+export function createRouter(routes: RouteTable, session: () => Parameters<typeof hasAccess>[0], log: (line: string) => void): Router {
   return async (name, argument) => {
     if (typeof name !== 'string' || !Object.hasOwn(routes, name)) return { ok: false, error: localized('misunderstood', 'route') };
     const { access, schema, handle } = routes[name]!;
@@ -281,7 +285,7 @@ export function createRouter(routes: RouteTable, session: () => Parameters<typeo
     const data = parsed.data as never;
     const currentSession = session();
     try {
-      if (allows(currentSession, typeof access === 'function' ? access(data) : access)) return { ok: true, value: await handle(data) };
+      if (hasAccess(currentSession, typeof access === 'function' ? access(data) : access)) return { ok: true, value: await handle(data) };
     } catch (error) {
       log(`${name} failed: ${(error as Error).message}`);
       return { ok: false, error: describeError(error) };

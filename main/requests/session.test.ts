@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allows } from '../../shared/api/access';
+import { hasAccess } from '../../shared/api/access';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
@@ -8,7 +8,7 @@ import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { messageFields } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
 import { batch, bootstrap, event } from '../tickets/fixtures';
-import { refusalFactory, resultResponse } from './handlers/submitter';
+import { refusalFactory, resultToResponse } from './handlers/submitter';
 import { hashPin, PinThrottle, verifyPin } from './pins';
 import { ClerkSession } from './session';
 
@@ -40,7 +40,7 @@ async function createKiosk(demo = false) {
     if (fake.offline) return refusalFactory(request.op, requestId)('no_majority', messageFields('stopped'));
     const command = await toCommand(request, requestId, tickets);
     if (command === null) return { ok: true, op: 'help', text: '' };
-    return resultResponse(command.op, requestId, tickets.apply(tickets.applied + 1, batch(command))[0]!);
+    return resultToResponse(command.op, requestId, tickets.apply(tickets.applied + 1, batch(command))[0]!);
   };
   const session = new ClerkSession({
     kiosk: 1,
@@ -57,7 +57,7 @@ async function createKiosk(demo = false) {
     feed: { changedUrgently: () => {} },
   });
   const run = async (request: Request, approval: { clerk: string; pin: string } | null = null) => {
-    const authorization = await session.check(request, approval);
+    const authorization = await session.authorize(request, approval);
     if ('ok' in authorization) return authorization;
     const response = await execute(authorization);
     session.onResponse(response);
@@ -146,9 +146,9 @@ describe('a kiosk that knows no clerks', () => {
 
   it('asks the majority as soon as it reaches a leader, before the first sale', async () => {
     const { fake, session, run } = await createKiosk();
-    expect(session.unsure).toBe(true);
-    session.learn();
-    await expect.poll(() => session.unsure).toBe(false);
+    expect(session.areClerksUnknown).toBe(true);
+    session.checkForClerks();
+    await expect.poll(() => session.areClerksUnknown).toBe(false);
     fake.offline = true;
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
   });
@@ -192,7 +192,7 @@ describe('signing in', () => {
     session.lock();
     expect(session.view()).toMatchObject({ state: 'locked', clerk: { id: 'ann' } });
     expect(await run(openShift)).toMatchObject({ ok: false, reason: 'signed_out' });
-    expect(allows(session.view(), ['sell'])).toBe(false);
+    expect(hasAccess(session.view(), ['sell'])).toBe(false);
     expect(await session.signIn('ann', '0000')).toMatchObject({ ok: false });
     expect(session.view().state).toBe('locked');
     expect(await session.signIn('mia', '1111')).toEqual({ ok: true });
@@ -254,8 +254,8 @@ describe('a clerk', () => {
       addClerk('eve', '3333'),
     ] satisfies Request[])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
-    expect(allows(session.view(), ['sell'])).toBe(true);
-    expect(allows(session.view(), ['reports'])).toBe(false);
+    expect(hasAccess(session.view(), ['sell'])).toBe(true);
+    expect(hasAccess(session.view(), ['reports'])).toBe(false);
   });
 
   it('can return cash only from their own open drawer, which is checked before a manager has to come', async () => {
@@ -350,14 +350,14 @@ describe('a demo', () => {
   it('begins with a clerk and an open shift as soon as the site has a majority, and finds them again later', async () => {
     const { session, fake, tickets, run } = await createKiosk(true);
     fake.offline = true;
-    expect(await session.beginDemo()).toBe(false);
+    expect(await session.trySignInDemoClerk()).toBe(false);
     fake.offline = false;
-    expect(await session.beginDemo()).toBe(true);
+    expect(await session.trySignInDemoClerk()).toBe(true);
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1, float: 10_000 }, demo: true });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
     session.signOut();
     const { applied } = tickets;
-    expect(await session.beginDemo()).toBe(true);
+    expect(await session.trySignInDemoClerk()).toBe(true);
     expect(tickets.applied).toBe(applied);
     expect(session.view().state).toBe('signed_in');
     session.lock();
@@ -379,7 +379,7 @@ describe('PINs', () => {
     const waitSeconds = Array.from({ length: 12 }, () => throttle.recordAttempt('ann', false) / 1_000);
     expect(waitSeconds).toEqual([0, 0, 0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
     expect(throttle.recordAttempt('ann', true)).toBe(0);
-    expect(throttle.waitMs('ann')).toBe(0);
+    expect(throttle.remainingBackoffMs('ann')).toBe(0);
   });
 });
 
@@ -421,7 +421,7 @@ it('every command is checked for every role, and refused when signed out or lock
     const action = { kind: 'change', target: 'role', permissions } as const;
     tickets.apply(tickets.applied + 1, batch({ op: 'clerk', requestId: role, kiosk: 1, clerk: 'boss', issued: 1, at: 0, action }));
     for (const [index, [op, , fields]] of cases.entries())
-      if ('request' in (await session.check({ op, ...fields } as Request, null))) allowedRoles[index]!.push(role);
+      if ('request' in (await session.authorize({ op, ...fields } as Request, null))) allowedRoles[index]!.push(role);
   };
   for (const permission of PERMISSIONS) await checkRole(permission, permission);
   session.lock();

@@ -1,9 +1,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { activeClerk } from '../../shared/api/access';
-import { isChanging, type Operation, type Request } from '../../shared/api/requests';
+import { isMutating, type Operation, type Request } from '../../shared/api/requests';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
-import type { Approval, SessionView, SignIn } from '../../shared/api/session';
+import type { Approval, SessionView, SignInResult } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { findDefinition } from '../../shared/commands';
@@ -77,7 +77,7 @@ export class ClerkSession {
   }
 
   /** Signs a clerk in. This also unlocks a locked screen, even if another clerk locked it. */
-  async signIn(id: string, pin: string): Promise<SignIn> {
+  async signIn(id: string, pin: string): Promise<SignInResult> {
     const result = await this.checkPin(id, pin);
     if (result.ok) this.startSession(id);
     return result;
@@ -96,7 +96,7 @@ export class ClerkSession {
   }
 
   /** Authorizes a request by the clerk's permissions or a manager's approval, or else returns a refusal. */
-  async check(request: Request, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
+  async authorize(request: Request, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
     const { state, clerk } = this.view();
     const { op } = request;
     if (state === 'set_up') {
@@ -114,12 +114,12 @@ export class ClerkSession {
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (permission === 'clerk' || clerk.permissions.includes(permission))
-      return this.drawerRefusal(request, clerk) ?? { request: clerkRequest };
+      return this.checkDrawer(request, clerk) ?? { request: clerkRequest };
     // Check the drawer before asking for a manager's PIN, and again afterwards, because it may have been closed meanwhile.
-    const earlyRefusal = op === 'void' ? this.drawerRefusal(request, clerk) : null;
+    const earlyRefusal = op === 'void' ? this.checkDrawer(request, clerk) : null;
     if (earlyRefusal !== null) return earlyRefusal;
     const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
-    return 'ok' in approvalResult ? approvalResult : (this.drawerRefusal(request, clerk) ?? approvalResult);
+    return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request, clerk) ?? approvalResult);
   }
 
   private findRequiredPermission(request: Request, id: string): RequiredPermission {
@@ -144,18 +144,18 @@ export class ClerkSession {
 
   /** Called when the window opens. On a demo site it signs in the demo clerk as soon as there is a majority. */
   open(): void {
-    if (this.deps.demo) void this.openDemo();
+    if (this.deps.demo) void this.signInDemoClerk();
   }
 
-  private async openDemo(): Promise<void> {
-    while (!(await this.beginDemo())) await setTimeout(DEMO_RETRY_MS);
+  private async signInDemoClerk(): Promise<void> {
+    while (!(await this.trySignInDemoClerk())) await setTimeout(DEMO_RETRY_MS);
   }
 
   /**
    * Creates the demo clerk and opens a shift, unless they already exist, and signs that clerk in.
    * @returns false if the site is not ready yet, in which case the caller should try again
    */
-  async beginDemo(): Promise<boolean> {
+  async trySignInDemoClerk(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
     const runAsOperator = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
     if (this.deps.engine.tickets.clerks.get(id) === undefined) {
@@ -182,7 +182,7 @@ export class ClerkSession {
   }
 
   /** Returns a refusal if the request needs a cash drawer and the clerk has none open at this kiosk. */
-  private drawerRefusal(request: Request, { id, name }: ClerkView): Refusal | null {
+  private checkDrawer(request: Request, { id, name }: ClerkView): Refusal | null {
     if ((request.op !== 'buy' && request.op !== 'void') || this.findShift(id) !== null) return null;
     if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed', name));
     const sale = this.deps.engine.tickets.sale(request.sale);
@@ -200,13 +200,13 @@ export class ClerkSession {
   }
 
   /** True if this kiosk knows no clerks, but no majority has confirmed yet that the site has none. */
-  get unsure(): boolean {
+  get areClerksUnknown(): boolean {
     return !this.noClerksConfirmed && this.clerks.length === 0;
   }
 
   /** Checks whether the site has clerks, so that the first sale need not wait for that. Called once this kiosk reaches a leader. */
-  learn(): void {
-    if (this.isCheckingClerks || !this.unsure) return;
+  checkForClerks(): void {
+    if (this.isCheckingClerks || !this.areClerksUnknown) return;
     this.isCheckingClerks = true;
     setImmediate(() => void this.confirmNoClerks().finally(() => (this.isCheckingClerks = false)));
   }
@@ -217,16 +217,16 @@ export class ClerkSession {
   }
 
   /** Checks one PIN at a time, because parallel attempts would bypass the backoff. */
-  private checkPin(id: string, pin: string): Promise<SignIn> {
+  private checkPin(id: string, pin: string): Promise<SignInResult> {
     const result = this.pinCheckQueue.then(() => this.checkPinNow(id, pin));
     this.pinCheckQueue = result.then(() => undefined);
     return result;
   }
 
-  private async checkPinNow(id: string, pin: string): Promise<SignIn> {
+  private async checkPinNow(id: string, pin: string): Promise<SignInResult> {
     const clerk = this.deps.engine.tickets.clerks.get(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
-    const remainingMs = this.throttle.waitMs(id);
+    const remainingMs = this.throttle.remainingBackoffMs(id);
     if (remainingMs > 0) return tooManyTries(remainingMs);
     const isCorrect = await verifyPin(pin, clerk.pin);
     const waitMs = this.throttle.recordAttempt(id, isCorrect);
@@ -259,14 +259,14 @@ function explainUnknownClerks({ op }: Request): MessageFields {
 
 /** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */
 function withClerk(request: Request, clerk: string): Request {
-  return isChanging(request) ? { ...request, clerk } : request;
+  return isMutating(request) ? { ...request, clerk } : request;
 }
 
 function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
   return { id, name, permissions, active };
 }
 
-function tooManyTries(waitMs: number): SignIn {
+function tooManyTries(waitMs: number): SignInResult {
   const seconds = Math.ceil(waitMs / 1_000);
   return { ok: false, reason: 'wait', ...messageFields('pin_wait', seconds), waitMs };
 }

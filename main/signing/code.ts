@@ -13,7 +13,7 @@ export interface TicketKey {
   readonly publicKeys: readonly KeyObject[];
 }
 
-export type Verified =
+export type CodeVerification =
   | { readonly ok: true; readonly ticket: TicketCode }
   | ({
       readonly ok: false;
@@ -37,15 +37,15 @@ const VARINT_BASE = 128;
  * Returns the text in a ticket's QR code: site, event, number, sale and the sale's secret, signed with Ed25519. It has about 150 characters,
  * which gives a QR code of 41 modules at error correction M.
  */
-export function ticketCode(ticket: TicketCode, { uid, privateKey }: TicketKey): string {
+export function signTicketCode(ticket: TicketCode, { uid, privateKey }: TicketKey): string {
   const payload = pack(ticket, uid);
   return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, signedMessage(payload, uid), privateKey)]));
 }
 
 /** Checks a code with a site's public keys, without network or log. Only the log knows whether the ticket was refunded or used. */
-export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'uid' | 'publicKeys'>): Verified {
+export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'uid' | 'publicKeys'>): CodeVerification {
   const text = code.trim().toUpperCase();
-  const unreadable: Verified = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
+  const unreadable: CodeVerification = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
   if (!text.startsWith(CODE_PREFIX) || text.length > CODE_LENGTH_MAX) return unreadable;
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
   if (bytes === null || bytes.length <= SITE_BYTES + SIGNATURE_BYTES) return unreadable;

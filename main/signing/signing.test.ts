@@ -10,7 +10,7 @@ import { cli } from '../cli/testing/run';
 import { loadSite, siteFileIn } from '../site/load';
 import { loadTicketKey } from '../site/ticketKeys';
 import { fromBase32, toBase32 } from './base32';
-import { type TicketKey, ticketCode, verifyCode } from './code';
+import { signTicketCode, type TicketKey, verifyCode } from './code';
 
 function newKey(uid: string): TicketKey {
   const { privateKey, publicKey } = generateKeyPairSync('ed25519');
@@ -52,7 +52,7 @@ describe('the code of a ticket', () => {
         secretArbitrary,
         (event, number, slot, index, secret) => {
           const ticket = { event, number, sale: `${slot}.${index}`, secret };
-          const code = ticketCode(ticket, KEY);
+          const code = signTicketCode(ticket, KEY);
           expect(verifyCode(code, KEY)).toEqual({ ok: true, ticket });
           expect(verifyCode(` ${code.toLowerCase()}\n`, KEY)).toEqual({ ok: true, ticket });
         },
@@ -69,13 +69,13 @@ describe('the code of a ticket', () => {
     const key: TicketKey = { uid: KEY.uid, privateKey, publicKeys: [createPublicKey(privateKey)] };
     const code =
       'QK217VDXBDYXW7K4C1J6RPK2C9D68W2TXB3DHGT20YJ141GYA78X3T0X69TRBD4QXFVD87ZFGMM13PQKX6QDJYDZ2EH8GZD9ZE0S69BJZH8Q67KW59D3QJD4DKZCCWHXJRPW5MSC1BEYDH143NW00';
-    expect(ticketCode(TICKET, key)).toBe(code);
+    expect(signTicketCode(TICKET, key)).toBe(code);
     expect(verifyCode(code, key)).toEqual({ ok: true, ticket: TICKET });
   });
 
   it('is small enough for 40 mm at 203 dpi: at least six dots a module, five for the longest event', () => {
     const dotsPerModule = (event: string) => {
-      const { size } = encode(ticketCode({ ...TICKET, event }, KEY), { ecc: 'M', border: 2 });
+      const { size } = encode(signTicketCode({ ...TICKET, event }, KEY), { ecc: 'M', border: 2 });
       return ((40 / 25.4) * 203) / size;
     };
     expect(dotsPerModule(TICKET.event)).toBeGreaterThanOrEqual(6);
@@ -83,7 +83,7 @@ describe('the code of a ticket', () => {
   });
 
   it('is refused if any character was changed', () => {
-    const code = ticketCode(TICKET, KEY);
+    const code = signTicketCode(TICKET, KEY);
     for (let index = 0; index < code.length; index += 1) {
       const replacement = code[index] === '7' ? '8' : '7';
       const result = verifyCode(code.slice(0, index) + replacement + code.slice(index + 1), KEY);
@@ -94,7 +94,7 @@ describe('the code of a ticket', () => {
   });
 
   it('is refused if it has more content, even if that is signed', () => {
-    const bytes = Buffer.from(fromBase32(ticketCode(TICKET, KEY).slice(3))!);
+    const bytes = Buffer.from(fromBase32(signTicketCode(TICKET, KEY).slice(3))!);
     const signPayload = (payload: Buffer) => {
       const message = Buffer.concat([Buffer.from(`quorum-kiosk ticket 2\0${KEY.uid}\0`), payload]);
       return `QK2${toBase32(Buffer.concat([payload, sign(null, message, KEY.privateKey)]))}`;
@@ -111,8 +111,8 @@ describe('the code of a ticket', () => {
 
   it('differs from one of another site, and from one that somebody else signed for this site', () => {
     const otherKey = newKey('bbbbbbbbbbbbbbbbbbbbbbbb');
-    expect(verifyCode(ticketCode(TICKET, otherKey), KEY)).toMatchObject({ ok: false, reason: 'other_site' });
-    expect(verifyCode(ticketCode(TICKET, newKey(KEY.uid)), KEY)).toMatchObject({ ok: false, reason: 'forged' });
+    expect(verifyCode(signTicketCode(TICKET, otherKey), KEY)).toMatchObject({ ok: false, reason: 'other_site' });
+    expect(verifyCode(signTicketCode(TICKET, newKey(KEY.uid)), KEY)).toMatchObject({ ok: false, reason: 'forged' });
   });
 });
 
@@ -134,7 +134,7 @@ describe('npm run verify', () => {
     if (!site.ok) throw new Error(site.message);
     const key = await loadTicketKey(folder, kiosk, site.value.uid);
     if (!key.ok) throw new Error(key.message);
-    return ticketCode(TICKET, key.value);
+    return signTicketCode(TICKET, key.value);
   }
 
   it('reads a code of any kiosk of the site with only site.json and tickets.pub', async () => {

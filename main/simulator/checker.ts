@@ -13,7 +13,7 @@ import { ALPHA } from '../paxos';
 import { Model, matches } from '../tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
 import { ReserveChecker } from './reserveChecker';
-import { demand, Violation } from './violation';
+import { assertRule, Violation } from './violation';
 
 interface ChosenEntry {
   readonly value: string;
@@ -87,7 +87,7 @@ export class Checker {
     const durable = this.durableState(kiosk);
     for (const record of records) {
       if (record.t === 'sign') this.signatures.add(`${voter} ${canonicalJson(record.founding)}`);
-      if (record.t === 'promise' || record.t === 'accept') durable.promised = higher(durable.promised, record.ballot);
+      if (record.t === 'promise' || record.t === 'accept') durable.promised = maxBallot(durable.promised, record.ballot);
       if (record.t === 'chosen') {
         durable.commitIndex = Math.max(durable.commitIndex, record.slot);
         this.raiseCommitIndex(voter, record.slot);
@@ -107,7 +107,7 @@ export class Checker {
     const value = canonicalJson(entry.value);
     const chosenEntry = this.chosen[slot - 1];
     if (chosenEntry === undefined) {
-      demand(
+      assertRule(
         slot === this.chosen.length + 1,
         'order',
         `kiosk ${kiosk.id} is the first to apply slot ${slot}, before slot ${this.chosen.length + 1}`,
@@ -119,12 +119,12 @@ export class Checker {
       if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
       return;
     }
-    demand(
+    assertRule(
       chosenEntry.value === value,
       'one value per slot',
       `slot ${slot} was ${chosenEntry.value}, and kiosk ${kiosk.id} applies ${value}`,
     );
-    demand(chosenEntry.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
+    assertRule(chosenEntry.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
@@ -142,7 +142,7 @@ export class Checker {
           const inSnapshot = slot <= (kiosk.disk.snapshot?.slot ?? 0);
           const isDurable =
             inSnapshot || (ballot !== undefined && (compareBallots(ballot, message.ballot) >= 0 || slot <= this.chosen.length));
-          demand(
+          assertRule(
             isDurable,
             'durable first',
             `kiosk ${kiosk.id} sends an Accepted for slot ${slot} in ${formatBallot(message.ballot)} before it is on disk`,
@@ -151,14 +151,14 @@ export class Checker {
         return;
       }
       case 'sign':
-        demand(
+        assertRule(
           this.signatures.has(`${voterKey(kiosk)} ${canonicalJson(message.founding)}`),
           'durable first',
           `kiosk ${kiosk.id} sends a signature that is not on its disk`,
         );
         return;
       case 'held':
-        demand(
+        assertRule(
           Math.max(this.durableState(kiosk).commitIndex, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
           'durable first',
           `kiosk ${kiosk.id} sends Held up to slot ${message.slot} before that is on its disk`,
@@ -166,7 +166,7 @@ export class Checker {
         return;
       case 'accept':
         for (const { slot, value } of message.entries) {
-          demand(slot <= kiosk.applied + ALPHA, 'window', `kiosk ${kiosk.id} proposes slot ${slot} with ${kiosk.applied} applied`);
+          assertRule(slot <= kiosk.applied + ALPHA, 'window', `kiosk ${kiosk.id} proposes slot ${slot} with ${kiosk.applied} applied`);
           this.checkBarrier(kiosk, slot);
           if (value.kind === 'configuration') this.checkSingleChange(kiosk, message.ballot, slot, canonicalJson(value));
         }
@@ -178,7 +178,7 @@ export class Checker {
   /** Checks that an installed snapshot has the same state hash as the log had at the snapshot's slot. */
   onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
     this.raiseCommitIndex(voterKey(kiosk), snapshot.slot);
-    demand(
+    assertRule(
       this.chosen[snapshot.slot - 1]?.hash === snapshot.hash,
       'equal state',
       `kiosk ${kiosk.id} installed a snapshot of slot ${snapshot.slot} that differs from the site's state there`,
@@ -186,22 +186,22 @@ export class Checker {
   }
 
   /** Runs `recover`, which begins a new generation, with the quorum check suspended for this kiosk. */
-  recovering(kiosk: SimulatedKiosk, recover: () => void): void {
-    demand(kiosk.tickets.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
+  runRecovery(kiosk: SimulatedKiosk, recover: () => void): void {
+    assertRule(kiosk.tickets.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
     this.recoveringKiosk = kiosk;
     recover();
     this.recoveringKiosk = null;
   }
 
   /** Records that the kiosk's disk has lost synced data, so this incarnation must not vote again. */
-  onLoss(kiosk: SimulatedKiosk): void {
+  onDataLoss(kiosk: SimulatedKiosk): void {
     this.votersWithLostData.add(voterKey(kiosk));
   }
 
   /** A kiosk may stop by itself only if its disk lost data or its program is too old. */
   onStopped(kiosk: SimulatedKiosk): void {
     const isTooOld = kiosk.supports < this.version;
-    demand(
+    assertRule(
       isTooOld || this.votersWithLostData.has(voterKey(kiosk)),
       'amnesia',
       `kiosk ${kiosk.id} stopped, but its disk has lost nothing: ${kiosk.stopped}`,
@@ -213,7 +213,7 @@ export class Checker {
     if (this.votersWithLostData.has(voterKey(kiosk))) return;
     const sentPromise = this.sentPromises.get(voterKey(kiosk)) ?? ZERO_BALLOT;
     const currentPromise = kiosk.engine!.view(0).ballot;
-    demand(
+    assertRule(
       compareBallots(currentPromise, sentPromise) >= 0,
       'promise never falls',
       `kiosk ${kiosk.id} promised ${formatBallot(sentPromise)}, but after a restart ${formatBallot(currentPromise)}`,
@@ -240,7 +240,7 @@ export class Checker {
   /** Checks that a request does not take effect if every attempt at it is reported as failed, whether before or after it is executed. */
   private checkNotRefused(requestId: string): void {
     this.executedIds.add(requestId);
-    demand(
+    assertRule(
       this.attemptCounts.get(requestId) !== 0,
       'nothing was done',
       `${requestId} takes effect, but its client was told that it would not`,
@@ -252,20 +252,24 @@ export class Checker {
     // A request that was sold offline may have two sales, and so two results.
     if (this.reserves.requests.has(command.requestId)) return;
     const versions = this.model.resultsOf(command);
-    demand(versions.length > 0, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
+    assertRule(versions.length > 0, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
     // The kiosk may lag behind, so any result that the request has had is correct.
     const version = versions.find((candidate) => matches(result, candidate.result));
-    demand(version !== undefined, 'one answer', `${command.requestId} was answered ${JSON.stringify(result)}, which was never its result`);
+    assertRule(
+      version !== undefined,
+      'one answer',
+      `${command.requestId} was answered ${JSON.stringify(result)}, which was never its result`,
+    );
     this.highestAcknowledgedSlot = Math.max(this.highestAcknowledgedSlot, version.slot);
   }
 
   /** Returns the highest slot whose result a client has received. A read that begins now must reflect at least that slot. */
-  readFloor(): number {
+  minReadSlot(): number {
     return this.highestAcknowledgedSlot;
   }
 
   onRead(kiosk: SimulatedKiosk, floor: number): void {
-    demand(
+    assertRule(
       kiosk.applied >= floor,
       'confirmed read',
       `kiosk ${kiosk.id} confirms a read at slot ${kiosk.tickets.applied}, but slot ${floor} was answered before the read began`,
@@ -279,7 +283,7 @@ export class Checker {
     const upToDateMembers = configuration.members.filter(
       (member) => (this.commitIndexes.get(`${member.kiosk}:${member.incarnation}`) ?? 0) >= slot - 1,
     );
-    demand(
+    assertRule(
       2 * upToDateMembers.length > configuration.members.length,
       'held first',
       `kiosk ${kiosk.id} proposes slot ${slot}, the first of new members, but only ${upToDateMembers.length} of them hold all earlier slots`,
@@ -299,7 +303,7 @@ export class Checker {
     const overlappingSlot = [...proposedSlots].find((other) => Math.abs(other - slot) < ALPHA);
     proposedSlots.add(slot);
     if (isReproposal) return;
-    demand(
+    assertRule(
       overlappingSlot === undefined,
       'one change at a time',
       `kiosk ${kiosk.id} proposes a change in slot ${slot} while the one in slot ${overlappingSlot} is pending`,
@@ -307,7 +311,7 @@ export class Checker {
     const newestConfiguration = this.configurations.at(-1);
     const overlapsChosenChange =
       newestConfiguration?.isChange === true && slot > newestConfiguration.from - ALPHA && slot < newestConfiguration.from;
-    demand(
+    assertRule(
       !overlapsChosenChange,
       'one change at a time',
       `kiosk ${kiosk.id} proposes a change in slot ${slot}, before slot ${newestConfiguration?.from}`,
@@ -322,8 +326,8 @@ export class Checker {
   }
 
   private checkVote(kiosk: SimulatedKiosk, messageType: string, ballot: Ballot): void {
-    demand(!this.votersWithLostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${messageType} after its disk lost data`);
-    demand(
+    assertRule(!this.votersWithLostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${messageType} after its disk lost data`);
+    assertRule(
       compareBallots(this.durableState(kiosk).promised, ballot) >= 0,
       'durable first',
       `kiosk ${kiosk.id} sends ${messageType} ${formatBallot(ballot)} before it is on its disk`,
@@ -332,7 +336,7 @@ export class Checker {
     const previousPromise = this.sentPromises.get(voter) ?? ZERO_BALLOT;
     if (messageType === 'prepare') {
       const owner = this.ballotOwners.get(`${voter} ${ballotKey(ballot)}`);
-      demand(
+      assertRule(
         owner === undefined || owner === kiosk.engine,
         'ballot reuse',
         `kiosk ${kiosk.id} campaigns again in ${formatBallot(ballot)} after a restart`,
@@ -348,7 +352,7 @@ export class Checker {
       for (const member of entry.members) {
         // The last initial member's own signature and slot 1 may be in the same write.
         const hasSigned = this.signatures.has(`${member.kiosk}:${member.incarnation} ${value}`) || member.kiosk === kiosk.id;
-        demand(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
+        assertRule(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
       }
       return;
     }
@@ -391,13 +395,13 @@ export class Checker {
       if (result.duplicate) continue;
       this.checkNotRefused(command.requestId);
       if (command.op === 'settle') for (const { requestId } of command.sales) this.checkNotRefused(requestId);
-      this.reserves.enter(command, result);
+      this.reserves.onCommandApplied(command, result);
     }
     this.model.check(slot, value, results);
   }
 }
 
-function higher(a: Ballot, b: Ballot): Ballot {
+function maxBallot(a: Ballot, b: Ballot): Ballot {
   return compareBallots(a, b) >= 0 ? a : b;
 }
 

@@ -29,7 +29,7 @@ export interface Faults {
 }
 
 /** The settings for a run without faults: a fast, reliable network and healthy disks. */
-export const CALM: Faults = {
+export const NO_FAULTS: Faults = {
   loss: 0,
   duplication: 0,
   delayMin: 1,
@@ -54,7 +54,7 @@ export const CALM: Faults = {
  * Picks a random subset of the faults, each with a random strength. This is swarm testing (Groce et al., ISSTA 2012): enabling all
  * faults in every run would hide the bugs that appear only when some are absent.
  */
-export function drawFaults(random: Random): Faults {
+export function randomFaults(random: Random): Faults {
   const maybeUpTo = (max: number) => (random.chance(0.5) ? random.next() * max : 0);
   const delayMin = random.int(0, 5);
   const syncMin = random.int(0, 5);

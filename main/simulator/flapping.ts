@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { Random } from './random';
 import { createEvent } from './reserveRun';
 import type { ClientRequest, Site } from './site';
-import { demand } from './violation';
+import { assertRule } from './violation';
 
 const EVENT_ID = 'flapping';
 const RESERVE_SIZE = 10;
@@ -15,15 +15,15 @@ const DOWN_MS = 5_000;
 const UP_MS = { min: 1_500, max: 2_500 };
 
 /** Which links flap: a follower's (in both directions, inbound only, or outbound only), the leader's, or all of them. */
-export const PATTERNS = ['follower', 'inbound', 'outbound', 'leader', 'all'] as const;
-export type Pattern = (typeof PATTERNS)[number];
+export const FLAP_PATTERNS = ['follower', 'inbound', 'outbound', 'leader', 'all'] as const;
+export type FlapPattern = (typeof FLAP_PATTERNS)[number];
 
 /**
  * For `ms`, repeatedly cuts links without notice and restores them, while a customer comes to each member every two seconds.
  * @returns the share of customers who were served in time, at the kiosk where it is lowest
  * @throws Violation if that is below 95 %, or if a kiosk is without a reserve at any time
  */
-export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: number): number {
+export function checkFlapping(site: Site, random: Random, pattern: FlapPattern, ms: number): number {
   site.heal();
   const { members } = site.checker;
   const ids = members.flatMap(({ kiosk, incarnation }) =>
@@ -35,18 +35,18 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
       .engine!.escrow.view()
       ?.left.find(({ event }) => event === EVENT_ID)?.n ?? 0;
   createEvent(site, ids[0]!, EVENT_ID, 10_000, RESERVE_SIZE);
-  const isReady = site.until(() => ids.every((id) => reserveLeft(id) === RESERVE_SIZE), 90_000);
-  demand(isReady, 'liveness', 'the kiosks have not borrowed a reserve');
+  const isReady = site.runUntil(() => ids.every((id) => reserveLeft(id) === RESERVE_SIZE), 90_000);
+  assertRule(isReady, 'liveness', 'the kiosks have not borrowed a reserve');
 
   const end = site.now + ms;
   const follower = random.pick(ids.filter((id) => id !== site.leader())) ?? ids[0]!;
   const flap = () => {
     if (site.now >= end) return;
     cut(site, pattern, pattern === 'leader' ? (site.leader() ?? follower) : follower);
-    site.later(DOWN_MS, () => site.heal());
-    site.later(DOWN_MS + random.int(UP_MS.min, UP_MS.max), flap);
+    site.runLater(DOWN_MS, () => site.heal());
+    site.runLater(DOWN_MS + random.int(UP_MS.min, UP_MS.max), flap);
   };
-  site.later(random.int(0, CUSTOMER_INTERVAL_MS), flap);
+  site.runLater(random.int(0, CUSTOMER_INTERVAL_MS), flap);
 
   const waitingCustomers = new Set<Customer>();
   const servedCounts = new Map(ids.map((id) => [id, 0]));
@@ -54,11 +54,11 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
   for (const id of ids) {
     const firstArrivalMs = random.int(0, CUSTOMER_INTERVAL_MS);
     for (let index = 0; index < customerCount; index += 1)
-      site.later(firstArrivalMs + index * CUSTOMER_INTERVAL_MS, () => waitingCustomers.add(new Customer(site, id)));
+      site.runLater(firstArrivalMs + index * CUSTOMER_INTERVAL_MS, () => waitingCustomers.add(new Customer(site, id)));
   }
-  site.until(
+  site.runUntil(
     () => {
-      for (const id of ids) demand(reserveLeft(id) > 0, 'never without a reserve', `kiosk ${id} has nothing to sell offline`);
+      for (const id of ids) assertRule(reserveLeft(id) > 0, 'never without a reserve', `kiosk ${id} has nothing to sell offline`);
       for (const customer of waitingCustomers) {
         if (!customer.hasTicket()) continue;
         waitingCustomers.delete(customer);
@@ -69,11 +69,15 @@ export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: 
     ms + DOWN_MS + SERVICE_TARGET.withinMs,
   );
   const share = Math.min(...servedCounts.values()) / customerCount;
-  demand(share >= SERVICE_TARGET.share, 'served in time', `only ${Math.round(100 * share)} % at one kiosk, with the pattern "${pattern}"`);
+  assertRule(
+    share >= SERVICE_TARGET.share,
+    'served in time',
+    `only ${Math.round(100 * share)} % at one kiosk, with the pattern "${pattern}"`,
+  );
   return share;
 }
 
-function cut(site: Site, pattern: Pattern, id: KioskId): void {
+function cut(site: Site, pattern: FlapPattern, id: KioskId): void {
   for (const other of site.kiosks.keys()) {
     if (pattern === 'all') site.isolate(other);
     if (other === id || pattern === 'all') continue;
@@ -101,7 +105,7 @@ class Customer {
     if (result?.ok && result.op === 'buy' && !this.isPrinting) {
       this.isPrinting = true;
       const tickets = [{ event: EVENT_ID, number: result.items[0]!.tickets[0]! }];
-      this.site.later(PRINT_DELAY_MS, () => (this.request = this.site.submit(this.kiosk, { op: 'print', sale: result.sale, tickets })));
+      this.site.runLater(PRINT_DELAY_MS, () => (this.request = this.site.submit(this.kiosk, { op: 'print', sale: result.sale, tickets })));
     }
     return result?.ok === true && result.op === 'print' && result.copies[0] === 0;
   }

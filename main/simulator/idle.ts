@@ -1,5 +1,5 @@
 import type { Site } from './site';
-import { demand } from './violation';
+import { assertRule } from './violation';
 
 /** A site is at rest after this long without a write. That exceeds a kiosk's delay in renewing a reserve or saving a vote. */
 const REST_MS = 3_000;
@@ -16,8 +16,8 @@ export function checkIdle(site: Site, restMs = REST_MS): void {
   const firstSlot = checker.length;
   const lastWriteAt = () => Math.max(startedAt, ...[...kiosks.values()].map(({ wroteAt }) => wroteAt));
   const isAtRest = () => site.now - lastWriteAt() >= restMs;
-  site.until(() => isAtRest() || checker.length - firstSlot > FINISH_SLOTS * kiosks.size, FINISH_MS + restMs);
-  demand(
+  site.runUntil(() => isAtRest() || checker.length - firstSlot > FINISH_SLOTS * kiosks.size, FINISH_MS + restMs);
+  assertRule(
     isAtRest(),
     'idle',
     `a site without clients still writes after ${checker.length - firstSlot} slots and ${Math.round(site.now - startedAt)} ms`,

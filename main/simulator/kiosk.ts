@@ -4,14 +4,14 @@ import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Outcome, type Stop } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
-import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../log/ledger';
+import { findLedgerFault, type LedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Member } from '../log/values';
 import type { Identity } from '../paxos';
 import { Tickets } from '../tickets';
 import type { Random } from './random';
-import type { Schedule } from './schedule';
+import type { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
 
 /** When a simulation begins, in ms since 1970. */
@@ -19,7 +19,7 @@ export const EPOCH_MS = Date.UTC(2026, 10, 28, 18);
 const CLOCK_ERROR_MS = 13 * 60 * 60 * 1_000;
 
 /** Deliberate bugs in a simulated kiosk's disk or application. */
-export interface Variant {
+export interface InjectedBugs {
   /** Changes what a restart reads from the journal. */
   readonly restored?: (records: readonly JournalRecord[]) => readonly JournalRecord[];
   /** Changes the promise that a restart reads from the head of the journal. */
@@ -33,14 +33,14 @@ export interface Variant {
   /** Changes what a restart reads from the ledger. `before` is the application's state at the end of the previous run. */
   readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
   /** Returns true for a ledger that the kiosk should trust, whatever is wrong with it. */
-  readonly trustsLedger?: (ledgerState: FoundLedger) => boolean;
+  readonly trustsLedger?: (ledgerState: LedgerOnDisk) => boolean;
 }
 
 /** What a kiosk needs from the simulated site around it. `Site` and `Checker` describe the methods. */
 export interface World {
   readonly now: number;
   readonly random: Random;
-  readonly schedule: Schedule;
+  readonly schedule: Scheduler;
   readonly checker: {
     onRestart(kiosk: SimulatedKiosk): void;
     onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void;
@@ -135,7 +135,7 @@ export class SimulatedKiosk {
     member: Member,
     private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'>,
     private readonly rules: EngineRules,
-    private readonly variant: Variant,
+    private readonly variant: InjectedBugs,
     private readonly site: World,
   ) {
     const { random } = site;
@@ -145,7 +145,7 @@ export class SimulatedKiosk {
     this.clockOffsetMs = random.int(0, 1_000_000);
   }
 
-  get alive(): boolean {
+  get isAlive(): boolean {
     return this.engine !== null;
   }
 
@@ -159,7 +159,7 @@ export class SimulatedKiosk {
     return { kiosk: this.id, incarnation: this.member.incarnation };
   }
 
-  get paused(): boolean {
+  get isPaused(): boolean {
     return this.site.now < this.pausedUntil;
   }
 
@@ -179,7 +179,7 @@ export class SimulatedKiosk {
   }
 
   /** Moves the kiosk's clocks ahead, as if its machine had been asleep. */
-  jump(ms: number): void {
+  jumpClocks(ms: number): void {
     this.jumpedMs += ms;
     // The wall clock is also reset, two times out of three to a wrong time.
     this.clockOff = [0, CLOCK_ERROR_MS, -CLOCK_ERROR_MS][ms % 3]!;
@@ -252,17 +252,17 @@ export class SimulatedKiosk {
   }
 
   /** Drops the newest journal records although they were synced, and resets the high-water mark. */
-  lose(recordCount: number): void {
+  loseRecords(recordCount: number): void {
     this.disk.records.splice(Math.max(0, this.disk.records.length - recordCount));
     this.highWaterMark = 0;
   }
 
   /** Copies the disk, and returns a function that restores the copy. */
-  copy(): () => void {
+  backUpDisk(): () => void {
     const copy = { ...this.disk, records: [...this.disk.records] };
     const { incarnation } = this.member;
     return () => {
-      if (!this.alive && this.member.incarnation === incarnation) this.disk = { ...copy, records: [...copy.records] };
+      if (!this.isAlive && this.member.incarnation === incarnation) this.disk = { ...copy, records: [...copy.records] };
     };
   }
 
@@ -281,16 +281,16 @@ export class SimulatedKiosk {
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
     const ledgerState = { records, counted: this.ledgerCounter, original, journalIsCurrent: original && this.highWaterMark > 0 };
-    return this.variant.trustsLedger?.(ledgerState) === true ? null : ledgerFault(ledgerState);
+    return this.variant.trustsLedger?.(ledgerState) === true ? null : findLedgerFault(ledgerState);
   }
 
   /** The records of the ledger that are on disk and included in the ledger's counter. */
-  get recorded(): readonly LedgerRecord[] {
+  get durableLedger(): readonly LedgerRecord[] {
     return this.disk.ledger.slice(0, this.ledgerCounter ?? 0);
   }
 
   /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and rejoins as a new incarnation. */
-  get isBehind(): boolean {
+  get hasLostData(): boolean {
     if (this.ledgerFault?.loses === 'folder') return true;
     return this.disk.written < this.highWaterMark && this.variant.trustsCopies !== true;
   }
@@ -300,7 +300,7 @@ export class SimulatedKiosk {
     this.pausedUntil = this.site.now + ms;
     const { epoch } = this;
     this.site.schedule.after(ms, () => {
-      if (epoch !== this.epoch || this.paused) return;
+      if (epoch !== this.epoch || this.isPaused) return;
       const events = this.queuedEvents;
       this.queuedEvents = [];
       for (const event of events) this.input(event);
@@ -309,7 +309,7 @@ export class SimulatedKiosk {
 
   input(event: Event): void {
     if (this.engine === null) return;
-    if (this.paused) {
+    if (this.isPaused) {
       if (event.type !== 'tick') this.queuedEvents.push(event);
       return;
     }
@@ -375,14 +375,14 @@ export class SimulatedKiosk {
   private append({ records, checkpoint }: Extract<Effect, { type: 'append' }>): void {
     this.pendingJournalRecords = records;
     this.later(this.site.syncMs(this), () => {
-      if (this.writeFails()) return;
+      if (this.crashIfDiskFailing()) return;
       this.pendingJournalRecords = [];
       const previousLength = this.disk.records.length;
       if (!this.isDiskFailing) this.store(records);
       this.highWaterMark = this.disk.written;
       if (this.site.crashPoint(this, 'on disk')) return;
       if (checkpoint) {
-        this.drop(previousLength);
+        this.compactJournal(previousLength);
         if (this.site.crashPoint(this, 'dropped')) return;
       }
       this.input({ type: 'appended' });
@@ -392,11 +392,11 @@ export class SimulatedKiosk {
   private record(records: readonly LedgerRecord[]): void {
     this.pendingLedgerRecords = records;
     this.later(this.site.syncMs(this), () => {
-      if (this.writeFails()) return;
+      if (this.crashIfDiskFailing()) return;
       this.storeInLedger(records);
       if (this.site.crashPoint(this, 'in ledger')) return;
       this.later(this.site.syncMs(this), () => {
-        if (this.writeFails()) return;
+        if (this.crashIfDiskFailing()) return;
         this.ledgerCounter = this.disk.ledger.length;
         if (!this.site.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
       });
@@ -406,7 +406,7 @@ export class SimulatedKiosk {
   /** Writes the fences to disk. Each such write takes the same time, so they complete in the order in which they started. */
   private saveFences(fences: FencesByKind): void {
     this.later(FENCE_WRITE_MS, () => {
-      if (this.writeFails()) return;
+      if (this.crashIfDiskFailing()) return;
       this.disk.fences = fences;
       this.input({ type: 'fences-saved', fences });
     });
@@ -420,7 +420,7 @@ export class SimulatedKiosk {
 
   private save(snapshot: Snapshot): void {
     this.later(2 * this.site.syncMs(this), () => {
-      if (this.writeFails()) return;
+      if (this.crashIfDiskFailing()) return;
       this.disk.snapshot = snapshot;
       // A snapshot from another kiosk skips entries that this one never applied, so its history now starts after the snapshot.
       if (snapshot.slot > this.applied) this.disk.firstSlot = snapshot.slot + 1;
@@ -433,7 +433,7 @@ export class SimulatedKiosk {
    * Simulates the deletion of old journal files, by dropping a random prefix of the journal that has no entries above the snapshot.
    * @param previousLength number of records before the checkpoint
    */
-  private drop(previousLength: number): void {
+  private compactJournal(previousLength: number): void {
     const { disk } = this;
     const slot = disk.snapshot?.slot ?? 0;
     const firstNeeded = disk.records.findIndex((record) => (record.t === 'accept' || record.t === 'learn') && record.slot > slot);
@@ -449,7 +449,7 @@ export class SimulatedKiosk {
   }
 
   /** Crashes the kiosk if its disk is failing, and returns whether it did. Any part of the write may have reached the disk. */
-  private writeFails(): boolean {
+  private crashIfDiskFailing(): boolean {
     if (!this.isDiskFailing || this.variant.ignoresDiskErrors) return false;
     this.site.crash(this.id, 'exits because its disk failed');
     return true;
@@ -472,7 +472,7 @@ export class SimulatedKiosk {
     const { epoch } = this;
     this.site.schedule.after(ms, () => {
       if (epoch !== this.epoch) return;
-      if (this.paused) this.later(Math.max(1, this.pausedUntil - this.site.now), run);
+      if (this.isPaused) this.later(Math.max(1, this.pausedUntil - this.site.now), run);
       else run();
     });
   }

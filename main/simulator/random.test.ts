@@ -18,12 +18,12 @@ describe('random runs', () => {
     // Start before importing the code under test. For code that is already loaded, V8 counts only whole functions, not branches.
     const coverage = new BranchCoverage();
     coverage.start();
-    const { randomRun } = await import('./run');
+    const { runRandomSimulation } = await import('./run');
     const { CRASH_POINTS } = await import('./kiosk');
     for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
       const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
       try {
-        const result = randomRun({ seed, kiosks });
+        const result = runRandomSimulation({ seed, kiosks });
         steps += result.steps;
         slots += result.slots;
         for (const type of result.messages.keys()) seenTypes.add(type);
@@ -50,13 +50,13 @@ describe('random runs', () => {
   });
 
   it(`keep every rule with reserves in ${SEED_COUNT / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
-    const { randomRun } = await import('./run');
+    const { runRandomSimulation } = await import('./run');
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
     const results = Array.from({ length: SEED_COUNT / 4 }, (_, index) => {
       const seed = FIRST_SEED + index;
       const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
       try {
-        return randomRun({ seed, kiosks, reserves: true });
+        return runRandomSimulation({ seed, kiosks, reserves: true });
       } catch (cause) {
         throw new Error(`replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks} --reserves`, { cause });
       }
@@ -72,10 +72,10 @@ describe('random runs', () => {
   });
 
   it('repeat exactly with the same seed', async () => {
-    const { randomRun } = await import('./run');
+    const { runRandomSimulation } = await import('./run');
     const traces = [0, 1].map(() => {
       const lines: string[] = [];
-      randomRun({ seed: 42, kiosks: 3, trace: (line) => lines.push(line) });
+      runRandomSimulation({ seed: 42, kiosks: 3, trace: (line) => lines.push(line) });
       return lines.join('\n');
     });
     expect(traces[0]).toBe(traces[1]);

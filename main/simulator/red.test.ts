@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
-import { BOOTSTRAPPED, FIRST_LOG, sendInvalidVotes, snapshotPage, TestReplica } from '../paxos/cluster.fixtures';
+import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, snapshotPage, TestReplica } from '../paxos/cluster.fixtures';
 import { ballot, batch } from '../paxos/fixtures';
 import type { Tickets } from '../tickets';
-import { type RunOptions, randomRun } from './run';
+import { type RunOptions, runRandomSimulation } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 
@@ -395,7 +395,7 @@ function findViolation(
   for (let attempt = 0; attempt < MAX_SEEDS; attempt += 1) {
     const seed = 1 + ((firstSeed - 1 + attempt) % MAX_SEEDS);
     try {
-      randomRun({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...red });
+      runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...red });
     } catch (error) {
       const { message } = error as Error;
       // A broken rule may also keep the site from converging or going idle. That alone does not count as catching the variant.
@@ -421,7 +421,7 @@ describe('red variants', () => {
     const green = new TestReplica(1);
     sendInvalidVotes(green);
     expect(green.applied).toHaveLength(1);
-    const red = new TestReplica(1, [BOOTSTRAPPED], { acceptanceCounts: () => true });
+    const red = new TestReplica(1, [BOOTSTRAP_RECORD], { acceptanceCounts: () => true });
     sendInvalidVotes(red);
     expect(red.applied.length, 'an accept of another ballot chose slot 2').toBe(2);
   });
@@ -448,7 +448,7 @@ describe('red variants', () => {
     const proposeWith = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(
         1,
-        [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }],
+        [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }],
         rules,
       );
       const ownBallot = node.campaign(ballot(5, 3));
@@ -459,7 +459,7 @@ describe('red variants', () => {
         chosen: 1,
         entries: [{ slot: 2, ballot: ballot(5, 3), value: batch('newer') }],
       });
-      return node.sent('accept')[0]?.entries[0]?.value;
+      return node.sentMessages('accept')[0]?.entries[0]?.value;
     };
     expect(proposeWith({})).toEqual(batch('newer'));
     expect(proposeWith({ replaces: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(batch('older'));
@@ -467,8 +467,8 @@ describe('red variants', () => {
 
   it('confirms a read by old answers (S29): caught by the scenario', () => {
     const readWith = (rules: Partial<EngineRules>) => {
-      const node = new TestReplica(1, [BOOTSTRAPPED], rules);
-      const ownBallot = node.lead();
+      const node = new TestReplica(1, [BOOTSTRAP_RECORD], rules);
+      const ownBallot = node.becomeLeader();
       node.tick(100);
       node.answerPings(ownBallot);
       // From here on nobody answers: the others may already have another leader.
@@ -481,9 +481,9 @@ describe('red variants', () => {
 
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {
     const chooseWith = (rules: Partial<EngineRules>) => {
-      const node = new TestReplica(1, [BOOTSTRAPPED], rules);
+      const node = new TestReplica(1, [BOOTSTRAP_RECORD], rules);
       const ownBallot = node.campaign();
-      node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
+      node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
       for (const part of [0, 1]) node.receive(3, snapshotPage('one', part));
       expect(node.installs).toHaveLength(1);
       node.receive(2, {

@@ -3,14 +3,14 @@ import type { BuyResult } from '../../shared/commands/buy';
 import type { LendCommand, LendResult } from '../../shared/commands/lend';
 import type { PrintCommand, PrintResult } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
-import type { Report } from '../../shared/commands/settle';
-import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
+import type { OfflineSalesReport } from '../../shared/commands/settle';
+import type { ReserveSale, TicketNumbers } from '../../shared/domain/reserves';
 import type { Message } from '../log/messages';
 import { commandsIn } from '../log/values';
 import type { Tickets } from '../tickets';
 import { listTickets, type Model } from '../tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
-import { demand } from './violation';
+import { assertRule } from './violation';
 
 /**
  * Checks the rules of docs/reserves.md that involve a kiosk's ledger; the model checks those that only involve the log. It sees the results
@@ -53,10 +53,10 @@ export class ReserveChecker {
     if (!result.ok) return;
     const { requestId } = command;
     if (fromLedger) {
-      const isDurable = kiosk.recorded.some((record) =>
+      const isDurable = kiosk.durableLedger.some((record) =>
         record.t === 'sale' ? record.sale.requestId === requestId : record.t === 'command' && record.command.offline === requestId,
       );
-      demand(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
+      assertRule(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
       if (result.op === 'buy') this.onOfflineSale(kiosk, requestId, result);
       else this.servedOffline += 1;
     }
@@ -66,7 +66,7 @@ export class ReserveChecker {
     const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
     // Check only offline admissions. The log may answer a request first made at another gate after this gate admitted the ticket offline.
     const firstRequestId = fromLedger ? (this.admissions.get(ticket) ?? requestId) : requestId;
-    demand(
+    assertRule(
       firstRequestId === requestId,
       'once per gate',
       `kiosk ${kiosk.id} admits ticket ${ticket} for ${firstRequestId} and ${requestId}`,
@@ -79,14 +79,14 @@ export class ReserveChecker {
       message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsIn(value)) : [];
     for (const command of commands) {
       if (command.op !== 'settle' || !command.last || command.incarnation !== kiosk.member.incarnation) continue;
-      const isClosed = kiosk.recorded.some(
+      const isClosed = kiosk.durableLedger.some(
         (record) => record.t === 'lost' || (record.t === 'closed' && record.reserve === command.reserve),
       );
-      demand(isClosed, 'closed first', `kiosk ${kiosk.id} gives back reserve ${command.reserve} before it has durably closed it`);
+      assertRule(isClosed, 'closed first', `kiosk ${kiosk.id} gives back reserve ${command.reserve} before it has durably closed it`);
     }
   }
 
-  enter(command: Command, result: CommandResult): void {
+  onCommandApplied(command: Command, result: CommandResult): void {
     if (command.op === 'lend' || command.op === 'settle') this.commands.push(command);
     if (!result.ok) {
       if (result.reason === 'lent') this.recalls += 1;
@@ -104,7 +104,7 @@ export class ReserveChecker {
   /** Checks that free, lent, sold and held-back numbers are disjoint and add up to the capacity, and that gate conflicts raise alarms. */
   checkPools({ inventory, reserves }: Tickets): void {
     const alarmCount = reserves.alarms.filter(({ note }) => 'scan' in note).length;
-    demand(
+    assertRule(
       alarmCount === this.model.conflicts.length,
       'conflicts listed',
       `${alarmCount} of ${this.model.conflicts.length} conflicts at gates are listed`,
@@ -117,10 +117,10 @@ export class ReserveChecker {
       const areDisjoint = !takenNumbers.some((n) =>
         free.some(([firstRequestId, count]) => n >= firstRequestId && n < firstRequestId + count),
       );
-      demand(areDisjoint, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
+      assertRule(areDisjoint, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
       const sum = free.reduce((total, [, count]) => total + count, takenNumbers.length);
-      demand(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);
-      demand(
+      assertRule(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);
+      assertRule(
         lent + heldBack === lentNumbers.size,
         'pool',
         `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${lentNumbers.size} in all`,
@@ -132,20 +132,20 @@ export class ReserveChecker {
     const { sale } = result;
     const { incarnation } = kiosk.member;
     const firstRequestId = this.answered.get(sale)?.requestId ?? this.reported.get(sale)?.requestId;
-    demand(
+    assertRule(
       firstRequestId === undefined || firstRequestId === requestId,
       'no ticket twice',
       `requests ${firstRequestId} and ${requestId} both got sale ${sale}`,
     );
     if (firstRequestId !== undefined) return;
     const { disputedBy } = kiosk.engine!.view(kiosk.clock());
-    demand(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
+    assertRule(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
     for (const { event, number } of listTickets(result.items)) {
       const ticket = `${event} ${number}`;
       const isInReserve =
         this.holders.get(this.model.events.get(event)?.lent.get(number)) === incarnation && !this.unreportedTickets.has(ticket);
-      demand(isInReserve, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
+      assertRule(isInReserve, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
       this.unreportedTickets.set(ticket, sale);
     }
   }
@@ -156,7 +156,7 @@ export class ReserveChecker {
     for (const { event, number } of tickets.filter((_, index) => copies[index] === 0)) {
       const ticket = `${sale} ${event} ${number}`;
       const firstRequestId = this.originals.get(ticket) ?? requestId;
-      demand(
+      assertRule(
         firstRequestId === requestId,
         'two originals',
         `ticket ${ticket} is printed as the original for ${firstRequestId} and ${requestId}`,
@@ -167,22 +167,22 @@ export class ReserveChecker {
 
   private onCancelled(sale: string | null): void {
     const isPrinted = sale !== null && this.printedSales.has(sale) && !this.repeatableActions.has(`print ${sale}`);
-    demand(!isPrinted, 'printed stays sold', `sale ${sale} is both printed and cancelled`);
+    assertRule(!isPrinted, 'printed stays sold', `sale ${sale} is both printed and cancelled`);
   }
 
   private onLend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
     if (reserve === null) return;
-    demand(after === (this.newestReserves.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
+    assertRule(after === (this.newestReserves.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
     this.newestReserves.set(kiosk, reserve);
     this.holders.set(reserve, incarnation);
   }
 
-  private onReport(reportedSales: readonly ReserveSale[], { sales }: Report): void {
+  private onReport(reportedSales: readonly ReserveSale[], { sales }: OfflineSalesReport): void {
     for (const { sale, items, total } of sales) {
       const reserveSale = reportedSales.find((candidate) => candidate.sale === sale)!;
       const clientResult = this.answered.get(sale)?.result ?? { items, total };
       const tickets = ticketNames(items);
-      demand(
+      assertRule(
         clientResult.total === total && ticketNames(clientResult.items).join() === tickets.join(),
         'reported once',
         `sale ${sale} has changed`,
@@ -193,9 +193,9 @@ export class ReserveChecker {
     }
   }
 
-  private onFreed(freed: readonly Numbers[]): void {
+  private onFreed(freed: readonly TicketNumbers[]): void {
     for (const ticket of ticketNames(freed)) {
-      demand(
+      assertRule(
         !this.unreportedTickets.has(ticket),
         'no ticket twice',
         `ticket ${ticket} is freed, but was sold as ${this.unreportedTickets.get(ticket)}`,
@@ -204,6 +204,6 @@ export class ReserveChecker {
   }
 }
 
-function ticketNames(items: readonly Numbers[]): readonly string[] {
+function ticketNames(items: readonly TicketNumbers[]): readonly string[] {
   return listTickets(items).map(({ event, number }) => `${event} ${number}`);
 }

@@ -1,10 +1,10 @@
-import { MAX_KEEP, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { MAX_RESERVE_PER_EVENT, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { commandsIn } from '../log/values';
 import { Ledger, numbersIn } from '../tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';
 import type { ClientRequest, Site } from './site';
-import { demand } from './violation';
+import { assertRule } from './violation';
 
 // The additional faults and checks of a random run with reserves.
 
@@ -22,19 +22,19 @@ const MAX_EVENTS = 40;
 export const RESERVE_SIZES = [1, 3, 10, 10, 60];
 
 /** Injects one step's reserve-related faults and requests. `mayLoseData` reports whether the site can afford to lose a member's data. */
-export function disturbReserves(site: Site, random: Random, ids: readonly number[], mayLoseData: () => boolean): void {
+export function injectReserveFaults(site: Site, random: Random, ids: readonly number[], mayLoseData: () => boolean): void {
   const id = random.pick(ids);
   if (random.chance(CHANCE.isolation)) {
     const ms = random.int(OFFLINE_MS.min, OFFLINE_MS.max);
     for (const kiosk of random.chance(0.3) ? ids : [id]) site.isolate(kiosk, random.chance(0.5));
-    site.later(ms, () => site.heal());
-    if (site.faults.wipeRate > 0) site.later(ms / 3, () => restoreCopyLater(site, random, id, ms / 3, mayLoseData));
+    site.runLater(ms, () => site.heal());
+    if (site.faults.wipeRate > 0) site.runLater(ms / 3, () => restoreCopyLater(site, random, id, ms / 3, mayLoseData));
   }
   if (random.chance(CHANCE.flapping)) {
     for (let flaps = 5, delayMs = 0; flaps > 0; flaps -= 1) {
-      site.later(delayMs, () => site.isolate(id));
+      site.runLater(delayMs, () => site.isolate(id));
       delayMs += random.int(FLAP_MS.min, 3 * FLAP_MS.max);
-      site.later(delayMs, () => site.heal());
+      site.runLater(delayMs, () => site.heal());
       delayMs += random.int(FLAP_MS.min, FLAP_MS.max);
     }
   }
@@ -55,31 +55,31 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
   site.onApplied = (id, { value }) => {
     const isOwnSettle = commandsIn(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
     if (!isOwnSettle || site.now >= untilMs || !random.chance(site.faults.crashRate / 2)) return;
-    site.later(0, () => {
+    site.runLater(0, () => {
       site.crash(id);
       site.isolate(id, true);
-      site.later(1, () => site.start(id));
+      site.runLater(1, () => site.start(id));
     });
-    site.later(OFFLINE_MS.min, () => site.heal());
+    site.runLater(OFFLINE_MS.min, () => site.heal());
   };
 }
 
 /** Sends an extra customer to an offline kiosk, with a new or an earlier purchase. The ticket may then be printed, scanned or cancelled. */
-export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], requests: ClientRequest[]): void {
+export function addOfflineCustomer(site: Site, random: Random, ids: readonly number[], requests: ClientRequest[]): void {
   const id = random.pick(ids);
-  if (site.kiosk(id).engine?.selling !== false || random.chance(0.5)) return;
+  if (site.kiosk(id).engine?.canPropose !== false || random.chance(0.5)) return;
   if (random.chance(0.03)) site.submit(id, { op: 'shift', action: { kind: 'open', float: 1_000 } });
   const earlierSales = requests.slice(-60).filter(({ command, result }) => command.op === 'buy' && result?.ok && !('unreported' in result));
   const purchase = earlierSales.length > 0 && random.chance(0.4) ? random.pick(earlierSales) : site.buy(id, 1);
   requests.push(purchase);
-  site.later(random.int(1, OFFLINE_MS.min), () => {
+  site.runLater(random.int(1, OFFLINE_MS.min), () => {
     const { command, result } = purchase;
     if (!result?.ok || result.op !== 'buy') return;
     const { sale, items } = result;
     const [event, number] = [items[0]!.event, items[0]!.tickets[0]!];
     const pickKiosk = () => (random.chance(0.6) ? id : random.pick(ids));
     const maybeSchedule = (chance: number, act: () => unknown) => {
-      for (const ms of [0, random.int(0, OFFLINE_MS.max)]) if (random.chance(chance)) site.later(ms, act);
+      for (const ms of [0, random.int(0, OFFLINE_MS.max)]) if (random.chance(chance)) site.runLater(ms, act);
     };
     maybeSchedule(0.5, () => site.submit(pickKiosk(), { op: 'print', sale, tickets: [{ event, number }] }));
     maybeSchedule(0.3, () => site.submit(pickKiosk(), { op: 'admit', action: 'in', sale, event, number, gate: event }));
@@ -91,8 +91,8 @@ export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly nu
 function restoreCopyLater(site: Site, random: Random, id: number, ms: number, mayLoseData: () => boolean): void {
   const kiosk = site.kiosk(id);
   if (kiosk.disk.ledger.length === 0) return;
-  const restoreCopy = site.copy(id);
-  site.later(ms, () => {
+  const restoreCopy = site.backUpDisk(id);
+  site.runLater(ms, () => {
     if (!mayLoseData()) return;
     site.crash(id);
     restoreCopy();
@@ -106,7 +106,7 @@ function writeOffLost(site: Site, random: Random, operatorKiosk: number): void {
   for (const { id, kiosk, incarnation, items } of site.kiosk(operatorKiosk).tickets.reserves.all) {
     const holder = site.kiosk(kiosk);
     if (holder.member.incarnation === incarnation) continue;
-    const sales = new Ledger(() => site.kiosk(operatorKiosk).tickets, holder.ledgers.get(incarnation)!).unreported();
+    const sales = new Ledger(() => site.kiosk(operatorKiosk).tickets, holder.ledgers.get(incarnation)!).unreportedSales();
     for (const sale of sales) if (random.chance(0.3)) site.submit(operatorKiosk, { op: 'import', sale });
     const soldItems = sales.flatMap((sale) => sale.items);
     const soldUpTo = items.map(({ event }) => ({
@@ -129,11 +129,11 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
   const liveIncarnations = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
   const { answered, reported, commands } = site.checker.reserves;
   const isReported = () => ids.every((id) => site.kiosk(id).engine!.escrow.ledger.unreportedCommands().length === 0);
-  demand(site.until(isReported, LIVENESS_MS), 'reported once', 'a print claim, scan or shift never reaches the log');
+  assertRule(site.runUntil(isReported, LIVENESS_MS), 'reported once', 'a print claim, scan or shift never reaches the log');
   const findUnreportedSale = () =>
     [...answered].find(([sale, { incarnation }]) => liveIncarnations.has(incarnation) && !reported.has(sale))?.[0];
-  demand(
-    site.until(() => findUnreportedSale() === undefined, LIVENESS_MS),
+  assertRule(
+    site.runUntil(() => findUnreportedSale() === undefined, LIVENESS_MS),
     'reported once',
     `sale ${findUnreportedSale()} never reaches the log`,
   );
@@ -163,7 +163,7 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
     const requests = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(remaining / buyers.length))));
     awaitResults(site, requests, RECALL_MS);
     for (const { result } of requests)
-      demand(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);
+      assertRule(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);
   }
   // A hold may end meanwhile, so this buy may succeed or be refused. Either way it must not wait for lost kiosks.
   awaitResults(site, [site.buy(kioskId, 1)], 2 * RECALL_MS);
@@ -171,16 +171,16 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
 
 /** Adds up to 40 events. Then cuts off some kiosks, and sells or closes some events. The site must go idle after each phase. */
 export function checkManyEvents(site: Site, random: Random): void {
-  const runningIds = [...site.kiosks.keys()].filter((id) => site.kiosk(id).alive);
+  const runningIds = [...site.kiosks.keys()].filter((id) => site.kiosk(id).isAlive);
   const kioskId = random.pick(runningIds);
   const events = Array.from({ length: random.int(1, MAX_EVENTS) }, (_, index) => `event${index}`);
   const maxCapacity = random.pick([20, 120, 1_000]);
-  const keep = random.pick([...RESERVE_SIZES, 100, MAX_KEEP]);
+  const keep = random.pick([...RESERVE_SIZES, 100, MAX_RESERVE_PER_EVENT]);
   for (const event of events) createEvent(site, kioskId, event, random.int(maxCapacity / 4, maxCapacity), keep);
   checkIdle(site);
 
   const isolatedIds = runningIds.filter((id) => id !== kioskId && random.chance(0.3));
-  site.split(
+  site.partition(
     isolatedIds,
     runningIds.filter((id) => !isolatedIds.includes(id)),
   );
@@ -198,10 +198,10 @@ export function createEvent(site: Site, kiosk: number, id: string, capacity: num
 }
 
 function awaitResults(site: Site, requests: readonly ClientRequest[], withinMs: number): void {
-  const isDone = site.until(() => requests.every(({ result }) => result !== null), withinMs);
-  demand(isDone, 'recall', `${requests.find(({ result }) => result === null)?.command.requestId} has no answer within ${withinMs} ms`);
-  demand(
-    site.until(() => site.converged(), LIVENESS_MS),
+  const isDone = site.runUntil(() => requests.every(({ result }) => result !== null), withinMs);
+  assertRule(isDone, 'recall', `${requests.find(({ result }) => result === null)?.command.requestId} has no answer within ${withinMs} ms`);
+  assertRule(
+    site.runUntil(() => site.hasConverged(), LIVENESS_MS),
     'liveness',
     'the kiosks have not converged',
   );

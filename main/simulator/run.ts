@@ -1,13 +1,13 @@
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import type { EngineRules } from '../engine';
 import { ALPHA } from '../paxos';
-import { drawFaults, type Faults } from './faults';
-import { checkFlapping, PATTERNS } from './flapping';
+import { type Faults, randomFaults } from './faults';
+import { checkFlapping, FLAP_PATTERNS } from './flapping';
 import { checkIdle } from './idle';
-import type { Variant } from './kiosk';
+import type { InjectedBugs } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
-import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, queueAtOfflineKiosk, RESERVE_SIZES } from './reserveRun';
+import { addOfflineCustomer, checkManyEvents, checkReserves, cutPowerAfterSettles, injectReserveFaults, RESERVE_SIZES } from './reserveRun';
 import { type ClientRequest, Site } from './site';
 
 /** The simulated duration of the phase with faults, and the time that the site is given to converge afterwards. */
@@ -35,7 +35,7 @@ export interface RunOptions {
   /** If true, the kiosks keep reserves and are cut off more often. */
   readonly reserves?: boolean;
   readonly rules?: Partial<EngineRules>;
-  readonly variant?: Variant;
+  readonly variant?: InjectedBugs;
   readonly trace?: (line: string) => void;
   readonly faults?: Partial<Faults>;
 }
@@ -59,9 +59,9 @@ export interface RunResult {
  * Performs a random run: a phase with faults and clients, then a quiet one in which the site must converge and sell (like
  * TigerBeetle's safety and liveness modes). Throws at the first broken rule.
  */
-export function randomRun(options: RunOptions): RunResult {
+export function runRandomSimulation(options: RunOptions): RunResult {
   const random = new Random(options.seed ^ 0x5eed);
-  const faults: Faults = { ...drawFaults(random), ...options.faults };
+  const faults: Faults = { ...randomFaults(random), ...options.faults };
   const ids = Array.from({ length: options.kiosks }, (_, index) => index + 1);
   const initialMembers = options.kiosks <= 3 ? options.kiosks : random.pick([3, options.kiosks]);
   const site = new Site({
@@ -81,26 +81,26 @@ export function randomRun(options: RunOptions): RunResult {
   });
   const requests: ClientRequest[] = [];
   const diskRestorers = new Map<number, () => void>();
-  if (options.reserves) site.until(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
+  if (options.reserves) site.runUntil(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
   const end = site.now + SAFETY_MS;
   if (options.reserves) cutPowerAfterSettles(site, random, end);
   site.drawTimeout = () => (site.now < end && random.chance(IMPATIENT_CHANCE) ? random.int(TIMEOUT_MS.min, TIMEOUT_MS.max) : null);
   while (site.now < end) {
     site.run(STEP_MS);
     injectFaults(site, random, faults, ids, diskRestorers);
-    if (options.reserves) disturbReserves(site, random, ids, () => mayLoseData(site, ids));
-    if (options.reserves) queueAtOfflineKiosk(site, random, ids, requests);
+    if (options.reserves) injectReserveFaults(site, random, ids, () => mayLoseData(site, ids));
+    if (options.reserves) addOfflineCustomer(site, random, ids, requests);
     if (random.chance(BUY_CHANCE)) requests.push(randomBuy(site, random, ids, requests));
     if (requests.length > 0 && random.chance(RETRY_CHANCE)) requests.push(site.retry(random.pick(ids), random.pick(requests.slice(-20))));
     if (requests.length > 0 && random.chance(faults.otherRequestChance)) requests.push(randomRequest(site, random, ids, requests));
     if (random.chance(READ_CHANCE)) {
       const kiosk = random.pick(ids);
-      if (site.kiosk(kiosk).alive) site.read(kiosk);
+      if (site.kiosk(kiosk).isAlive) site.read(kiosk);
     }
   }
   const survivors = converge(site, random, ids);
   if (options.reserves) checkReserves(site, random, survivors);
-  if (options.reserves && survivors.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(PATTERNS), FLAPPING_MS);
+  if (options.reserves && survivors.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(FLAP_PATTERNS), FLAPPING_MS);
   if (random.chance(0.15)) recover(site, random, ids, survivors);
   checkIdle(site);
   if (options.reserves) checkManyEvents(site, random);
@@ -108,7 +108,7 @@ export function randomRun(options: RunOptions): RunResult {
     seed: options.seed,
     steps: site.steps,
     slots: site.checker.length,
-    sold: site.sold(ids[0]!),
+    sold: site.soldCount(ids[0]!),
     soldOffline: site.checker.reserves.answered.size,
     servedOffline: site.checker.reserves.servedOffline,
     recalls: site.checker.reserves.recalls,
@@ -122,9 +122,9 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
   const kiosk = random.pick(ids);
   if (happens(faults.crashRate)) {
     site.crash(kiosk);
-    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(kiosk));
+    site.runLater(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(kiosk));
   }
-  if (happens(faults.pauseRate) && site.kiosk(kiosk).alive) site.pause(kiosk, random.int(PAUSE_MS.min, PAUSE_MS.max));
+  if (happens(faults.pauseRate) && site.kiosk(kiosk).isAlive) site.pause(kiosk, random.int(PAUSE_MS.min, PAUSE_MS.max));
   if (happens(faults.cutRate)) {
     const other = random.pick(ids.filter((id) => id !== kiosk));
     const loud = random.chance(0.5);
@@ -132,24 +132,24 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
     else if (random.chance(0.2)) site.isolate(kiosk, loud);
     else if (random.chance(0.4)) site.cutOneWay(kiosk, other, loud);
     else site.cut(kiosk, other, loud);
-    site.later(random.int(CUT_MS.min, CUT_MS.max), () => site.heal());
+    site.runLater(random.int(CUT_MS.min, CUT_MS.max), () => site.heal());
   }
-  if (happens(faults.jumpRate)) site.kiosk(kiosk).jump(random.int(JUMP_MS.min, JUMP_MS.max));
-  if (happens(faults.wipeRate)) diskRestorers.set(kiosk, site.copy(kiosk));
+  if (happens(faults.jumpRate)) site.kiosk(kiosk).jumpClocks(random.int(JUMP_MS.min, JUMP_MS.max));
+  if (happens(faults.wipeRate)) diskRestorers.set(kiosk, site.backUpDisk(kiosk));
   if (happens(faults.wipeRate)) wipe(site, random, ids, diskRestorers);
   if (happens(faults.diskRate)) {
     site.failDisk(kiosk);
-    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.repairDisk(kiosk));
+    site.runLater(random.int(DOWN_MS.min, DOWN_MS.max), () => site.repairDisk(kiosk));
   }
   if (happens(faults.changeRate)) {
     const members = site.checker.members.map((member) => member.kiosk);
     const nonMembers = ids.filter((id) => !members.includes(id));
-    if (members.length > 0 && random.chance(0.3)) site.change(random.pick(ids), 'leader', random.pick(members));
+    if (members.length > 0 && random.chance(0.3)) site.changeMembership(random.pick(ids), 'leader', random.pick(members));
     else if (members.length > 0 && random.chance(0.1)) site.move(random.pick(ids), random.pick(members), random.int(7_500, 7_600));
-    else if (nonMembers.length > 0 && random.chance(0.6)) site.change(random.pick(ids), 'add', random.pick(nonMembers));
+    else if (nonMembers.length > 0 && random.chance(0.6)) site.changeMembership(random.pick(ids), 'add', random.pick(nonMembers));
     // If members can lose their data, removing others might leave no majority.
     else if (members.length > 1 && faults.wipeRate === 0)
-      site.change(random.pick(ids), 'remove', random.chance(0.7) ? random.pick(members) : random.pick(ids));
+      site.changeMembership(random.pick(ids), 'remove', random.chance(0.7) ? random.pick(members) : random.pick(ids));
   }
 }
 
@@ -157,7 +157,7 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
 function wipe(site: Site, random: Random, ids: readonly number[], diskRestorers: Map<number, () => void>): void {
   const { members } = site.checker;
   const victim = findLostMember(site);
-  if (victim !== undefined) site.change(random.pick(ids), 'readmit', victim.kiosk);
+  if (victim !== undefined) site.changeMembership(random.pick(ids), 'readmit', victim.kiosk);
   else if (mayLoseData(site, ids)) {
     const victim = random.pick(members).kiosk;
     // The folder is deleted, damaged, or replaced by an older copy.
@@ -166,15 +166,15 @@ function wipe(site: Site, random: Random, ids: readonly number[], diskRestorers:
     if (restoreCopy !== undefined && random.chance(0.5)) restoreCopy();
     else site.wipe(victim, random.chance(0.5));
     diskRestorers.clear();
-    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(victim));
-    site.later(random.int(DOWN_MS.min, 2 * DOWN_MS.max), () => site.change(random.pick(ids), 'readmit', victim));
+    site.runLater(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(victim));
+    site.runLater(random.int(DOWN_MS.min, 2 * DOWN_MS.max), () => site.changeMembership(random.pick(ids), 'readmit', victim));
   }
 }
 
 function findLostMember(site: Site) {
   return site.checker.members.find((member) => {
     const kiosk = site.kiosk(member.kiosk);
-    return kiosk.isBehind || kiosk.member.incarnation !== member.incarnation;
+    return kiosk.hasLostData || kiosk.member.incarnation !== member.incarnation;
   });
 }
 
@@ -197,7 +197,7 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
     syncMax: 5,
     crashPointChance: 0,
   };
-  site.cancelLater();
+  site.cancelScheduled();
   for (const id of ids) site.repairDisk(id);
   site.heal();
   // Let pending membership changes end first, so that it is clear which kiosk the others can do without.
@@ -236,8 +236,8 @@ function recover(site: Site, random: Random, ids: readonly number[], survivors: 
     if (id === survivor) continue;
     site.wipe(id, true);
     site.start(id);
-    const addRequest = site.change(survivor, 'add', id);
-    if (!site.until(() => addRequest.result?.ok === true && site.view(survivor).inForce, LIVENESS_MS))
+    const addRequest = site.changeMembership(survivor, 'add', id);
+    if (!site.runUntil(() => addRequest.result?.ok === true && site.view(survivor).inForce, LIVENESS_MS))
       throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);
   }
   checkSellsEverywhere(site, ids);
@@ -245,7 +245,7 @@ function recover(site: Site, random: Random, ids: readonly number[], survivors: 
 
 function checkSellsEverywhere(site: Site, ids: readonly number[]): void {
   const buyRequests = ids.filter((id) => site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
-  const isDone = site.until(() => buyRequests.every(({ result }) => result !== null) && site.converged(), LIVENESS_MS);
+  const isDone = site.runUntil(() => buyRequests.every(({ result }) => result !== null) && site.hasConverged(), LIVENESS_MS);
   if (!isDone) {
     const unansweredKiosks = buyRequests.filter(({ result }) => result === null).map(({ command }) => `kiosk ${command.kiosk}`);
     throw new Error(

@@ -5,7 +5,7 @@ interface Task {
 }
 
 /** A priority queue of tasks, ordered by simulated time in ms. Tasks with the same time run in the order in which they were added. */
-export class Schedule {
+export class Scheduler {
   now = 0;
   private readonly heap: Task[] = [];
   private order = 0;

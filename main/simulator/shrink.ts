@@ -1,9 +1,9 @@
-import { CALM, type Faults } from './faults';
-import { type RunOptions, randomRun } from './run';
+import { type Faults, NO_FAULTS } from './faults';
+import { type RunOptions, runRandomSimulation } from './run';
 
 const TRACE_TAIL_LINES = 80;
 /** The kinds of faults that can be turned off. The bounds of delays are not among them. */
-const FAULT_KINDS = (Object.keys(CALM) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));
+const FAULT_KINDS = (Object.keys(NO_FAULTS) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));
 
 interface Failure {
   /** The name of the broken rule: the text before the first colon. */
@@ -14,9 +14,9 @@ interface Failure {
 
 function findFailure(run: RunOptions, disabledFaults: readonly (keyof Faults)[]): Failure | null {
   const trace: string[] = [];
-  const faults = Object.fromEntries(disabledFaults.map((kind) => [kind, CALM[kind]]));
+  const faults = Object.fromEntries(disabledFaults.map((kind) => [kind, NO_FAULTS[kind]]));
   try {
-    randomRun({ ...run, faults, trace: (line) => trace.push(line) });
+    runRandomSimulation({ ...run, faults, trace: (line) => trace.push(line) });
     return null;
   } catch (error) {
     const { message } = error as Error;

@@ -5,18 +5,18 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
-import { ENGINE_RULES, type EngineConfig, type EngineRules, isOtherLog, type Outcome, TICK_MS } from '../engine';
+import { ENGINE_RULES, type EngineConfig, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
 import { ALPHA, type Peer } from '../paxos';
 import { member } from '../paxos/fixtures';
 import { Checker } from './checker';
-import { CALM, type Faults } from './faults';
-import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, SimulatedKiosk, type Variant, type World } from './kiosk';
+import { type Faults, NO_FAULTS } from './faults';
+import { CRASH_POINTS, type CrashPoint, type InjectedBugs, LEDGER_CRASH_POINTS, SimulatedKiosk, type World } from './kiosk';
 import { Random } from './random';
-import { Schedule } from './schedule';
+import { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
-import { demand } from './violation';
+import { assertRule } from './violation';
 
 /** How long a kiosk takes to notice a new link or a closed socket. */
 const LINK_DETECTION_MS = { min: 1, max: 20 };
@@ -55,7 +55,7 @@ export interface SiteOptions {
   readonly supports?: ReadonlyMap<KioskId, number>;
   readonly priorities?: ReadonlyMap<KioskId, number>;
   readonly rules?: Partial<EngineRules>;
-  readonly variant?: Variant;
+  readonly variant?: InjectedBugs;
   readonly trace?: (line: string) => void;
   /** An initial member whose site file gives the event a different capacity from the other members' files. */
   readonly mismatched?: { readonly kiosk: KioskId; readonly capacity: number };
@@ -99,7 +99,7 @@ export class Site implements World {
   readonly crashPoints = new Map<CrashPoint, { passed: number; crashed: number }>(
     [...CRASH_POINTS, ...LEDGER_CRASH_POINTS].map((name) => [name, { passed: 0, crashed: 0 }]),
   );
-  readonly schedule = new Schedule();
+  readonly schedule = new Scheduler();
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<string>();
   /** Directed pairs `a>b` for which kiosk a believes that it has a link with kiosk b. */
@@ -117,7 +117,7 @@ export class Site implements World {
 
   constructor(private readonly options: SiteOptions) {
     this.random = new Random(options.seed);
-    this.faults = options.faults ?? CALM;
+    this.faults = options.faults ?? NO_FAULTS;
     const kioskCount = options.kiosks ?? options.initialMembers;
     for (let id = 1; id <= kioskCount; id += 1) this.kiosks.set(id, this.createKiosk(id));
     for (let id = 1; id <= kioskCount; id += 1) this.start(id);
@@ -137,7 +137,7 @@ export class Site implements World {
   }
 
   /** Runs until the condition holds. Returns false if it does not hold within `withinMs`. */
-  until(condition: () => boolean, withinMs: number): boolean {
+  runUntil(condition: () => boolean, withinMs: number): boolean {
     const end = this.now + withinMs;
     while (!condition()) {
       if (this.now >= end) return false;
@@ -148,18 +148,18 @@ export class Site implements World {
 
   start(id: KioskId): void {
     const kiosk = this.kiosk(id);
-    if (kiosk.alive) return;
-    if (kiosk.isBehind) this.wipe(id, true);
+    if (kiosk.isAlive) return;
+    if (kiosk.hasLostData) this.wipe(id, true);
     this.log(id, 'starts');
     kiosk.start();
-    if (!kiosk.alive) return;
+    if (!kiosk.isAlive) return;
     this.tick(kiosk);
     for (const other of this.kiosks.keys()) if (other !== id) this.relink(id, other);
   }
 
   /** Simulates kill -9 or a power cut. The other kiosks soon notice that its sockets are closed. */
   crash(id: KioskId, why = 'crashes'): void {
-    if (!this.kiosk(id).alive) return;
+    if (!this.kiosk(id).isAlive) return;
     this.log(id, why);
     this.kiosk(id).crash();
     for (const other of this.kiosks.keys()) {
@@ -182,7 +182,7 @@ export class Site implements World {
   /** Begins a new generation at this kiosk, which must have everything that was chosen. Then reopens all of the kiosk's links. */
   recover(id: KioskId): void {
     this.log(id, 'is recovered');
-    this.checker.recovering(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
+    this.checker.runRecovery(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
     for (const other of this.kiosks.keys()) {
       if (other === id) continue;
       for (const [self, peer] of bothDirections(id, other))
@@ -199,8 +199,8 @@ export class Site implements World {
   }
 
   /** Copies a kiosk's disk. Returns a function that restores the copy, as from a backup, provided that the kiosk is not running then. */
-  copy(id: KioskId): () => void {
-    const restoreCopy = this.kiosk(id).copy();
+  backUpDisk(id: KioskId): () => void {
+    const restoreCopy = this.kiosk(id).backUpDisk();
     return () => {
       this.log(id, 'gets an older copy of its disk');
       restoreCopy();
@@ -208,10 +208,10 @@ export class Site implements World {
   }
 
   /** Makes the disk of a stopped kiosk lose its newest journal records, even though they were synced. */
-  lose(id: KioskId, recordCount: number): void {
+  loseRecords(id: KioskId, recordCount: number): void {
     this.log(id, `loses the last ${recordCount} records of its journal`);
-    this.kiosk(id).lose(recordCount);
-    this.checker.onLoss(this.kiosk(id));
+    this.kiosk(id).loseRecords(recordCount);
+    this.checker.onDataLoss(this.kiosk(id));
   }
 
   pause(id: KioskId, ms: number): void {
@@ -252,12 +252,12 @@ export class Site implements World {
       if (other !== id) for (const link of [linkKey(id, other), linkKey(other, id)]) this.linkFreeAt.set(link, this.now + ms);
   }
 
-  split(left: readonly KioskId[], right: readonly KioskId[], loud = false): void {
+  partition(left: readonly KioskId[], right: readonly KioskId[], loud = false): void {
     for (const a of left) for (const b of right) this.cut(a, b, loud);
   }
 
   isolate(id: KioskId, loud = false): void {
-    this.split(
+    this.partition(
       [id],
       [...this.kiosks.keys()].filter((other) => other !== id),
       loud,
@@ -282,7 +282,7 @@ export class Site implements World {
   }
 
   awaitLeader(withinMs = 5_000): KioskId {
-    if (!this.until(() => this.leader() !== null, withinMs)) throw new Error(`no leader within ${withinMs} ms`);
+    if (!this.runUntil(() => this.leader() !== null, withinMs)) throw new Error(`no leader within ${withinMs} ms`);
     return this.leader()!;
   }
 
@@ -290,7 +290,7 @@ export class Site implements World {
     return this.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }] }, requestId);
   }
 
-  change(kiosk: KioskId, kind: Exclude<Change['kind'], 'address'>, target: KioskId, requestId = this.newId('c')): ClientRequest {
+  changeMembership(kiosk: KioskId, kind: Exclude<Change['kind'], 'address'>, target: KioskId, requestId = this.newId('c')): ClientRequest {
     return this.submit(kiosk, { op: 'change', change: { kind, kiosk: target } }, requestId);
   }
 
@@ -326,31 +326,31 @@ export class Site implements World {
   }
 
   read(kiosk: KioskId): ClientRead {
-    const read: ClientRead = { kiosk, floor: this.checker.readFloor(), confirmed: false };
+    const read: ClientRead = { kiosk, floor: this.checker.minReadSlot(), confirmed: false };
     this.startRead(read);
     return read;
   }
 
   /** True if all running kiosks have applied the same slots. */
-  converged(): boolean {
-    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.alive);
+  hasConverged(): boolean {
+    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.isAlive);
     return runningKiosks.every((kiosk) => kiosk.tickets.applied === this.checker.length);
   }
 
   /** Returns the number of sold tickets of the first event, in this kiosk's state. */
-  sold(id: KioskId): number {
+  soldCount(id: KioskId): number {
     return this.kiosk(id).tickets.events()[0]?.sold ?? 0;
   }
 
-  /** Calls `run` after `ms`, unless `cancelLater` is called first. */
-  later(ms: number, run: () => void): void {
+  /** Calls `run` after `ms`, unless `cancelScheduled` is called first. */
+  runLater(ms: number, run: () => void): void {
     const { epoch } = this;
     this.schedule.after(ms, () => {
       if (epoch === this.epoch) run();
     });
   }
 
-  cancelLater(): void {
+  cancelScheduled(): void {
     this.epoch += 1;
   }
 
@@ -372,7 +372,7 @@ export class Site implements World {
   }
 
   private attempt(kiosk: SimulatedKiosk, request: ClientRequest, timeoutMs: number): void {
-    if (!kiosk.alive) return;
+    if (!kiosk.isAlive) return;
     const { command } = request;
     this.counter += 1;
     this.requests.set(this.counter, request);
@@ -382,7 +382,7 @@ export class Site implements World {
 
   onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void {
     const request = this.requests.get(handle);
-    demand(request !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one request`);
+    assertRule(request !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one request`);
     this.requests.delete(handle);
     this.log(kiosk.id, `response to ${request.command.requestId}: ${outcome.kind}`);
     this.checker.onResponse(kiosk, request.command, outcome);
@@ -402,7 +402,7 @@ export class Site implements World {
   /** Handles the response to a read. The client repeats an unconfirmed read until it is confirmed. */
   onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void {
     const read = this.reads.get(id);
-    demand(read !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one read`);
+    assertRule(read !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one read`);
     this.reads.delete(id);
     read.confirmed = confirmed;
     if (confirmed) this.checker.onRead(kiosk, read.floor);
@@ -451,7 +451,7 @@ export class Site implements World {
 
   /** Reports whether a kiosk has a link to one that has the whole history. */
   canFetchHistory({ id }: SimulatedKiosk): boolean {
-    const linkedKiosks = [...this.kiosks.values()].filter((other) => other.alive && this.links.has(linkKey(id, other.id)));
+    const linkedKiosks = [...this.kiosks.values()].filter((other) => other.isAlive && this.links.has(linkKey(id, other.id)));
     return linkedKiosks.some(({ disk, tickets }) => disk.firstSlot === 1 && tickets.applied > 0);
   }
 
@@ -514,7 +514,7 @@ export class Site implements World {
   }
 
   private deliver(from: KioskId, to: KioskId, identity: { kiosk: KioskId; incarnation: string }, json: Message): void {
-    if (this.cuts.has(linkKey(from, to)) || !this.kiosk(to).alive) return;
+    if (this.cuts.has(linkKey(from, to)) || !this.kiosk(to).isAlive) return;
     this.counter += 1;
     if (this.redeliveries !== null && this.redeliveries.length < MAX_RECORDED_MESSAGES)
       this.redeliveries.push(() => this.deliver(from, to, identity, json));
@@ -529,12 +529,12 @@ export class Site implements World {
     for (const [self, other] of bothDirections(a, b)) {
       this.schedule.after(this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max), () => {
         const isIntact = !this.cuts.has(linkKey(a, b)) && !this.cuts.has(linkKey(b, a));
-        if (!isIntact || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(linkKey(self, other))) return;
+        if (!isIntact || !this.kiosk(a).isAlive || !this.kiosk(b).isAlive || this.links.has(linkKey(self, other))) return;
         const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
-        const linked = !isOtherLog(ownStatus, status);
+        const linked = !haveLogsDiverged(ownStatus, status);
         this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
         if (!linked && self === a) this.schedule.after(REDIAL_MS, () => this.relink(a, b));
-        if (!linked || !this.kiosk(self).alive) return;
+        if (!linked || !this.kiosk(self).isAlive) return;
         this.links.add(linkKey(self, other));
         this.kiosk(self).input({ type: 'connected', peer: this.describePeer(other, self) });
       });
@@ -550,7 +550,7 @@ export class Site implements World {
   private describePeer(other: KioskId, to: KioskId): Peer {
     const { member: self, supports, engine } = this.kiosk(other);
     const { incarnation } = this.kiosk(to).member;
-    const remembers = engine?.remembers(to).find((vote) => vote.incarnation === incarnation) ?? null;
+    const remembers = engine?.observedVotes(to).find((vote) => vote.incarnation === incarnation) ?? null;
     return { ...self, supports, remembers };
   }
 

@@ -3,6 +3,6 @@ export class Violation extends Error {
   override readonly name = 'Violation';
 }
 
-export function demand(condition: boolean, rule: string, message: string): asserts condition {
+export function assertRule(condition: boolean, rule: string, message: string): asserts condition {
   if (!condition) throw new Violation(`${rule}: ${message}`);
 }

@@ -16,7 +16,7 @@ import {
   readSerial,
   siteFileIn,
 } from './load';
-import { ownCommand } from './remedies';
+import { toolCommand } from './remedies';
 import { loadTicketKey, loadTicketPublicKeys, TICKET_KEY_FILE, ticketPublicFile } from './ticketKeys';
 
 /** The permission bits for group and others, which a key file must not have. */
@@ -41,7 +41,7 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
     const bundle = await readBundle(bundleFolder(folder, id));
     if (bundle === null) {
       if (authority !== null)
-        problems.push(`kiosk ${id} has no bundle: make it with \`${ownCommand('site')} add ${folder} --kiosk ${id}\``);
+        problems.push(`kiosk ${id} has no bundle: make it with \`${toolCommand('site')} add ${folder} --kiosk ${id}\``);
       continue;
     }
     bundles += 1;
@@ -68,7 +68,7 @@ async function findBundleProblems(
   if (authority !== null && ca.trim() !== authority.trim()) {
     return [`the bundle in ${bundlePath} is of another authority than the one in ${authorityFolder(folder)}: the two can't link`];
   }
-  const renewCommand = `${ownCommand('site')} renew ${folder} --kiosk ${kiosk}`;
+  const renewCommand = `${toolCommand('site')} renew ${folder} --kiosk ${kiosk}`;
   if (revoked.includes(readSerial(cert))) return [`the certificate in ${bundlePath} is revoked: make a new one with \`${renewCommand}\``];
   const expiresAt = readExpiry({ key, cert, ca });
   if (expiresAt < Date.now() + EXPIRY_WARNING_MS)
@@ -86,7 +86,7 @@ async function findBundleProblems(
     return [`the signing key in ${bundlePath} is not that of ${ticketPublicFile(folder)}: copy both from where the site was made`];
   // An old signing key is only an error next to the authority, because a kiosk may get the new public keys before its new bundle.
   if (authority !== null && newestKey !== undefined && ownKey?.equals(newestKey) === false)
-    return [`the signing key in ${bundlePath} is an old one: run \`${ownCommand('site')} rotate ${folder}\`, which was cut short, again`];
+    return [`the signing key in ${bundlePath} is an old one: run \`${toolCommand('site')} rotate ${folder}\`, which was cut short, again`];
   return [
     ...(await checkKeyMode(path.join(bundlePath, BUNDLE_FILES.key))),
     ...(await checkKeyMode(path.join(bundlePath, TICKET_KEY_FILE))),

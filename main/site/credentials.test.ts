@@ -34,11 +34,11 @@ describe("a kiosk's certificate", () => {
   it('is warned about once a day from 45 days before it expires, and after that', async () => {
     const expiry = readExpiry(bundle);
     now = expiry - EXPIRY_WARNING_MS - HOUR_MS;
-    await credentials.renewed();
+    await credentials.reloadIfRenewed();
     expect([credentials.view, logLines]).toEqual([{ expiresAt: expiry, state: 'good' }, []]);
     now = expiry - EXPIRY_WARNING_MS + HOUR_MS;
     for (let hour = 0; hour < 48; hour += 1) {
-      await credentials.renewed();
+      await credentials.reloadIfRenewed();
       now += HOUR_MS;
     }
     expect(credentials.view.state).toBe('soon');
@@ -47,25 +47,25 @@ describe("a kiosk's certificate", () => {
       /^the certificate of kiosk 1 expires on 20\d\d-\d\d-\d\d, .*renew it where the site was made: npm run site -- renew <folder> --kiosk 1;/,
     );
     now = expiry;
-    await credentials.renewed();
+    await credentials.reloadIfRenewed();
     expect(credentials.view.state).toBe('expired');
     expect(logLines.at(-1)).toMatch(/^the certificate of kiosk 1 expired on /);
   });
 
   it('is replaced by a new valid bundle; an incomplete or wrong one is ignored', async () => {
-    expect(await credentials.renewed()).toBeNull();
+    expect(await credentials.reloadIfRenewed()).toBeNull();
     const certificateFile = path.join(bundleFolder(folder, 1), 'kiosk.crt');
     expect(await cli('site', 'renew', folder)).toMatchObject({ status: 0 });
     const renewedBundle = unwrap(await loadBundle(folder, 1));
     // Simulate a half-copied bundle: the new key with the old certificate.
     await writeFile(certificateFile, bundle.cert);
-    expect(await credentials.renewed()).toBeNull();
+    expect(await credentials.reloadIfRenewed()).toBeNull();
     await writeFile(certificateFile, 'nothing');
-    expect(await credentials.renewed()).toBeNull();
+    expect(await credentials.reloadIfRenewed()).toBeNull();
     expect(credentials.bundle).toEqual(bundle);
     await writeFile(certificateFile, renewedBundle.cert);
-    expect(await credentials.renewed()).toEqual(renewedBundle);
+    expect(await credentials.reloadIfRenewed()).toEqual(renewedBundle);
     expect(logLines.at(-1)).toMatch(/^the certificate of kiosk 1 was renewed: it is good until 20/);
-    expect(await credentials.renewed()).toBeNull();
+    expect(await credentials.reloadIfRenewed()).toBeNull();
   });
 });

@@ -4,7 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { BUNDLE_FILES, type Bundle, bundleFolder, loadBundle, readExpiry, readValidFrom } from './load';
-import { renewal } from './remedies';
+import { renewalInstructions } from './remedies';
 import { FileWatcher } from './watched';
 
 /** How often the log warns about a certificate that expires soon. */
@@ -42,14 +42,14 @@ export class Credentials {
   }
 
   /** Whether the certificate is not valid yet, which means that this machine's clock is wrong. */
-  get early(): boolean {
+  get isNotYetValid(): boolean {
     return this.options.now() < this.validFrom;
   }
 
   /** The error to show if other kiosks refuse this one because its certificate is expired or not yet valid. Null while it is valid. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, now } = this.options;
-    if (!this.early && now() < this.expiresAt) return null;
+    if (!this.isNotYetValid && now() < this.expiresAt) return null;
     return localized('not_valid_now', kiosk, new Date(now()).toISOString().slice(0, 10));
   }
 
@@ -60,7 +60,7 @@ export class Credentials {
   }
 
   /** Returns the new bundle if it was renewed on disk since the last call, else null. Invalid and half-copied files are ignored. */
-  async renewed(): Promise<Bundle | null> {
+  async reloadIfRenewed(): Promise<Bundle | null> {
     const { sitePath, kiosk, uid, log } = this.options;
     this.warn();
     if (!(await this.watcher.changed())) return null;
@@ -82,7 +82,7 @@ export class Credentials {
     if (state === 'good' || now() - this.warnedAt < WARNING_INTERVAL_MS) return;
     this.warnedAt = now();
     log(
-      `the certificate of kiosk ${kiosk} ${state === 'soon' ? 'expires' : 'expired'} on ${new Date(expiresAt).toISOString().slice(0, 10)}, and no kiosk links with it after that: renew it ${renewal(kiosk)}`,
+      `the certificate of kiosk ${kiosk} ${state === 'soon' ? 'expires' : 'expired'} on ${new Date(expiresAt).toISOString().slice(0, 10)}, and no kiosk links with it after that: renew it ${renewalInstructions(kiosk)}`,
     );
   }
 }

@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { FOLDER_MODE, makeFolder, UNFINISHED, writeDurably } from '../storage/files';
+import { FOLDER_MODE, makeFolder, TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 
 export async function readIfExists(file: string): Promise<string | null> {
@@ -23,6 +23,6 @@ export async function makeSiteFolder(folder: string, mode?: number): Promise<voi
 export async function writeKey(file: string, pem: string): Promise<void> {
   const folder = path.dirname(file);
   await makeFolder(folder, FOLDER_MODE);
-  await ignoreInGit(folder, ['*.key', '*.crt', 'issued.txt', `*${UNFINISHED}`]);
+  await ignoreInGit(folder, ['*.key', '*.crt', 'issued.txt', `*${TEMP_SUFFIX}`]);
   await writeDurably(file, pem);
 }

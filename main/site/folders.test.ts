@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { dataFolder, demoSiteFile, fromCaller, homeFolder } from './folders';
+import { dataFolder, demoSiteFile, homeFolder, resolveUserPath } from './folders';
 
 describe('folders', () => {
   it("QUORUM_HOME comes first, relative to the caller's folder", () => {
@@ -20,8 +20,8 @@ describe('folders', () => {
   });
 
   it("a relative path starts from the caller's folder", () => {
-    expect(fromCaller('a/b', { INIT_CWD: '/home/ann' })).toBe(path.resolve('/home/ann/a/b'));
-    expect(fromCaller('/a/b', { INIT_CWD: '/home/ann' })).toBe(path.resolve('/a/b'));
-    expect(fromCaller('a', {})).toBe(path.resolve('a'));
+    expect(resolveUserPath('a/b', { INIT_CWD: '/home/ann' })).toBe(path.resolve('/home/ann/a/b'));
+    expect(resolveUserPath('/a/b', { INIT_CWD: '/home/ann' })).toBe(path.resolve('/a/b'));
+    expect(resolveUserPath('a', {})).toBe(path.resolve('a'));
   });
 });

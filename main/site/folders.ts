@@ -10,7 +10,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** The folder with the data of all sites of this user: QUORUM_HOME, or `quorum-kiosk` in the user's data folder. */
 export function homeFolder(environment: Environment = process.env): string {
   const { QUORUM_HOME } = environment;
-  if (QUORUM_HOME) return fromCaller(QUORUM_HOME, environment);
+  if (QUORUM_HOME) return resolveUserPath(QUORUM_HOME, environment);
   const home = os.homedir();
   if (process.platform === 'win32') return path.join(environment.APPDATA ?? path.join(home, 'AppData', 'Roaming'), 'quorum-kiosk');
   if (process.platform === 'darwin') return path.join(home, 'Library', 'Application Support', 'quorum-kiosk');
@@ -25,7 +25,7 @@ export function highWaterMarkFolder(environment: Environment = process.env): str
 }
 
 /** Resolves a path relative to the folder in which the user typed the command. npm changes directory, but keeps that one in INIT_CWD. */
-export function fromCaller(file: string, environment: Environment = process.env): string {
+export function resolveUserPath(file: string, environment: Environment = process.env): string {
   return path.resolve(environment.INIT_CWD ?? process.cwd(), file);
 }
 

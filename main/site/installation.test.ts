@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { createSite } from './create';
 import { installationFile } from './folders';
-import { findUnattended, installUnattended, locateKiosk, readInstallation } from './installation';
+import { findUnattendedSetup, installUnattended, locateKiosk, readInstallation } from './installation';
 import { writeProvisioning } from './provisioning';
 
 const EVENTS = [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
@@ -36,7 +36,7 @@ describe('an unattended setup', () => {
       JSON.stringify({ provisioning: path.basename(provisioning), codeFile: 'code', language: 'de', startAtLogin: false }),
     );
     expect(await readInstallation(home)).toEqual({ ok: true, value: null });
-    const setup = await findUnattended(['--lang=en'], setupFile);
+    const setup = await findUnattendedSetup(['--lang=en'], setupFile);
     if (!setup.ok || setup.value === null) throw new Error('no order found');
     const installResult = await installUnattended(setup.value, home);
     const choices = { kioskMode: true, startAtLogin: false, language: 'de', printsAtOnce: true } as const;
@@ -50,16 +50,19 @@ describe('an unattended setup', () => {
   });
 
   it('prefers the command line, and needs both files', async () => {
-    const setup = await findUnattended([`--provision=${provisioning}`, '--code-file', codeFile, '--kiosk-mode'], path.join(folder, 'none'));
+    const setup = await findUnattendedSetup(
+      [`--provision=${provisioning}`, '--code-file', codeFile, '--kiosk-mode'],
+      path.join(folder, 'none'),
+    );
     expect(setup).toMatchObject({
       ok: true,
       value: { provisioning, codeFile: codeFile, choices: { kioskMode: true, startAtLogin: false } },
     });
-    expect(await findUnattended(['--provision', provisioning])).toMatchObject({
+    expect(await findUnattendedSetup(['--provision', provisioning])).toMatchObject({
       ok: false,
       message: expect.stringContaining('belong together'),
     });
-    expect(await findUnattended([], path.join(folder, 'none'))).toEqual({ ok: true, value: null });
+    expect(await findUnattendedSetup([], path.join(folder, 'none'))).toEqual({ ok: true, value: null });
   });
 
   it('reports wrong files, and changes nothing', async () => {
@@ -87,7 +90,7 @@ describe('an unattended setup', () => {
     const setupFile = path.join(folder, 'bad.json');
     for (const text of ['', '{}', '{"provisioning":"x"}', '{"provisioning":"x","codeFile":"y","root":true}']) {
       await writeFile(setupFile, text);
-      expect((await findUnattended([], setupFile)).ok).toBe(false);
+      expect((await findUnattendedSetup([], setupFile)).ok).toBe(false);
     }
   });
 });

@@ -8,7 +8,7 @@ import { portSchema, type SiteFile, siteIdSchema } from '../../shared/domain/sit
 import { localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { makeFolder, writeDurably } from '../storage/files';
-import { fromCaller, homeFolder, installationFile, installedSiteFile } from './folders';
+import { homeFolder, installationFile, installedSiteFile, resolveUserPath } from './folders';
 import { loadSite, type Result, refused } from './load';
 import { installProvisioning, openProvisioning, type Provisioning } from './provisioning';
 
@@ -94,7 +94,10 @@ export interface UnattendedSource {
  * Looks for an unattended setup, first in the arguments (`--provision FILE --code-file FILE`), then in the operator's unattended.json.
  * The value is null if there is none, in which case the user has to be asked.
  */
-export async function findUnattended(args: readonly string[], file: string = UNATTENDED_FILE): Promise<Result<UnattendedSource | null>> {
+export async function findUnattendedSetup(
+  args: readonly string[],
+  file: string = UNATTENDED_FILE,
+): Promise<Result<UnattendedSource | null>> {
   const readOption = (name: string) => {
     const index = args.findIndex((word) => word === name || word.startsWith(`${name}=`));
     if (index < 0) return null;
@@ -111,7 +114,7 @@ export async function findUnattended(args: readonly string[], file: string = UNA
       language: null,
       printsAtOnce: args.includes('--print-at-once'),
     };
-    return { ok: true, value: { provisioning: fromCaller(provision), codeFile: fromCaller(codeFile), choices } };
+    return { ok: true, value: { provisioning: resolveUserPath(provision), codeFile: resolveUserPath(codeFile), choices } };
   }
   const text = await readText(file);
   if (!text.ok) return text;
@@ -130,14 +133,14 @@ export async function findUnattended(args: readonly string[], file: string = UNA
 }
 
 /** Returns the site that this app was packaged for (`npm run dist -- --site`), or null if it may be used for any site. */
-export async function packedSite(resources: string | undefined = process.resourcesPath): Promise<SiteFile | null> {
+export async function loadPackagedSite(resources: string | undefined = process.resourcesPath): Promise<SiteFile | null> {
   if (resources === undefined) return null;
   const siteResult = await loadSite(path.join(resources, 'site', 'site.json'));
   return siteResult.ok ? siteResult.value : null;
 }
 
 /** Decrypts a provisioning file with its code. If this app was packaged for one site (`packagedSite`), files for other sites are refused. */
-export async function openOwn(text: string, code: string, packagedSite: SiteFile | null): Promise<Result<Provisioning>> {
+export async function openProvisioningForApp(text: string, code: string, packagedSite: SiteFile | null): Promise<Result<Provisioning>> {
   const openResult = await openProvisioning(text, code);
   if (!openResult.ok || packagedSite === null || openResult.value.site.uid === packagedSite.uid) return openResult;
   return refused(localized('packed_for_other_site', openResult.value.site.site, packagedSite.site));
@@ -153,7 +156,7 @@ export async function installUnattended(
   if (!code.ok) return code;
   if (text.value === null) return refused(`there is no provisioning file ${provisioning}`);
   if (code.value === null) return refused(`there is no file ${codeFile} with the code of the provisioning file`);
-  const openResult = await openOwn(text.value, code.value.split('\n')[0] ?? '', await packedSite(resources));
+  const openResult = await openProvisioningForApp(text.value, code.value.split('\n')[0] ?? '', await loadPackagedSite(resources));
   if (!openResult.ok) return openResult;
   const previous = await readInstallation(home);
   return install(openResult.value, previous.ok ? mergeChoices(previous.value, openResult.value, choices) : choices, home);

@@ -26,13 +26,13 @@ export async function readIssuedSerials(siteFolder: string, kiosk: KioskId): Pro
 }
 
 /** Reports whether a kiosk's newest certificate is revoked, which means that the kiosk was stolen and has not been replaced yet. */
-export async function isFenced(siteFolder: string, kiosk: KioskId, { revoked = [] }: SiteFile): Promise<boolean> {
+export async function isKioskRevoked(siteFolder: string, kiosk: KioskId, { revoked = [] }: SiteFile): Promise<boolean> {
   const newest = (await readIssuedSerials(siteFolder, kiosk)).at(-1);
   return newest !== undefined && revoked.includes(newest);
 }
 
 export async function kiosksInUse(siteFolder: string, site: SiteFile): Promise<readonly KioskId[]> {
   const kiosks: KioskId[] = [];
-  for (const { id } of site.kiosks) if (!(await isFenced(siteFolder, id, site))) kiosks.push(id);
+  for (const { id } of site.kiosks) if (!(await isKioskRevoked(siteFolder, id, site))) kiosks.push(id);
   return kiosks;
 }

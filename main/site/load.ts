@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
-import { isInstalled, ownCommand, renewal, replacementRemedy } from './remedies';
+import { isInstalled, renewalInstructions, replacementRemedy, toolCommand } from './remedies';
 
 /** A value or an error. `message` is the error in English, and `said` is the same error in a form that can be translated. */
 export type Result<T> =
@@ -45,7 +45,7 @@ export function bundleFolder(siteFolder: string, kiosk: KioskId): string {
 /** Reads and validates a site file. An error message names the file and the location of the problem in it. */
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
   const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
-  const createHint = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demoHint}`;
+  const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
   const text = readText(file, 'site file', replacementRemedy(file, createHint));
   return text.ok ? parseSiteText(file, text.value) : text;
 }
@@ -72,7 +72,7 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
  */
 export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: string, now: Date | null = new Date()): Promise<Result<Bundle>> {
   const folder = bundleFolder(siteFolder, kiosk);
-  const createHint = `make it with \`${ownCommand('site')} add ${siteFolder} --kiosk ${kiosk}\`, or copy it from where the site was made`;
+  const createHint = `make it with \`${toolCommand('site')} add ${siteFolder} --kiosk ${kiosk}\`, or copy it from where the site was made`;
   const remedy = replacementRemedy(folder, createHint);
   const read = (part: keyof Bundle, what: string) => readText(path.join(folder, BUNDLE_FILES[part]), what, remedy);
   const [key, cert, ca] = [read('key', 'key'), read('cert', 'certificate'), read('ca', "authority's certificate")];
@@ -104,7 +104,7 @@ export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now:
   }
   for (const { validFrom, validTo } of [certificate, authority]) {
     if (now !== null && (now < new Date(validFrom) || now > new Date(validTo))) {
-      return `the certificates in ${folder} are good from ${validFrom} to ${validTo}, and now is ${now.toUTCString()}: set the clock, or renew them ${renewal(kiosk)}`;
+      return `the certificates in ${folder} are good from ${validFrom} to ${validTo}, and now is ${now.toUTCString()}: set the clock, or renew them ${renewalInstructions(kiosk)}`;
     }
   }
   try {

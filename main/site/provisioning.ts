@@ -8,10 +8,10 @@ import { localized } from '../../shared/i18n/messages';
 import { makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { makeSiteFolder, readIfExists, writeKey } from './files';
-import { isFenced, kiosksInUse } from './issued';
+import { isKioskRevoked, kiosksInUse } from './issued';
 import { BUNDLE_FILES, bundleFolder, checkBundle, loadBundle, loadSite, type Result, refused, siteFileIn } from './load';
-import { ownCommand } from './remedies';
-import { CIPHER, COST, COST_MAX, deriveKey, newCode, SALT_BYTES, TAG_BYTES } from './seal';
+import { toolCommand } from './remedies';
+import { CIPHER, deriveKey, newCode, SALT_BYTES, SCRYPT_COST, SCRYPT_COST_MAX, TAG_BYTES } from './seal';
 import { TICKET_KEY_FILE, ticketPublicFile } from './ticketKeys';
 
 /**
@@ -42,7 +42,7 @@ export type ProvisioningHeader = z.infer<typeof headerSchema>;
 
 const envelopeSchema = z.strictObject({
   ...headerSchema.shape,
-  cost: z.int().min(COST).max(COST_MAX),
+  cost: z.int().min(SCRYPT_COST).max(SCRYPT_COST_MAX),
   salt: hexSchema(SALT_BYTES),
   iv: hexSchema(IV_BYTES),
   tag: hexSchema(TAG_BYTES),
@@ -73,12 +73,12 @@ export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Pr
   if (!site.ok) return site;
   if (!site.value.kiosks.some(({ id }) => id === kiosk)) {
     return refused(
-      `kiosk ${kiosk} is not in ${siteFileIn(siteFolder)}: add it with \`${ownCommand('site')} add ${siteFolder} --kiosk ${kiosk}\``,
+      `kiosk ${kiosk} is not in ${siteFileIn(siteFolder)}: add it with \`${toolCommand('site')} add ${siteFolder} --kiosk ${kiosk}\``,
     );
   }
-  if (await isFenced(siteFolder, kiosk, site.value))
+  if (await isKioskRevoked(siteFolder, kiosk, site.value))
     return refused(
-      `the certificate of kiosk ${kiosk} is revoked: make a new one with \`${ownCommand('site')} renew ${siteFolder} --kiosk ${kiosk}\``,
+      `the certificate of kiosk ${kiosk} is revoked: make a new one with \`${toolCommand('site')} renew ${siteFolder} --kiosk ${kiosk}\``,
     );
   const bundle = await loadBundle(siteFolder, kiosk, site.value.uid);
   if (!bundle.ok) return bundle;
@@ -107,11 +107,13 @@ export async function sealProvisioning(contents: Provisioning, code: string): Pr
   };
   const salt = randomBytes(SALT_BYTES).toString('hex');
   const iv = randomBytes(IV_BYTES);
-  const cipher = createCipheriv(CIPHER, await deriveKey(code, salt, COST), iv).setAAD(associatedData(header, { cost: COST, salt }));
+  const cipher = createCipheriv(CIPHER, await deriveKey(code, salt, SCRYPT_COST), iv).setAAD(
+    associatedData(header, { cost: SCRYPT_COST, salt }),
+  );
   const ciphertext = Buffer.concat([cipher.update(JSON.stringify(contents), 'utf8'), cipher.final()]);
   const envelope: Envelope = {
     ...header,
-    cost: COST,
+    cost: SCRYPT_COST,
     salt,
     iv: iv.toString('hex'),
     tag: cipher.getAuthTag().toString('hex'),

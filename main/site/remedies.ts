@@ -10,7 +10,7 @@ export function isInstalled(): boolean {
 }
 
 /** Returns the command line that runs one of the tools, in a checkout or in an installation. */
-export function ownCommand(program: string): string {
+export function toolCommand(program: string): string {
   if (!isInstalled()) return `npm run ${program} --`;
   return program === 'kiosk' ? 'quorum-kiosk' : `quorum-kiosk-tool ${program}`;
 }
@@ -28,8 +28,8 @@ export function replacementRemedy(file: string, manualAdvice: string): string {
 }
 
 /** Returns the instructions for renewing a kiosk's certificate. */
-export function renewal(kiosk: number): string {
-  const renewStep = `where the site was made: ${ownCommand('site')} renew <folder> --kiosk ${kiosk}`;
+export function renewalInstructions(kiosk: number): string {
+  const renewStep = `where the site was made: ${toolCommand('site')} renew <folder> --kiosk ${kiosk}`;
   if (!isInstalled()) return `${renewStep}; then copy certificates/kiosk-${kiosk} here`;
-  return `${renewStep}, then ${ownCommand('site')} provision <folder> --kiosk ${kiosk}; here: ${PROVISION_COMMAND}`;
+  return `${renewStep}, then ${toolCommand('site')} provision <folder> --kiosk ${kiosk}; here: ${PROVISION_COMMAND}`;
 }

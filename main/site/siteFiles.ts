@@ -12,7 +12,7 @@ import { FileWatcher } from './watched';
 /** How long `add_kiosk` waits for the site file to be read again. */
 const READ_TIMEOUT_MS = 2_000;
 
-export interface Files {
+export interface LoadedSiteFiles {
   readonly site: SiteFile;
   readonly self: KioskSpec;
   readonly bundle: Bundle;
@@ -20,7 +20,7 @@ export interface Files {
   readonly ticketKey: Result<TicketKey>;
 }
 
-export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<Files>> {
+export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<LoadedSiteFiles>> {
   const site = await loadSite(sitePath);
   if (!site.ok) return site;
   const self = findKiosk(site.value, sitePath, kiosk);
@@ -55,7 +55,7 @@ export class SiteFiles {
 
   constructor(
     private readonly sitePath: string,
-    private files: Files,
+    private files: LoadedSiteFiles,
     private readonly deps: SiteFilesDeps,
   ) {
     const { self, site, bundle } = files;
@@ -87,7 +87,7 @@ export class SiteFiles {
   }
 
   private async readChanges(): Promise<void> {
-    const renewedBundle = await this.credentials.renewed();
+    const renewedBundle = await this.credentials.reloadIfRenewed();
     if (renewedBundle !== null) this.deps.onRenewed(renewedBundle);
     if (await this.siteWatcher.changed()) await this.readSite();
     if (await this.keyWatcher.changed()) await this.refreshKeys();

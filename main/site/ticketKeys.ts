@@ -7,7 +7,7 @@ import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
 import { readIfExists, writeKey } from './files';
 import { bundleFolder, type Result, refused } from './load';
-import { ownCommand, replacementRemedy } from './remedies';
+import { replacementRemedy, toolCommand } from './remedies';
 
 /**
  * The site's key for signing tickets. The private key is kept in the authority's folder and in each kiosk's bundle, because a kiosk must
@@ -49,7 +49,7 @@ export async function rotateTicketKey(siteFolder: string, authority: string, bun
   if (!currentKeys.ok) return currentKeys;
   if (currentKeys.value.length >= PUBLIC_KEYS_MAX)
     return refused(
-      `${currentKeys.value.length} keys for tickets are good already: take the old ones off with ${ownCommand('site')} drop-old-keys first`,
+      `${currentKeys.value.length} keys for tickets are good already: take the old ones off with ${toolCommand('site')} drop-old-keys first`,
     );
   const key = newKey();
   const validKeys = [createPublicKey(createPrivateKey(key)), ...currentKeys.value];
@@ -62,7 +62,7 @@ export async function rotateTicketKey(siteFolder: string, authority: string, bun
 /** Drops all but the newest key, which invalidates tickets signed with older ones. Returns the number of valid keys, which is 1. */
 export async function dropOldTicketKeys(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Result<number>> {
   const key = await readIfExists(path.join(authority, TICKET_KEY_FILE));
-  if (key === null) return refused(`there is no signing key in ${authority}; make one with ${ownCommand('site')} create of the same site`);
+  if (key === null) return refused(`there is no signing key in ${authority}; make one with ${toolCommand('site')} create of the same site`);
   const currentKeys = await loadTicketPublicKeys(siteFolder);
   if (!currentKeys.ok) return currentKeys;
   const ownKey = createPublicKey(createPrivateKey(key));

@@ -15,22 +15,22 @@ export class ChosenPrinters {
 
   constructor(private readonly deps: ChosenPrintersDeps) {}
 
-  of(kiosk: KioskId): ChosenPrinter | null {
+  get(kiosk: KioskId): ChosenPrinter | null {
     return this.printers.get(kiosk) ?? null;
   }
 
   /** Records this kiosk's printer, and sends it to all linked kiosks if it has changed. */
-  tell(printer: ChosenPrinter): void {
+  announce(printer: ChosenPrinter): void {
     if (!this.update(this.deps.self, printer)) return;
     for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'printer', ...printer });
   }
 
-  connected(kiosk: KioskId): void {
-    const ownPrinter = this.of(this.deps.self);
+  onConnected(kiosk: KioskId): void {
+    const ownPrinter = this.get(this.deps.self);
     if (ownPrinter !== null) this.deps.send(kiosk, { t: 'printer', ...ownPrinter });
   }
 
-  disconnected(kiosk: KioskId): void {
+  onDisconnected(kiosk: KioskId): void {
     this.printers.delete(kiosk);
   }
 
@@ -42,7 +42,7 @@ export class ChosenPrinters {
   }
 
   private update(kiosk: KioskId, printer: ChosenPrinter): boolean {
-    const previous = this.of(kiosk);
+    const previous = this.get(kiosk);
     if (previous?.label === printer.label && previous.state === printer.state) return false;
     this.printers.set(kiosk, printer);
     this.deps.onChange();

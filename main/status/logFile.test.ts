@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
-import { LOG_BYTES, LOG_FOLDER, LOGS_KEPT, LogFile } from './logFile';
+import { LOG_BYTES_MAX, LOG_FOLDER, LOGS_KEPT, LogFile } from './logFile';
 
 let dataFolder: string;
 beforeEach(() => {
@@ -32,7 +32,7 @@ describe('the log file', () => {
     await waitForSuffix('one\n');
     file.write('two');
     file.write('three');
-    file.finish();
+    file.flushSync();
     expect(read('kiosk.log')).toMatch(/^one\n(two\n)+three\n/);
   });
 
@@ -43,7 +43,7 @@ describe('the log file', () => {
     file.write('two');
     // Yield, so that `finish` is called while the background write is in progress.
     await new Promise(setImmediate);
-    file.finish();
+    file.flushSync();
     file.write('three');
     await waitForSuffix('three\n');
     expect(read('kiosk.log')).toMatch(/^one\n(two\n)+three\n$/);
@@ -52,7 +52,7 @@ describe('the log file', () => {
   it('has a limited size, and drops the oldest lines', async () => {
     const file = new LogFile(dataFolder);
     const line = 'x'.repeat(64 * 1024);
-    const linesPerFile = Math.ceil(LOG_BYTES / line.length);
+    const linesPerFile = Math.ceil(LOG_BYTES_MAX / line.length);
     const lineCount = (LOGS_KEPT + 3) * (linesPerFile + 1);
     for (let number = 0; number < lineCount; number += 1) file.write(`${number} ${line}`);
     file.write('end');
@@ -68,23 +68,23 @@ describe('the log file', () => {
     );
     expect(numbers).toEqual(numbers.map((_, index) => numbers[0]! + index));
     expect(numbers.at(-1)).toBe(lineCount - 1);
-    for (const name of names) expect(statSync(path.join(folder(), name)).size).toBeLessThan(LOG_BYTES + 2 * line.length);
+    for (const name of names) expect(statSync(path.join(folder(), name)).size).toBeLessThan(LOG_BYTES_MAX + 2 * line.length);
   });
 
   it("keeps growing while the older files can't be moved", async () => {
     const file = new LogFile(dataFolder);
-    file.write('x'.repeat(LOG_BYTES + 1));
+    file.write('x'.repeat(LOG_BYTES_MAX + 1));
     await waitForSuffix('x\n');
     // Make the rotation fail by putting a folder where the oldest log file would be, so that it can't be deleted.
     mkdirSync(path.join(folder(), `kiosk.${LOGS_KEPT}.log`));
     file.write('next');
     await waitForSuffix('next\n');
-    expect(statSync(path.join(folder(), 'kiosk.log')).size).toBeGreaterThan(LOG_BYTES);
+    expect(statSync(path.join(folder(), 'kiosk.log')).size).toBeGreaterThan(LOG_BYTES_MAX);
   });
 
   it("does not stop a kiosk if it can't be written", () => {
     const file = new LogFile('/dev/null/nowhere');
     file.write('one');
-    expect(() => file.finish()).not.toThrow();
+    expect(() => file.flushSync()).not.toThrow();
   });
 });

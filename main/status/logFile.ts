@@ -7,7 +7,7 @@ import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from '../storage/files';
 export const LOG_FOLDER = 'logs';
 const LOG_NAME = 'kiosk.log';
 /** A log file is rotated at this size; this many older ones are kept. */
-export const LOG_BYTES = 1024 * 1024;
+export const LOG_BYTES_MAX = 1024 * 1024;
 export const LOGS_KEPT = 5;
 
 /** A kiosk's log file. Lines are written in the background, because the disk may hang. A line that can't be written is dropped. */
@@ -27,13 +27,13 @@ export class LogFile {
   }
 
   /** Drains the queue, and returns all lines that may not be in the file yet, oldest first. */
-  take(): readonly string[] {
+  takePendingLines(): readonly string[] {
     return [...(this.lineInFlight === null ? [] : [this.lineInFlight]), ...this.queue.splice(0)];
   }
 
   /** Writes the queued lines synchronously, just before the process exits. A line that was already being written may appear twice. */
-  finish(): void {
-    const lines = this.take();
+  flushSync(): void {
+    const lines = this.takePendingLines();
     if (lines.length === 0) return;
     try {
       mkdirSync(this.folder, { recursive: true, mode: FOLDER_MODE });
@@ -59,7 +59,7 @@ export class LogFile {
     const size = await fileSize(file);
     if (size !== null && process.platform !== 'win32') await chmod(file, FILE_MODE);
     // If the rotation fails, the file keeps growing, and the rotation is retried with the next line.
-    if (size !== null && size > LOG_BYTES) await this.rotate().catch(() => undefined);
+    if (size !== null && size > LOG_BYTES_MAX) await this.rotate().catch(() => undefined);
     await appendFile(file, line, { mode: FILE_MODE });
   }
 

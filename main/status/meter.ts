@@ -32,7 +32,7 @@ export class Meter {
     this.saleLatency.count += 1;
   }
 
-  text(view: KioskView, memoryBytes: number): string {
+  render(view: KioskView, memoryBytes: number): string {
     const { kiosk, site, kiosks, events, certificate } = view;
     const peers = kiosks.filter(({ self }) => !self);
     const families: readonly Family[] = [

@@ -1,13 +1,13 @@
 import http from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePorts } from '../../scripts/ports.mjs';
+import { findFreePorts } from '../../scripts/ports.mjs';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { Meter } from './meter';
-import { type Metrics, startMetrics } from './metrics';
-import { readMetricsAddress } from './metricsAddress';
+import { type MetricsServer, startMetrics } from './metrics';
+import { parseMetricsAddress } from './metricsAddress';
 
-const servers: Metrics[] = [];
+const servers: MetricsServer[] = [];
 afterEach(() => Promise.all(servers.splice(0).map((metrics) => metrics.close())));
 
 const VIEW = {
@@ -51,7 +51,7 @@ describe('metrics', () => {
     meter.record({ ok: true, op: 'buy' } as Response, 4);
     meter.record({ ok: true, op: 'buy' } as Response, 700);
     meter.record({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
-    const text = meter.text(VIEW, 1_000_000);
+    const text = meter.render(VIEW, 1_000_000);
     const families = [...text.matchAll(/^# TYPE (\S+) (gauge|counter|histogram)$/gm)].map(([, name]) => name);
     expect(new Set(families).size).toBe(families.length);
     for (const line of text.trimEnd().split('\n'))
@@ -67,8 +67,8 @@ describe('metrics', () => {
   });
 
   it('are only served to this machine by default, and nothing else is served', { timeout: 30_000 }, async () => {
-    const [port = 0] = await freePorts(1);
-    expect(readMetricsAddress(String(port))).toEqual({ host: '127.0.0.1', port });
+    const [port = 0] = await findFreePorts(1);
+    expect(parseMetricsAddress(String(port))).toEqual({ host: '127.0.0.1', port });
     const logLines: string[] = [];
     const start = async (text: string) => {
       const metrics = await startMetrics(
@@ -100,6 +100,6 @@ describe('metrics', () => {
     ['host:', null],
     ['a b:1', null],
   ])('address %s', (text, address) => {
-    expect(readMetricsAddress(text)).toEqual(address);
+    expect(parseMetricsAddress(text)).toEqual(address);
   });
 });

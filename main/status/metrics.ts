@@ -9,7 +9,7 @@ const TIMEOUT_MS = 5_000;
 const RETRY_MS = 2_000;
 const HEADER_BYTES_MAX = 4_096;
 
-export interface Metrics {
+export interface MetricsServer {
   close(): Promise<void>;
 }
 
@@ -22,7 +22,7 @@ export async function startMetrics(
   { host, port }: MetricsAddress,
   renderMetrics: () => string,
   log: (line: string) => void,
-): Promise<Metrics> {
+): Promise<MetricsServer> {
   const server = http.createServer(
     { maxHeaderSize: HEADER_BYTES_MAX, headersTimeout: TIMEOUT_MS, requestTimeout: TIMEOUT_MS },
     (request, response) => {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { buy, event } from '../tickets/fixtures';
-import { Office } from '../tickets/testing/office';
+import { TestBoxOffice } from '../tickets/testing/office';
 import { missingReserveWarnings, reserveAlarms } from './reserveViews';
 
-const alarmCodes = ({ tickets }: Office) => reserveAlarms(tickets, []).map(({ code }) => code);
+const alarmCodes = ({ tickets }: TestBoxOffice) => reserveAlarms(tickets, []).map(({ code }) => code);
 
 it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
-  const office = new Office();
+  const office = new TestBoxOffice();
   office.sellOffline('a', '2 match');
   office.writeOff(0);
   office.execute(buy('b', '1 match'));
@@ -18,7 +18,7 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
 });
 
 it('has one alarm for a sale of a lost event, until it is entered', () => {
-  const office = new Office();
+  const office = new TestBoxOffice();
   const sale = { ...office.sellOffline('a', '1 match'), items: [{ event: 'cup', category: 'gone', price: 1_200, tickets: [4] }] };
   office.settle([sale, sale]);
   expect(alarmCodes(office)).toEqual(['note_event_lost']);
@@ -29,9 +29,9 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
 });
 
 it('warns of events that get no reserve: those with quotas only, and the last ones if there is no room', () => {
-  const office = new Office();
+  const office = new TestBoxOffice();
   expect(missingReserveWarnings(office.tickets)).toEqual([]);
-  office.change({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
+  office.changeEvent({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
   for (const day of [9, 1, 2, 3, 4, 5, 6, 7, 8]) {
     const newEvent = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
     office.execute({ op: 'event', action: { kind: 'create', event: newEvent } });

@@ -1,5 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
-import { MAX_RESERVE } from '../../shared/constants';
+import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { isOver } from '../../shared/domain/eventTimes';
 import type { Note, Reserve, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
@@ -52,7 +52,7 @@ export function missingReserveWarnings({ inventory, reserves, memberships, now }
   const withoutRoom = reservePools.filter((pool) => pool.sellsOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length));
   return [
     ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', joinNames(withQuotas))]),
-    ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE, joinNames(withoutRoom))]),
+    ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE_TOTAL, joinNames(withoutRoom))]),
   ];
 }
 

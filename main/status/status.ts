@@ -53,7 +53,7 @@ export class Status {
   /** Updates the view after an engine step, immediately if the kiosk has started or stopped selling. */
   onStep(): void {
     const { engine, feed } = this.deps;
-    const { selling } = engine;
+    const { canPropose: selling } = engine;
     if (selling) this.startingUntil = 0;
     const mode = selling ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.changed();
@@ -80,11 +80,11 @@ export class Status {
       events: engine.tickets.events(),
       addresses: links.addresses,
       printers: links.printers,
-      awayMs: (kiosk) => links.awayMs(kiosk),
+      awayMs: (kiosk) => links.msSinceHeard(kiosk),
       reportedRemovedFrom: engine.fences.removedFrom,
       linkError: links.linkError,
       certificate: files.credentials.view,
-      early: files.credentials.early,
+      early: files.credentials.isNotYetValid,
       problem: engine.problem,
       session: this.requests.session.view(),
       warnings: this.warnings(),

@@ -3,7 +3,7 @@ import { ZERO_BALLOT } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { EngineView } from '../engine';
-import { Addresses } from '../mesh/addresses';
+import { AddressBook } from '../mesh/addresses';
 import { buildView, classifyConnection } from './view';
 
 /** A kiosk in a site of three that has not heard from the others yet. */
@@ -90,8 +90,8 @@ describe('the list of kiosks', () => {
       locality: LOCALITY,
       self: site.kiosks[0]!,
       events: [],
-      addresses: new Addresses(site, 1),
-      printers: { of: (kiosk) => (kiosk === 2 ? { label: 'Office', state: 'out_of_paper' } : null) },
+      addresses: new AddressBook(site, 1),
+      printers: { get: (kiosk) => (kiosk === 2 ? { label: 'Office', state: 'out_of_paper' } : null) },
       awayMs: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       starting: false,

@@ -6,7 +6,7 @@ import type { KioskSpec, Locality, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
-import type { Addresses } from '../mesh/addresses';
+import type { AddressBook } from '../mesh/addresses';
 import { APP_VERSION } from '../version';
 import type { ChosenPrinters } from './chosenPrinters';
 
@@ -22,8 +22,8 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'u
   readonly locality: Locality;
   readonly self: KioskSpec;
   readonly events: readonly EventState[];
-  readonly addresses: Addresses;
-  readonly printers: Pick<ChosenPrinters, 'of'>;
+  readonly addresses: AddressBook;
+  readonly printers: Pick<ChosenPrinters, 'get'>;
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   readonly awayMs: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
@@ -139,7 +139,7 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
-      printer: printers.of(kiosk),
+      printer: printers.get(kiosk),
     };
   });
 }

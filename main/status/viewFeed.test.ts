@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { FOLLOW_UP_VIEW_MS, VIEW_MS, ViewFeed } from './viewFeed';
+import { FOLLOW_UP_VIEW_MS, VIEW_INTERVAL_MS, ViewFeed } from './viewFeed';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -26,13 +26,13 @@ it('publishes a view only if it differs from the last one', () => {
 
 it('builds one view per interval, however many sales there are, and ends with the newest', () => {
   const { state, build, feed, listener } = idleFeed();
-  while (state.applied < 4 * VIEW_MS) {
+  while (state.applied < 4 * VIEW_INTERVAL_MS) {
     state.applied += 1;
     feed.changed();
     vi.advanceTimersByTime(1);
   }
   expect(build).toHaveBeenCalledTimes(4);
-  expect(listener).toHaveBeenLastCalledWith({ version: 5, applied: 4 * VIEW_MS });
+  expect(listener).toHaveBeenLastCalledWith({ version: 5, applied: 4 * VIEW_INTERVAL_MS });
 });
 
 it('publishes an urgent change at once, and the next change soon', () => {

@@ -3,11 +3,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KioskView } from '../../shared/api/service';
 
 /** Screens get a new view at most this often, except for urgent changes. Nobody could read numbers that change faster. */
-export const VIEW_MS = 1_000;
+export const VIEW_INTERVAL_MS = 1_000;
 /** The shorter delay for the view that follows an urgent one, so that the peers' next heartbeats show up promptly. */
 export const FOLLOW_UP_VIEW_MS = 200;
 
-/** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
+/** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_INTERVAL_MS`, unless a change is urgent. */
 export class ViewFeed {
   private readonly emitter = new EventEmitter<{ change: [KioskView] }>();
   private timer: NodeJS.Timeout | undefined;
@@ -45,7 +45,7 @@ export class ViewFeed {
 
   private publish(): void {
     this.timer = undefined;
-    this.delayMs = this.delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_MS;
+    this.delayMs = this.delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_INTERVAL_MS;
     const view = this.build();
     if (isDeepStrictEqual(view, this.lastPublishedView)) return;
     this.lastPublishedView = structuredClone(view);

@@ -19,7 +19,7 @@ export interface Origin {
 export async function ensureAnchor(file: string): Promise<string> {
   const anchor = anchorFile(file);
   if ((await fileSize(anchor)) === null) await writeDurably(anchor, '');
-  return identify(anchor);
+  return anchorFingerprint(anchor);
 }
 
 /** Reports whether a file is a copy. Only a file from an earlier version can be `unknown`. @throws the system's error */
@@ -29,7 +29,7 @@ export async function checkOrigin(file: string, recorded: Origin): Promise<'orig
     return process.platform === 'linux' && recorded.made !== '0' ? 'original' : 'unknown';
   }
   const anchor = anchorFile(file);
-  return (await fileSize(anchor)) !== null && recorded.anchor === (await identify(anchor)) ? 'original' : 'copy';
+  return (await fileSize(anchor)) !== null && recorded.anchor === (await anchorFingerprint(anchor)) ? 'original' : 'copy';
 }
 
 function anchorFile(file: string): string {
@@ -40,7 +40,7 @@ function anchorFile(file: string): string {
  * Returns an anchor's inode number and birth time. Both are needed: copies on macOS and Windows can keep the birth time, and Linux reuses
  * inode numbers. If there is no birth time, the ctime is used. That errs on the safe side: after a `chmod` the file looks like a copy.
  */
-async function identify(anchor: string): Promise<string> {
+async function anchorFingerprint(anchor: string): Promise<string> {
   const { ino, birthtimeNs, ctimeNs } = await stat(anchor, { bigint: true });
   return `${ino}:${birthtimeNs > 0n ? birthtimeNs : ctimeNs}`;
 }

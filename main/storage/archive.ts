@@ -5,8 +5,8 @@ import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, nullIfMissing, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
-import { asciiJson, encodeLines, lineBytes, scan, writeLine } from './line';
+import { FILE_MODE, FOLDER_MODE, nullIfMissing, readFileUnpooled, syncFolder, TEMP_SUFFIX, writeDurably } from './files';
+import { encodeLines, escapeNonAscii, lineBytes, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
 const SEALED_NAME = /^(\d{12})-(\d{12})\.db$/;
@@ -102,7 +102,7 @@ export class Archive {
       const [, first, last] = SEALED_NAME.exec(name) ?? [];
       if (first !== undefined && last !== undefined) archive.sealedFiles.push({ first: Number(first), last: Number(last) });
       else if (OPEN_NAME.test(name)) await archive.sealLeftover(name);
-      else if (name.endsWith(UNFINISHED)) await rm(path.join(archive.folder, name));
+      else if (name.endsWith(TEMP_SUFFIX)) await rm(path.join(archive.folder, name));
     }
     archive.sealedFiles.sort((a, b) => a.first - b.first || b.last - a.last);
     archive.sealedFiles = archive.sealedFiles.filter(({ last }, index, all) => all.slice(0, index).every((earlier) => earlier.last < last));
@@ -232,7 +232,7 @@ export class Archive {
   private async sealLeftover(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_NAME.exec(name)![1]);
-    const entries = decodeEntries(await readWhole(file), first);
+    const entries = decodeEntries(await readFileUnpooled(file), first);
     if (entries.length > 0) await this.insert(entries);
     await rm(file, { force: true });
   }
@@ -255,7 +255,7 @@ export class Archive {
 }
 
 function encodeEntry({ slot, ballot, value, results, hash }: AppliedEntry): string {
-  return asciiJson(JSON.stringify({ slot, ballot, value, results, hash }));
+  return escapeNonAscii(JSON.stringify({ slot, ballot, value, results, hash }));
 }
 
 /** Decodes the entries at the start of a file. It stops at the first bad line, or where the slots stop counting up from `first`. */
@@ -272,7 +272,7 @@ function decodeEntries(bytes: Buffer, first: Slot): AppliedEntry[] {
 /** Reads the entries of an archive file. Returns none if the file is missing or the disk reports an I/O error. */
 async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
   try {
-    return decodeEntries(await readWhole(file), first);
+    return decodeEntries(await readFileUnpooled(file), first);
   } catch (error) {
     if (!DATA_LOSS_CODES.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
     return [];
@@ -337,7 +337,7 @@ export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEn
       const laterStarts = files.map(({ first }) => first).filter((first) => first > nextSlot);
       return laterStarts.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...laterStarts) - 1 };
     }
-    const bytes = await readWhole(path.join(folder, file.name)).catch(nullIfMissing);
+    const bytes = await readFileUnpooled(path.join(folder, file.name)).catch(nullIfMissing);
     // The file was sealed or replaced since the folder was listed.
     if (bytes === null) continue;
     let expectedSlot = file.first;

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { skipOnWindows } from '../../shared/testing/platform';
 import { Random } from '../simulator/random';
 import { findStalledWrite, writeDurably } from './files';
-import { Disk, MOUNT, mount } from './testing/disk';
+import { Disk, MOUNT_POINT, mount } from './testing/disk';
 import { spyOnSync } from './testing/sync';
 
 // NeDB must be loaded after the simulated disk.
@@ -32,12 +32,12 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
     const random = new Random(seed);
     const disk = new Disk(random);
     mount(disk);
-    await writeDurably(`${MOUNT}/a.json`, '"a old"');
+    await writeDurably(`${MOUNT_POINT}/a.json`, '"a old"');
     // Each value begins with its id.
     let savedValues = ['a old'];
     let pendingValues = savedValues;
     const runOnce = async (run: number, shouldVerify: boolean) => {
-      const collection = open(`${MOUNT}/values.db`);
+      const collection = open(`${MOUNT_POINT}/values.db`);
       if (shouldVerify) {
         const loadedValues = await collection.load();
         expect([savedValues, pendingValues], `seed ${seed}, run ${run}`).toContainEqual(loadedValues);

@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { z } from 'zod';
 import { tryParseJson } from '../json';
 import { DataFile, type Document } from './dataFile';
-import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, watchWrite, writeDurably } from './files';
-import { encodeLines, intactPayload, scan } from './line';
+import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, trackWrite, writeDurably } from './files';
+import { decodeLine, encodeLines, scan } from './line';
 
 /** The file is compacted once it has grown to twice its size after the last compaction, plus this much. */
 const SLACK_BYTES = 64 * 1024;
@@ -57,7 +57,7 @@ export class Collection<T> {
   }
 
   private enqueue<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
-    const result = this.queue.then(() => watchWrite(this.options.file, this.attempt(action)));
+    const result = this.queue.then(() => trackWrite(this.options.file, this.attempt(action)));
     this.queue = result.catch(() => undefined);
     return result;
   }
@@ -130,7 +130,7 @@ export class Collection<T> {
     const { tail, payloads } = scan(bytes);
     if (tail === 'whole') return payloads;
     // Damage that zeroes the end of the file looks like a torn write, so both count as lost lines.
-    const lines = tail === 'torn' ? [...payloads, null] : bytes.toString('latin1').trimEnd().split('\n').map(intactPayload);
+    const lines = tail === 'torn' ? [...payloads, null] : bytes.toString('latin1').trimEnd().split('\n').map(decodeLine);
     const lastLostIndex = lines.lastIndexOf(null);
     return lines.filter((line, index): line is string => {
       if (line === null) return false;

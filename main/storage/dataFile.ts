@@ -5,7 +5,7 @@ import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, fileSize, retryWhileBusy, syncFile, writeDurably } from './files';
-import { asciiJson, encodeLine, intactPayload, lineBytes } from './line';
+import { decodeLine, encodeLine, escapeNonAscii, lineBytes } from './line';
 
 /** A plain JSON document. The `_id` must not be 0 or empty, because NeDB drops such documents. */
 export interface Document {
@@ -23,7 +23,7 @@ interface Entry {
 }
 
 function toEntry(document: Document): Entry {
-  return { _id: document._id, json: asciiJson(JSON.stringify(document)) };
+  return { _id: document._id, json: escapeNonAscii(JSON.stringify(document)) };
 }
 
 /**
@@ -120,7 +120,7 @@ export class DataFile {
 
   /** Encodes an entry or a NeDB tombstone as a line. Except during `insert`, each line is its own append group. */
   private encode(serialized: string): string {
-    const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? asciiJson(serialized);
+    const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? escapeNonAscii(serialized);
     const remainingBytes = Math.max(this.groupEnd - this.bytes, lineBytes(payload));
     this.bytes += lineBytes(payload);
     this.lines += 1;
@@ -155,7 +155,7 @@ export class DataFile {
 
 /** The inverse of `DataFile.encode`. If it throws, NeDB refuses the file. */
 function decode(line: string): string {
-  const json = intactPayload(line);
+  const json = decodeLine(line);
   if (json === null) throw new Error('damaged line');
   const { _id, $$deleted } = JSON.parse(json) as Document;
   return JSON.stringify({ _id, $$deleted, json });

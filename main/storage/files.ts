@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export const FILE_MODE = 0o600;
 export const FOLDER_MODE = 0o700;
 /** The suffix of a file while `writeDurably` writes it. A crash may leave such a file behind. */
-export const UNFINISHED = '.new';
+export const TEMP_SUFFIX = '.new';
 /** The error codes and retry delays for a file that Windows won't replace because another program, such as a virus scanner, has it open. */
 const BUSY_CODES = ['EPERM', 'EACCES', 'EBUSY'];
 const BUSY_RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 500, 1_000];
@@ -26,7 +26,7 @@ export function nullIfMissing(error: NodeJS.ErrnoException): null {
 }
 
 /** Reads a whole file into a buffer that shares no memory with Node's buffer pool. @throws the system's error */
-export async function readWhole(file: string): Promise<Buffer> {
+export async function readFileUnpooled(file: string): Promise<Buffer> {
   const handle = await open(file, 'r');
   try {
     const { size } = await handle.stat();
@@ -78,7 +78,7 @@ export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((c
 const writesInFlight = new Map<string, number>();
 
 /** Registers a write for `findStalledWrite` until it settles. */
-export function watchWrite<T>(file: string, write: Promise<T>): Promise<T> {
+export function trackWrite<T>(file: string, write: Promise<T>): Promise<T> {
   writesInFlight.set(file, performance.now());
   return write.finally(() => writesInFlight.delete(file));
 }
@@ -95,11 +95,11 @@ export function findStalledWrite(ms: number): string | null {
  * @throws the error of the system or the stream
  */
 export async function writeDurably(file: string, contents: FileContents, mode = FILE_MODE): Promise<void> {
-  await watchWrite(file, replaceFile(file, contents, mode));
+  await trackWrite(file, replaceFile(file, contents, mode));
 }
 
 async function replaceFile(file: string, contents: FileContents, mode: number): Promise<void> {
-  const temporaryFile = `${file}${UNFINISHED}`;
+  const temporaryFile = `${file}${TEMP_SUFFIX}`;
   const writeContents = async (handle: FileHandle) => {
     const data = typeof contents === 'function' ? contents(await birthTime(handle)) : contents;
     for await (const chunk of typeof data === 'string' || ArrayBuffer.isView(data) ? [data] : data) await handle.writeFile(chunk);

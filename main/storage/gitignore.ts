@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { fileSize, UNFINISHED, writeDurably } from './files';
+import { fileSize, TEMP_SUFFIX, writeDurably } from './files';
 
 /** This module keeps keys and sales out of `git add .`. Call its functions before writing such data. They all throw system errors. */
 
@@ -34,7 +34,7 @@ export async function ignoreFolderInGit(folder: string, ownNames: readonly strin
 /** Makes git ignore one file in a user's folder. Outside a repository, such as on a USB stick, it does nothing. */
 export async function ignoreFileInGit(file: string): Promise<void> {
   const name = path.basename(file).replace(/[\\*?[ ]/g, '\\$&');
-  if (await isInRepository(path.resolve(file, '..'))) await ignoreInGit(path.dirname(file), [name, `${name}${UNFINISHED}`]);
+  if (await isInRepository(path.resolve(file, '..'))) await ignoreInGit(path.dirname(file), [name, `${name}${TEMP_SUFFIX}`]);
 }
 
 async function isInRepository(folder: string): Promise<boolean> {

@@ -28,7 +28,7 @@ export class HighWaterMark {
 
   /** Reads the mark of an incarnation. `folder` holds all marks, and `dataFolder` determines the fallback location. */
   static async read(folder: string, dataFolder: string, incarnation: Incarnation): Promise<MarkReading> {
-    const readings = await Promise.all(markFiles(folder, dataFolder, incarnation).map(readMarkFile));
+    const readings = await Promise.all(markPaths(folder, dataFolder, incarnation).map(readMarkFile));
     return readings.reduce((best, other) => (other.last > best.last ? other : best));
   }
 
@@ -38,7 +38,7 @@ export class HighWaterMark {
    * @param lastId the number of the newest journal record
    */
   static async open(folder: string, dataFolder: string, incarnation: Incarnation, lastId: number): Promise<HighWaterMark> {
-    for (const file of markFiles(folder, dataFolder, incarnation)) {
+    for (const file of markPaths(folder, dataFolder, incarnation)) {
       const handle = await openMarkFile(file, lastId).catch(() => null);
       if (handle !== null) return new HighWaterMark(handle);
     }
@@ -76,7 +76,7 @@ export class HighWaterMark {
 
 /** Records that a kiosk on this machine has stored sales of a site, so that the site is not bootstrapped again if its data are lost. */
 export async function recordHasSales(folder: string, dataFolder: string, uid: string): Promise<void> {
-  for (const file of markFiles(folder, dataFolder, salesMarkName(uid))) {
+  for (const file of markPaths(folder, dataFolder, salesMarkName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
       .then(() => createDurably(file, ''))
       .then(
@@ -88,7 +88,7 @@ export async function recordHasSales(folder: string, dataFolder: string, uid: st
 }
 
 export async function hadSales(folder: string, dataFolder: string, uid: string): Promise<boolean> {
-  const sizes = await Promise.all(markFiles(folder, dataFolder, salesMarkName(uid)).map((file) => fileSize(file).catch(() => null)));
+  const sizes = await Promise.all(markPaths(folder, dataFolder, salesMarkName(uid)).map((file) => fileSize(file).catch(() => null)));
   return sizes.some((size) => size !== null);
 }
 
@@ -97,7 +97,7 @@ function salesMarkName(uid: string): string {
 }
 
 /** Returns the two possible paths of a mark. The second is the fallback for a user without a writable home folder. */
-export function markFiles(folder: string, dataFolder: string, name: string): readonly string[] {
+export function markPaths(folder: string, dataFolder: string, name: string): readonly string[] {
   return [path.join(folder, name), path.join(path.dirname(path.resolve(dataFolder)), 'witnesses', name)];
 }
 

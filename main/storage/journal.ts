@@ -5,10 +5,10 @@ import {
   ballotSchema,
   compareBallots,
   incarnationSchema,
+  isSameBallot,
   type KioskId,
   kioskIdSchema,
   type Slot,
-  sameBallot,
   ZERO_BALLOT,
 } from '../../shared/ballot';
 import { tryParseJson } from '../json';
@@ -42,7 +42,7 @@ const headSchema = z.strictObject({
   /** True if this kiosk's earlier data were lost or quarantined, in which case it must not bootstrap a site. */
   rejoins: z.boolean(),
 });
-export type Head = z.infer<typeof headSchema>;
+export type SegmentHeader = z.infer<typeof headSchema>;
 
 export interface JournalOwner {
   readonly folder: string;
@@ -54,7 +54,7 @@ export interface JournalOwner {
 export class JournalSummary {
   promised = ZERO_BALLOT;
   /** The bootstrap entry that this kiosk has signed, or null. */
-  signed: Head['signed'] = null;
+  signed: SegmentHeader['signed'] = null;
   /** The highest slot known to be chosen (the commit index). */
   chosen = 0;
 
@@ -84,7 +84,7 @@ export class JournalReader {
   readonly records: JournalRecord[] = [];
   readonly summary = new JournalSummary();
   readonly segments: SegmentInfo[] = [];
-  head: Head | null = null;
+  head: SegmentHeader | null = null;
   /** The highest ballot promised before the oldest remaining segment. */
   promisedBefore = ZERO_BALLOT;
   lastId = 0;
@@ -160,7 +160,7 @@ export class JournalReader {
     }
     const isContinuation =
       head.last === this.lastId &&
-      sameBallot(head.promised, summary.promised) &&
+      isSameBallot(head.promised, summary.promised) &&
       head.chosen === summary.chosen &&
       (this.head === null || this.head.incarnation === head.incarnation);
     if (!isContinuation) throw this.damagedError(file, 'does not continue the segment before it');

@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../log/ledger';
+import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { newerFormatError, StorageError } from './errors';
 import { backUpAndTruncate, FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
-import { markFiles } from './highWaterMark';
+import { markPaths } from './highWaterMark';
 import { salvage, scan } from './line';
 
-export const LEDGER = 'ledger.db';
+export const LEDGER_FILE = 'ledger.db';
 const DAMAGED_FAULT = { reason: 'is damaged', loses: 'folder' } as const;
 
 /**
@@ -54,8 +54,8 @@ export class LedgerFile {
   private pendingAppend: Promise<void> = Promise.resolve();
 
   constructor({ folder, marksFolder }: { readonly folder: string; readonly marksFolder: string }, incarnation: string) {
-    this.file = path.join(folder, LEDGER);
-    this.counterPaths = markFiles(marksFolder, folder, `ledger-${incarnation}`);
+    this.file = path.join(folder, LEDGER_FILE);
+    this.counterPaths = markPaths(marksFolder, folder, `ledger-${incarnation}`);
   }
 
   /**
@@ -63,12 +63,13 @@ export class LedgerFile {
    * @param notes receives a message if the reserve is lost
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
-  async load(folder: Pick<FoundLedger, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
+  async load(folder: Pick<LedgerOnDisk, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
     const contents = (await fileSize(file)) === null ? null : await readLedger(file);
     const scannedRecords = contents?.records ?? [];
     const counterValue = await this.readCounter(scannedRecords.length > 0);
-    const fault = contents?.tail === 'damaged' ? DAMAGED_FAULT : ledgerFault({ records: scannedRecords, counted: counterValue, ...folder });
+    const fault =
+      contents?.tail === 'damaged' ? DAMAGED_FAULT : findLedgerFault({ records: scannedRecords, counted: counterValue, ...folder });
     if (fault?.loses === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
     if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.goodBytes, contents.bytes);

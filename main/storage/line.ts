@@ -28,7 +28,7 @@ export function lineBytes(payload: string): number {
 const NOT_ASCII = /[\u007f-\uffff]/;
 
 /** Escapes all characters beyond ASCII in a JSON text. */
-export function asciiJson(json: string): string {
+export function escapeNonAscii(json: string): string {
   if (!NOT_ASCII.test(json)) return json;
   return json.replace(/[\u007f-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
@@ -61,7 +61,7 @@ function encodeHeader(payload: string, remainingBytes: number): string {
 }
 
 /** Returns the payload of one whole line, or null if the line is damaged. */
-export function intactPayload(line: string): string | null {
+export function decodeLine(line: string): string | null {
   const header = readHeader(line);
   const payload = line.slice(HEADER_BYTES);
   return payload.length === header?.length && hex(crc32(payload)) === header.payloadCrc ? payload : null;
@@ -72,7 +72,7 @@ export function salvage(bytes: Buffer): string[] {
   const text = bytes.toString('latin1');
   return [...text.matchAll(/(?=[0-9a-f]{32} )/g)].flatMap(({ index }) => {
     const length = readHeader(text.slice(index, index + HEADER_BYTES))?.length ?? 0;
-    return intactPayload(text.slice(index, index + HEADER_BYTES + length)) ?? [];
+    return decodeLine(text.slice(index, index + HEADER_BYTES + length)) ?? [];
   });
 }
 
@@ -93,7 +93,7 @@ function readHeader(text: string): Header | null {
   };
 }
 
-export interface Scan {
+export interface ScanResult {
   readonly payloads: readonly string[];
   /** The offset at which the last complete line ends, including its newline if it has one. */
   readonly goodBytes: number;
@@ -108,12 +108,12 @@ export interface Scan {
  * explain the fault: the file ends before the announced length, or whole sectors read as zeros. A last line that lacks only its newline is
  * kept. Any other fault is `damaged`, and the lost record may have been a vote.
  */
-export function scan(bytes: Buffer): Scan {
+export function scan(bytes: Buffer): ScanResult {
   const payloads: string[] = [];
   let offset = 0;
   /** End of the current append group; null between groups. */
   let groupEnd: number | null = null;
-  const stop = (isTorn: boolean): Scan => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged', at: offset });
+  const stop = (isTorn: boolean): ScanResult => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged', at: offset });
   while (offset < bytes.length) {
     const header = readHeader(bytes.toString('latin1', offset, offset + HEADER_BYTES));
     if (header === null) return stop(isTornHeader(bytes, offset, groupEnd));

@@ -10,14 +10,14 @@ import type { Snapshot, SnapshotPart } from '../log/snapshot';
 import { ballot } from '../paxos/fixtures';
 import { Random } from '../simulator/random';
 import type { Store } from './store';
-import { Disk, MOUNT, mount, openStore } from './testing/disk';
+import { Disk, MOUNT_POINT, mount, openStore } from './testing/disk';
 
 skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, which Windows does not offer' : null);
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? 200);
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 const RUNS_PER_SEED = 12;
-const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/marks`, kiosk: 1, uid: 'uid00000' };
+const OPTIONS = { folder: `${MOUNT_POINT}/kiosk-1`, marksFolder: `${MOUNT_POINT}/marks`, kiosk: 1, uid: 'uid00000' };
 const HASH = 'a'.repeat(64);
 /** This entry is large enough to fill a whole archive file. */
 const LARGE_ENTRY = { slot: 50, hash: HASH.padEnd(2 ** 20) };
@@ -243,7 +243,11 @@ async function runUntilFault(kiosk: Kiosk, disk: Disk, random: Random): Promise<
   const fault = random.pick(['kill', 'kill', 'kill', 'EIO', 'ENOSPC'] as const);
   let wasInjected = false;
   const killed = disk
-    .scheduleFault(fault, random.int(0, random.pick([30, 150])), random.pick(['', 'sync ']) + (fault === 'kill' ? MOUNT : OPTIONS.folder))
+    .scheduleFault(
+      fault,
+      random.int(0, random.pick([30, 150])),
+      random.pick(['', 'sync ']) + (fault === 'kill' ? MOUNT_POINT : OPTIONS.folder),
+    )
     .then(() => {
       wasInjected = true;
       return fault === 'kill' ? null : new Promise(() => {});

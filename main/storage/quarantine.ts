@@ -5,19 +5,19 @@ import { FOLDER_MODE, fileSize, syncFolder, writeDurably } from './files';
 import { GITIGNORE } from './gitignore';
 
 /** A marker file that records why the data in its folder must not be used again. */
-export const RETIRED = 'journal.retired';
+export const RETIRED_FILE = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
 /** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
 const KEPT_IN_PLACE = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
 export async function retire(folder: string, reason: string): Promise<void> {
-  if (await readRetirement(folder)) return;
-  await writeDurably(path.join(folder, RETIRED), `${JSON.stringify({ reason })}\n`);
+  if (await readRetirementReason(folder)) return;
+  await writeDurably(path.join(folder, RETIRED_FILE), `${JSON.stringify({ reason })}\n`);
 }
 
 /** Returns the reason why the folder was retired, or null if it was not. */
-export async function readRetirement(folder: string): Promise<string | null> {
-  const file = path.join(folder, RETIRED);
+export async function readRetirementReason(folder: string): Promise<string | null> {
+  const file = path.join(folder, RETIRED_FILE);
   if ((await fileSize(file)) === null) return null;
   const marker = tryParseJson(await readFile(file, 'utf8')) as { reason?: unknown } | undefined;
   return marker ? String(marker.reason) : 'the data in this folder were given up';
@@ -29,7 +29,7 @@ export async function readRetirement(folder: string): Promise<string | null> {
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {
-  const names = (await readdir(folder)).filter((name) => name !== RETIRED && !KEPT_IN_PLACE.has(name) && !name.endsWith('.sock'));
+  const names = (await readdir(folder)).filter((name) => name !== RETIRED_FILE && !KEPT_IN_PLACE.has(name) && !name.endsWith('.sock'));
   const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(quarantineRoot)).length + 1;

@@ -6,7 +6,7 @@ import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 import { newerFormatError, StorageError } from './errors';
-import { FOLDER_MODE, nullIfMissing, readWhole, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, nullIfMissing, readFileUnpooled, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';
 
 const FOLDER = 'snapshot';
@@ -46,7 +46,7 @@ export class SnapshotFolder {
   /** The newest complete snapshot, or null. @throws StorageError if it is damaged */
   async load(): Promise<Snapshot | null> {
     await mkdir(this.folder, { recursive: true, mode: FOLDER_MODE });
-    const manifest = await this.newest();
+    const manifest = await this.readLatestManifest();
     if (manifest === null) return null;
     const snapshot = await this.readParts(manifest);
     // The manifest's name may not be durable yet if an earlier run was killed while saving. Sync it before the older snapshot is
@@ -80,14 +80,14 @@ export class SnapshotFolder {
   }
 
   /** The newest manifest, or null. Changes nothing. @throws StorageError if it is damaged */
-  async newest(): Promise<Manifest | null> {
+  async readLatestManifest(): Promise<Manifest | null> {
     const name = (await readdir(this.folder))
       .filter((fileName) => MANIFEST_NAME.test(fileName))
       .sort()
       .at(-1);
     if (name === undefined) return null;
     const file = path.join(this.folder, name);
-    const { payloads, tail } = scan(await readWhole(file));
+    const { payloads, tail } = scan(await readFileUnpooled(file));
     if (tail !== 'whole' || payloads[0] === undefined) throw damagedError(file);
     const parsed = manifestSchema.safeParse((JSON.parse(payloads[0]) as { m?: unknown }).m);
     if (!parsed.success) throw newerFormatError(file);
@@ -105,7 +105,7 @@ export class SnapshotFolder {
 
   private async readPart(part: Manifest['parts'][number]): Promise<SnapshotPart> {
     const file = path.join(this.folder, part.file);
-    const bytes = await readWhole(file).catch(nullIfMissing);
+    const bytes = await readFileUnpooled(file).catch(nullIfMissing);
     if (bytes === null || bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damagedError(file);
     this.storedParts.set(bytes, part);
     return { kind: part.kind, bytes };

@@ -18,24 +18,24 @@ import { ignoreFolderInGit } from './gitignore';
 import { HighWaterMark, hadSales, type MarkReading, recordHasSales } from './highWaterMark';
 import {
   checkOwner,
-  type Head,
   JOURNAL_VERSION,
   type JournalOwner,
   JournalReader,
   JournalSummary,
   recordSlot,
   SEGMENT_NAME,
+  type SegmentHeader,
   segmentFile,
 } from './journal';
-import { LEDGER, LedgerFile } from './ledgerFile';
+import { LEDGER_FILE, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder } from './lock';
-import { quarantine, RETIRED, readRetirement, retire } from './quarantine';
+import { quarantine, RETIRED_FILE, readRetirementReason, retire } from './quarantine';
 import { SnapshotFolder } from './snapshots';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
 const SEGMENT_RECORDS_MAX = 5_000;
 const SEGMENT_BYTES_MAX = 2 * 1024 * 1024;
-const MARKER = 'journal.exists';
+const MARKER_FILE = 'journal.exists';
 /** The names that a kiosk creates in its data folder. */
 const DATA_FOLDER_ENTRIES =
   'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* window.json actions.json fences.json'.split(
@@ -75,7 +75,7 @@ export class Store {
   /** @internal Use Store.open. */
   constructor(
     private readonly options: StoreOptions,
-    head: Head,
+    head: SegmentHeader,
     private readonly journal: Journal,
     private readonly files: Files,
     private persistedState: PersistedState | null,
@@ -193,7 +193,7 @@ export class Store {
   /** Starts a new segment. `firstNeeded` is the number of the oldest segment that is still needed. */
   private async rotate(firstNeeded = this.journal.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
     const number = this.journal.segments.at(-1)!.number + 1;
-    const head: Head = {
+    const head: SegmentHeader = {
       version: JOURNAL_VERSION,
       kiosk: this.options.kiosk,
       uid: this.options.uid,
@@ -254,7 +254,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
     mayBootstrap = !(await hasChosenEntries(options));
     await retire(folder, 'the operator asked for it');
   }
-  const retirementReason = await readRetirement(folder);
+  const retirementReason = await readRetirementReason(folder);
   if (retirementReason !== null) return rejoin(options, lock, retirementReason, mayBootstrap);
   try {
     return await restore(options, lock, notes);
@@ -290,7 +290,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const { folder } = options;
   const segmentNumbers = await listSegments(folder);
   const marker = await readMarker(options);
-  if (segmentNumbers.length === 0 && (marker !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
+  if (segmentNumbers.length === 0 && (marker !== null || (await fileSize(path.join(folder, LEDGER_FILE))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
   // Set aside the segments before the last gap in the numbering. A power cut during a checkpoint can bring deleted segments back.
   const staleSegments = segmentNumbers.splice(
@@ -376,7 +376,7 @@ async function beginIncarnation(
 ): Promise<Store> {
   const incarnation = randomBytes(INCARNATION_BYTES).toString('hex');
   await lock.add(incarnation);
-  const head: Head = {
+  const head: SegmentHeader = {
     version: JOURNAL_VERSION,
     kiosk: options.kiosk,
     uid: options.uid,
@@ -407,7 +407,7 @@ async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBoot
     ],
     rejoins: !mayBootstrap,
   });
-  await rm(path.join(options.folder, RETIRED), { force: true });
+  await rm(path.join(options.folder, RETIRED_FILE), { force: true });
   await syncFolder(options.folder);
   return store;
 }
@@ -423,14 +423,14 @@ interface Marker {
 
 /** Writes the marker, which distinguishes a folder that has lost its journal from a new one. The marker's anchor detects copies. */
 async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
-  const file = path.join(folder, MARKER);
+  const file = path.join(folder, MARKER_FILE);
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (createdAt) => `${JSON.stringify({ kiosk, uid, incarnation, made: createdAt, anchor })}\n`);
 }
 
 /** Reads the marker, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
-  const file = path.join(options.folder, MARKER);
+  const file = path.join(options.folder, MARKER_FILE);
   if ((await fileSize(file)) === null) return null;
   const contents = tryParseJson(await readFile(file, 'utf8')) as ({ kiosk?: unknown; uid?: unknown } & Origin) | undefined;
   if (contents === undefined) throw new StorageError('damaged', `the file ${file} is damaged`);

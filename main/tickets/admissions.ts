@@ -35,7 +35,7 @@ export class Admissions {
   /** Records a first entry or a re-entry. */
   add(key: TicketKey, admission: Admission): void {
     const previous = this.find(key);
-    if (previous !== null) this.rows.set(previous.row, STATE_OFFSET, PAST);
+    if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, PAST);
     this.write(key, { presence: 'in', isReentry: previous !== null, admission });
   }
 
@@ -43,7 +43,7 @@ export class Admissions {
   move(from: TicketKey, to: TicketKey): void {
     const last = this.find(from);
     if (last === null) return;
-    this.rows.set(last.row, STATE_OFFSET, PAST);
+    this.rows.setByte(last.row, STATE_OFFSET, PAST);
     this.write(to, last);
   }
 
@@ -68,12 +68,12 @@ export class Admissions {
   }
 
   leave({ row }: LastAdmission): void {
-    this.rows.set(row, STATE_OFFSET, OUT);
+    this.rows.setByte(row, STATE_OFFSET, OUT);
   }
 
   /** Undoes an admission, so that the ticket is in the state that it had before. */
   undo({ row, isReentry }: LastAdmission): void {
-    this.rows.set(row, STATE_OFFSET, isReentry ? OUT : PAST);
+    this.rows.setByte(row, STATE_OFFSET, isReentry ? OUT : PAST);
   }
 
   freeze(): readonly Uint8Array[] {

@@ -141,11 +141,11 @@ describe('events', () => {
     applyOne(tickets, buy('early', '1 match'));
     applyOne(tickets, change({ kind: 'close', event: 'match' }));
     const originalItems = tickets.findItems('early');
-    expect(tickets.resolve([{ n: 1 }], 0)).toEqual({ ok: true, items: [{ n: 1, event: 'gala', category: 'adult' }] });
-    expect(tickets.resolve([{ n: 1 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 1, event: 'match', category: 'adult' }] });
-    expect(tickets.resolve([{ n: 2 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });
+    expect(tickets.resolveItems([{ n: 1 }], 0)).toEqual({ ok: true, items: [{ n: 1, event: 'gala', category: 'adult' }] });
+    expect(tickets.resolveItems([{ n: 1 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 1, event: 'match', category: 'adult' }] });
+    expect(tickets.resolveItems([{ n: 2 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });
     applyOne(tickets, change({ kind: 'close', event: 'gala' }));
-    expect(tickets.resolve([{ n: 1 }], 0)).toMatchObject({ items: [{ event: 'match' }] });
+    expect(tickets.resolveItems([{ n: 1 }], 0)).toMatchObject({ items: [{ event: 'match' }] });
   });
 
   it('can shrink to the highest sold number, but not below it, before version 3', () => {

@@ -1,8 +1,8 @@
-export type { Recalling } from './commands/recall';
-export { cancelledBy } from './commands/reversal';
+export type { RecallingCommand } from './commands/recall';
+export { cancelTarget } from './commands/reversal';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { Ledger } from './ledger';
-export { type Refused, refused, unknownEvent } from './refusals';
+export { createRefusal, type Refused, unknownEventMessage } from './refusals';
 export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';

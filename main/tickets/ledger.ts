@@ -4,16 +4,16 @@ import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
-import { MAX_RESERVE, OFFLINE_VERSION } from '../../shared/constants';
+import { MAX_RESERVE_TOTAL, OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { checkAtGate, type Scan } from './commands/admit';
-import { paymentFor, resolveOrder } from './commands/buy';
+import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
-import { cancelledBuy, type Refused, refused, reused, unknownSale } from './refusals';
+import { createRefusal, type Refused, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
 import { asPrinted, numbersIn, offlineSaleId, parseSaleSlot, reserveOfSale } from './reserves';
 import { type Sale, saleId, saleResult, saleView } from './sales';
 import { commandFingerprint, type Tickets } from './tickets';
@@ -89,7 +89,7 @@ export class Ledger {
   }
 
   /** The sales that the log does not have, oldest first. */
-  unreported(): readonly ReserveSale[] {
+  unreportedSales(): readonly ReserveSale[] {
     return [...this.salesToReport].flatMap((name) => this.unreportedSale(name) ?? []);
   }
 
@@ -103,7 +103,7 @@ export class Ledger {
   }
 
   /** Returns an unreported sale marked as printed and without an owner. It is used when this ledger's print commands can't be reported. */
-  standalone(sale: ReserveSale): ReserveSale {
+  toStandaloneSale(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
     const commands = this.unreportedFor(subjectOf({ op: 'print', sale: sale.sale }));
     const printedTickets = commands.flatMap((command) =>
@@ -115,7 +115,7 @@ export class Ledger {
   }
 
   /** Stops reporting a sale that the log can't record, and its print claims. They are tried again after the next start. */
-  skip(name: string): void {
+  skipReporting(name: string): void {
     this.salesToReport.delete(name);
     this.commandsToReport.delete(subjectOf({ op: 'print', sale: name }));
   }
@@ -137,7 +137,7 @@ export class Ledger {
   }
 
   /** Reports whether the ledger must decide this command, because it knows something about its subject that the log does not. */
-  decides(command: OfflineCommand): boolean {
+  mustDecide(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
     return isOwnPrint || this.unreportedFor(subjectOf(command)).length > 0;
   }
@@ -150,7 +150,7 @@ export class Ledger {
 
   /** Whether an offline sale or shift is still unreported, in which case the log does not know how much cash is in the drawers. */
   get hasUnreportedCash(): boolean {
-    return this.hasUnreportedOpening || this.unreported().length > 0;
+    return this.hasUnreportedOpening || this.unreportedSales().length > 0;
   }
 
   get hasUnreportedOpening(): boolean {
@@ -179,7 +179,7 @@ export class Ledger {
     const missing = new Set<string>();
     for (const id of this.sales.keys()) {
       const reserve = reserveOfSale(id);
-      for (let nth = 1; nth <= MAX_RESERVE && offlineSaleId(reserve, nth) !== id; nth += 1) missing.add(offlineSaleId(reserve, nth));
+      for (let nth = 1; nth <= MAX_RESERVE_TOTAL && offlineSaleId(reserve, nth) !== id; nth += 1) missing.add(offlineSaleId(reserve, nth));
     }
     return [...missing].filter((id) => !this.sales.has(id));
   }
@@ -189,7 +189,7 @@ export class Ledger {
   }
 
   /** The numbers of a reserve that are not sold, ascending. */
-  unsold(reserve: Reserve, event: string): readonly number[] {
+  unsoldNumbers(reserve: Reserve, event: string): readonly number[] {
     const soldUpTo = this.reserveUsage.get(reserve.id)?.soldUpTo.get(event) ?? 0;
     return numbersIn(reserve, event).filter((number) => number > soldUpTo);
   }
@@ -200,18 +200,18 @@ export class Ledger {
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
     const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingIn(categoryIndex) !== null);
-    if (hasQuota || command.hold !== undefined) return refused('buy', 'not_allowed', messageFields('needs_network'));
+    if (hasQuota || command.hold !== undefined) return createRefusal('buy', 'not_allowed', messageFields('needs_network'));
     const unsoldByEvent = new Map<string, number[]>();
     for (const [{ spec, salesEnd }, n] of order.quantities) {
       // The log's time stands still while the kiosk is offline, so the end of sales is checked against the local clock.
-      if (salesEnd !== null && at >= salesEnd) return refused('buy', 'closed', messageFields('sales_ended', spec.name));
-      const numbers = [...this.unsold(reserve, spec.id)];
+      if (salesEnd !== null && at >= salesEnd) return createRefusal('buy', 'closed', messageFields('sales_ended', spec.name));
+      const numbers = [...this.unsoldNumbers(reserve, spec.id)];
       const remaining = numbers.length;
-      if (remaining === 0) return { ...refused('buy', 'sold_out', messageFields('none_left_here', spec.name)), remaining };
-      if (remaining < n) return { ...refused('buy', 'not_enough', messageFields('few_left_here', spec.name, remaining)), remaining };
+      if (remaining === 0) return { ...createRefusal('buy', 'sold_out', messageFields('none_left_here', spec.name)), remaining };
+      if (remaining < n) return { ...createRefusal('buy', 'not_enough', messageFields('few_left_here', spec.name, remaining)), remaining };
       unsoldByEvent.set(spec.id, numbers);
     }
-    const payment = paymentFor(command, order.total, state.locality!.currency);
+    const payment = resolveBuyPayment(command, order.total, state.locality!.currency);
     if ('ok' in payment) return payment;
     const items = command.items.map(({ event, category, n }, line) => ({
       event,
@@ -236,7 +236,7 @@ export class Ledger {
    * @param at the time in ms since 1970
    * @param inFlight other commands of this kiosk that may have taken effect in the log. Their print claims and admissions count as applied
    */
-  plan(request: OfflineCommand, at: number, inFlight: readonly Command[]): CommandRecord | Refused {
+  planCommand(request: OfflineCommand, at: number, inFlight: readonly Command[]): CommandRecord | Refused {
     const requestId = `offline:${request.kiosk}:${at.toString(36)}:${this.length}`;
     const command = { ...request, requestId, offline: request.requestId, at };
     const subject = subjectOf(command);
@@ -246,21 +246,22 @@ export class Ledger {
   }
 
   /** Decides a scan by the applied log and the unreported scans, without recording it. */
-  check(scan: Scan): ReturnType<typeof checkAtGate> {
+  checkScan(scan: Scan): ReturnType<typeof checkAtGate> {
     return checkAtGate(this.state(), scan, this.unreportedFor(subjectOf({ op: 'admit', ...scan })) as AdmitCommand[]);
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
   knownResult(command: Command): CommandResult | null {
     const record = this.commands.get(command.requestId);
-    if (record !== undefined) return commandFingerprint(record.command) === commandFingerprint(command) ? record.result : reused(command);
+    if (record !== undefined)
+      return commandFingerprint(record.command) === commandFingerprint(command) ? record.result : refuseReusedId(command);
     const offlineSale = this.findByRequest(command.requestId);
     if (offlineSale === undefined) return null;
     const result = unreportedResult(offlineSale);
-    if (command.op !== 'buy' || itemsText(command) !== itemsText(result)) return reused(command);
+    if (command.op !== 'buy' || itemsText(command) !== itemsText(result)) return refuseReusedId(command);
     const sale = this.state().sales.reported(offlineSale);
     if (sale === null) return result;
-    return sale.status === 'cancelled' ? cancelledBuy(command) : saleResult(sale);
+    return sale.status === 'cancelled' ? refuseCancelled(command) : saleResult(sale);
   }
 
   /** Returns a sale for screens and printers if the ledger knows more about it than the log, and otherwise null. */
@@ -288,12 +289,12 @@ export class Ledger {
         const { action, kiosk, clerk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
         if (earlierCommands.length > 0 || state.shifts.findOpen(kiosk, clerk) !== null)
-          return refused('shift', 'not_allowed', messageFields('shift_open_already', clerk));
+          return createRefusal('shift', 'not_allowed', messageFields('shift_open_already', clerk));
         return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: state.applied };
       }
       default: {
         const sale = this.findSale(command.sale);
-        return sale === null ? unknownSale(command.op, command.sale) : replayPrints(sale, [...earlierCommands, command]).result!;
+        return sale === null ? refuseUnknownSale(command.op, command.sale) : replayPrints(sale, [...earlierCommands, command]).result!;
       }
     }
   }
@@ -325,7 +326,7 @@ export class Ledger {
     return commands;
   }
 
-  /** Reports whether the log has a command. Prints of an ownerless sale count as reported along with that sale; see `standalone`. */
+  /** Reports whether the log has a command. Prints of an ownerless sale count as reported along with that sale; see `toStandaloneSale`. */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);

@@ -1,4 +1,4 @@
-import type { HeldBack } from '../../shared/commands/recover';
+import type { WithheldRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, isOver, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
@@ -88,7 +88,7 @@ export class Pool {
     return this.categories.some(({ quota }) => quota === undefined);
   }
 
-  /** Returns how many numbers each kiosk should hold if there are `kioskCount` kiosks. Lending and settling do not change the result. */
+  /** Returns the target size of each kiosk's reserve. It counts lent tickets as left, so lending or returning one does not change it. */
   fairShare(kioskCount: number): number {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kioskCount))) : 0;
   }
@@ -205,7 +205,7 @@ export class Pool {
   }
 
   /** Changes the event's times; null removes a time. Sales that had ended resume if the event is postponed. `now` is the log's time. */
-  schedule(times: ChangedTimes, now: number): void {
+  setTimes(times: ChangedTimes, now: number): void {
     const retained = Object.entries({ ...this.currentSpec, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.currentSpec = Object.fromEntries(retained) as unknown as PoolSpec;
     if (this.salesEndState === 'reopened' && !this.isPastSalesEnd(now)) this.salesEndState = undefined;
@@ -217,7 +217,7 @@ export class Pool {
     return end !== null && now >= end;
   }
 
-  allowReentry(reentry: boolean): void {
+  setReentry(reentry: boolean): void {
     this.currentSpec = { ...this.currentSpec, reentry };
   }
 
@@ -258,7 +258,7 @@ export class Pool {
    */
   take(n: number, categoryIndex: number): number[] {
     const numbers = this.takeNext(n);
-    this.tally(categoryIndex, n);
+    this.addSoldCount(categoryIndex, n);
     return numbers;
   }
 
@@ -330,7 +330,7 @@ export class Pool {
       if (this.isSoldTwice(number)) this.soldTwice.splice(this.soldTwice.indexOf(number), 1);
       else this.add([number, 1]);
     }
-    this.tally(categoryIndex, -numbers.length);
+    this.addSoldCount(categoryIndex, -numbers.length);
   }
 
   /**
@@ -411,7 +411,7 @@ export class Pool {
   }
 
   /** Adds `n`, which may be negative, to the number of tickets sold in a category. */
-  tally(categoryIndex: number, n: number): void {
+  addSoldCount(categoryIndex: number, n: number): void {
     this.soldByCategory[categoryIndex] = (this.soldByCategory[categoryIndex] ?? 0) + n;
   }
 
@@ -522,7 +522,7 @@ export class Inventory {
    * Computes which numbers a recovery holds back, given the highest ticket numbers that the operator has seen. For an event with reserves,
    * numbers are held back even if the operator saw none (0), because the lost part of the log may have lent more.
    */
-  heldBack(seen: HeldBack): HeldBack {
+  computeHeldBack(seen: WithheldRanges): WithheldRanges {
     return seen.flatMap(({ event, upTo }) => {
       const pool = this.get(event);
       return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTaken }] : [];
@@ -530,7 +530,7 @@ export class Inventory {
   }
 
   /** Returns a hold and its pool, or null if the hold has ended. */
-  hold(id: string): { readonly pool: Pool; readonly hold: Hold } | null {
+  findHold(id: string): { readonly pool: Pool; readonly hold: Hold } | null {
     for (const pool of this.pools) {
       const hold = pool.holds.find(id);
       if (hold !== undefined) return { pool, hold };

@@ -50,7 +50,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   const someTickets = Array.from({ length: random.int(1, 2) }, pickTicket);
   const pages = random.chance(0.25) ? { tickets: [], receipt: true } : { tickets: someTickets };
   const hold = pick('1.1', ...tickets.events().flatMap(({ holds = [] }) => holds.map(({ id }) => id)));
-  const shift = Math.max(1, tickets.shifts.newest + pick(-1, 0, 0, 0, 0, 0, 1));
+  const shift = Math.max(1, tickets.shifts.lastShiftNumber + pick(-1, 0, 0, 0, 0, 0, 1));
   const cash = tickets.shifts.view(shift)?.expected ?? 0;
   const items = Array.from({ length: pick(1, 1, 2, 3) }, () => ({
     event: random.chance(0.7) ? pick('match', 'gala') : pickEvent(),
@@ -64,7 +64,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { kind: 'split', cash: pick(700, 701, 1_200) },
   ];
   const options = { payment: sometimes(0.5, pick(...payments)), expects: sometimes(0.1, 1_200), hold: sometimes(0.15, hold) };
-  const buy = { op: 'buy', items, ...options, shift: sometimes(tickets.shifts.newest > 0 ? 0.6 : 0.05, shift) };
+  const buy = { op: 'buy', items, ...options, shift: sometimes(tickets.shifts.lastShiftNumber > 0 ? 0.6 : 0.05, shift) };
   const manager = sometimes(0.3, true);
   const ticket = pickTicket();
   const gate = random.chance(0.8) ? ticket.event : pick('solo', { from: 0, to: 1 });

@@ -15,56 +15,56 @@ function truncateNames(names: readonly string[]): [names: readonly string[], mor
   return [names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)];
 }
 
-export function unknownEvent(event: string, eventIds: readonly string[]): MessageFields {
+export function unknownEventMessage(event: string, eventIds: readonly string[]): MessageFields {
   return eventIds.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...truncateNames(eventIds));
 }
 
-export function unknownCategory({ spec, categories }: Pool, category: string): MessageFields {
+export function unknownCategoryMessage({ spec, categories }: Pool, category: string): MessageFields {
   return messageFields('unknown_category', spec.id, category, ...truncateNames(categories.map(({ id }) => id)));
 }
 
-export function refused(op: Command['op'], reason: AppliedReason, message: MessageFields): Refused {
+export function createRefusal(op: Command['op'], reason: AppliedReason, message: MessageFields): Refused {
   return { ok: false, op, reason, ...message };
 }
 
 /** Returns a refusal if an event is not on sale, and null otherwise. */
-export function notOnSale(op: Command['op'], { spec, open, ended, cancelled }: Pool): Refused | null {
-  if (cancelled) return refused(op, 'closed', messageFields('event_cancelled', spec.name));
-  return open ? null : refused(op, 'closed', messageFields(ended ? 'sales_ended' : 'closed', spec.name));
+export function checkOnSale(op: Command['op'], { spec, open, ended, cancelled }: Pool): Refused | null {
+  if (cancelled) return createRefusal(op, 'closed', messageFields('event_cancelled', spec.name));
+  return open ? null : createRefusal(op, 'closed', messageFields(ended ? 'sales_ended' : 'closed', spec.name));
 }
 
-export function unknownHold(op: Command['op'], hold: string): Refused {
-  return refused(op, 'unknown_hold', messageFields('unknown_hold', hold));
+export function refuseUnknownHold(op: Command['op'], hold: string): Refused {
+  return createRefusal(op, 'unknown_hold', messageFields('unknown_hold', hold));
 }
 
-export function expired({ op }: Command): CommandResult {
-  return refused(op, 'expired', messageFields('expired', findLoggedDefinition(op).notDone));
+export function refuseExpired({ op }: Command): CommandResult {
+  return createRefusal(op, 'expired', messageFields('expired', findLoggedDefinition(op).notDone));
 }
 
-export function reused({ op, requestId }: Command): CommandResult {
-  return refused(op, 'id_reused', messageFields('id_reused', requestId));
+export function refuseReusedId({ op, requestId }: Command): CommandResult {
+  return createRefusal(op, 'id_reused', messageFields('id_reused', requestId));
 }
 
 /** Refuses a request that was cancelled, whether before or after it took effect. */
-export function cancelledBuy({ op, requestId }: Command): CommandResult {
-  return refused(op, 'cancelled', messageFields('cancelled', requestId));
+export function refuseCancelled({ op, requestId }: Command): CommandResult {
+  return createRefusal(op, 'cancelled', messageFields('cancelled', requestId));
 }
 
-export function withdrawn(): CommandResult {
-  return refused('change', 'withdrawn', messageFields('withdrawn'));
+export function refuseWithdrawn(): CommandResult {
+  return createRefusal('change', 'withdrawn', messageFields('withdrawn'));
 }
 
-export function unknownSale(op: Command['op'], sale: string): Refused {
-  return refused(op, 'unknown_sale', messageFields('unknown_sale', sale));
+export function refuseUnknownSale(op: Command['op'], sale: string): Refused {
+  return createRefusal(op, 'unknown_sale', messageFields('unknown_sale', sale));
 }
 
 /** Refuses a command on a ticket that was refunded, although the rest of its sale is valid. */
-export function refunded(op: Command['op'], sale: Sale): Refused {
-  return refused(op, 'already_void', messageFields('ticket_refunded', saleId(sale)));
+export function refuseRefunded(op: Command['op'], sale: Sale): Refused {
+  return createRefusal(op, 'already_void', messageFields('ticket_refunded', saleId(sale)));
 }
 
 /** Refuses a command on a sale that was cancelled or completely refunded. */
-export function notLive(op: Command['op'], sale: Sale): Refused {
-  if (sale.status === 'void') return refused(op, 'already_void', messageFields('already_void', saleId(sale)));
-  return refused(op, 'cancelled', messageFields('sale_cancelled', saleId(sale)));
+export function refuseNotLive(op: Command['op'], sale: Sale): Refused {
+  if (sale.status === 'void') return createRefusal(op, 'already_void', messageFields('already_void', saleId(sale)));
+  return createRefusal(op, 'cancelled', messageFields('sale_cancelled', saleId(sale)));
 }

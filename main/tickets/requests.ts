@@ -4,7 +4,7 @@ import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import { invariant } from '../../shared/invariant';
-import { cancelledBuy, reused, withdrawn } from './refusals';
+import { refuseCancelled, refuseReusedId, refuseWithdrawn } from './refusals';
 import { RequestIndex } from './requestIndex';
 import { RowReader, type Rows, RowWriter } from './rows';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';
@@ -35,14 +35,14 @@ export class RequestTable {
     const { requestId } = command;
     const sale = this.sales.findByRequest(requestId);
     if (sale !== null) {
-      if (sale.status === 'never') return command.op === 'change' ? withdrawn() : cancelledBuy(command);
-      if (command.op !== 'buy' || !sameItems(sale, command.items)) return reused(command);
-      if (sale.status === 'cancelled') return cancelledBuy(command);
+      if (sale.status === 'never') return command.op === 'change' ? refuseWithdrawn() : refuseCancelled(command);
+      if (command.op !== 'buy' || !sameItems(sale, command.items)) return refuseReusedId(command);
+      if (sale.status === 'cancelled') return refuseCancelled(command);
       return saleResult(sale);
     }
     const stored = this.findResult(requestId, slot);
     if (stored === null) return null;
-    return stored.fingerprint === this.fingerprint(command) ? stored.result : reused(command);
+    return stored.fingerprint === this.fingerprint(command) ? stored.result : refuseReusedId(command);
   }
 
   /** The items of the buy with this id, if the log has it. */
@@ -93,7 +93,7 @@ export class ResultTable {
   find(id: RequestId, now: Slot): StoredResult | null {
     const row = this.index.find(id, (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
-      return reader.u53() + this.keptSlots >= now && reader.isAscii(id);
+      return reader.u53() + this.keptSlots >= now && reader.matchesAscii(id);
     });
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row)).skip(SLOT_BYTES);

@@ -1,14 +1,14 @@
 import type { KioskId } from '../../shared/ballot';
 import type { LendCommand } from '../../shared/commands/lend';
-import { MAX_RESERVE } from '../../shared/constants';
+import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { sortByDate } from '../../shared/domain/eventTimes';
-import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
+import type { Reserve, ReserveSale, ReservesState, TicketNumbers } from '../../shared/domain/reserves';
 import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
 /** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
-const IDS_PER_RESERVE = MAX_RESERVE + 1;
+const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
 
 type Item = Reserve['items'][number];
 
@@ -39,7 +39,7 @@ export function numbersIn(reserve: Reserve | undefined, event: string): readonly
   return reserve?.items.find((item) => item.event === event)?.tickets ?? [];
 }
 
-export function numbersOfReserve({ items }: Reserve): Numbers[] {
+export function numbersOfReserve({ items }: Reserve): TicketNumbers[] {
   return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
 }
 
@@ -82,7 +82,7 @@ export class Reserves {
   }
 
   /** The id of a kiosk's newest reserve, settled or not; null for none. */
-  findNewest(kiosk: KioskId): string | null {
+  findNewestId(kiosk: KioskId): string | null {
     return this.borrower(kiosk)?.newest ?? null;
   }
 
@@ -91,7 +91,7 @@ export class Reserves {
    * the incarnation holds no reserve.
    */
   isNext({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
-    return after === this.findNewest(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
+    return after === this.findNewestId(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
   }
 
   /**
@@ -104,18 +104,18 @@ export class Reserves {
   }
 
   /** Returns how many numbers of each event a `lend` gets. */
-  grant({ kiosk, wanted: requested }: LendCommand, now: number): ReadonlyMap<string, number> {
+  computeGrant({ kiosk, wanted: requested }: LendCommand, now: number): ReadonlyMap<string, number> {
     return this.allot(kiosk, now, ({ spec, canLend, available, legacyShare }) => {
       if (requested === undefined) return legacyShare;
       return canLend ? Math.min(available, requested.find(({ event }) => event === spec.id)?.n ?? 0) : 0;
     });
   }
 
-  /** Divides one reserve among the events, soonest first, up to MAX_RESERVE tickets. A kiosk that is being removed gets nothing. */
+  /** Divides one reserve among the events, soonest first, up to MAX_RESERVE_TOTAL tickets. A kiosk that is being removed gets nothing. */
   private allot(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
-    let room = MAX_RESERVE;
+    let room = MAX_RESERVE_TOTAL;
     for (const id of this.listReservableEvents(now)) {
       const n = Math.min(room, share(this.pool(id)));
       if (n > 0) shares.set(id, n);
@@ -150,7 +150,7 @@ export class Reserves {
   }
 
   /** Lets a kiosk borrow again, because its removal or addition has completed. */
-  membershipChanged(kiosk: KioskId): void {
+  onMembershipChanged(kiosk: KioskId): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = 0;
   }
@@ -168,7 +168,11 @@ export class Reserves {
    * Ends a reserve. It frees and returns the numbers that are certainly unsold, and holds back the others.
    * @param state the new state of the reserve; a settled reserve is deleted
    */
-  end(reserve: Reserve, state: 'settled' | 'written_off' | 'stolen', isUnsold: (event: string, number: number) => boolean): Numbers[] {
+  end(
+    reserve: Reserve,
+    state: 'settled' | 'written_off' | 'stolen',
+    isUnsold: (event: string, number: number) => boolean,
+  ): TicketNumbers[] {
     const freed = reserve.items.map((item) => {
       const { event, unsure } = item;
       const pool = this.pool(event);

@@ -69,7 +69,7 @@ export class Rows {
   }
 
   /** Sets one byte of a row, copying its chunk first if a snapshot shares it. */
-  set(row: number, offset: number, value: number): void {
+  setByte(row: number, offset: number, value: number): void {
     const chunk = this.findChunk(row);
     if (chunk.shared) {
       // Copy with the constructor, because a snapshot read from disk consists of Buffers, whose `slice` does not copy.
@@ -290,7 +290,7 @@ export class RowReader {
   }
 
   /** Reads an ASCII string and reports whether it equals `text`, without allocating. */
-  isAscii(text: string): boolean {
+  matchesAscii(text: string): boolean {
     const length = this.u8();
     const { at } = this;
     this.at += length;

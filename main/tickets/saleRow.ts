@@ -28,7 +28,7 @@ export function unpackReceipts(byte: number): number {
  * remaining (4), kind of payment (1), cash given (4), shift (4), secret (4), request id, clerk, one byte of print claims per ticket, and
  * the lines. An offline sale ends with its sale id.
  */
-export const ROW = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
+export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
 
 /** Search criteria for sales. A sale matches if it meets all criteria that are given. */
 export interface SaleCriteria {
@@ -67,17 +67,17 @@ export class SaleMatcher {
 
   matches({ view, at }: Row): boolean {
     const { kiosk, shift, from, to, event, ticket } = this.criteria;
-    const status = unpackStatus(view.getUint8(at + ROW.status));
+    const status = unpackStatus(view.getUint8(at + ROW_OFFSETS.status));
     if (status === 'never' || (this.status !== null && status !== this.status)) return false;
-    if (kiosk !== undefined && view.getUint8(at + ROW.kiosk) !== kiosk) return false;
-    if (this.payment !== -1 && view.getUint8(at + ROW.payment) !== this.payment) return false;
-    if (shift !== undefined && view.getUint32(at + ROW.shift) !== shift) return false;
+    if (kiosk !== undefined && view.getUint8(at + ROW_OFFSETS.kiosk) !== kiosk) return false;
+    if (this.payment !== -1 && view.getUint8(at + ROW_OFFSETS.payment) !== this.payment) return false;
+    if (shift !== undefined && view.getUint32(at + ROW_OFFSETS.shift) !== shift) return false;
     if (from !== undefined || to !== undefined) {
-      const time = view.getFloat64(at + ROW.at);
+      const time = view.getFloat64(at + ROW_OFFSETS.at);
       if (time < (from ?? 0) || time >= (to ?? Number.POSITIVE_INFINITY)) return false;
     }
     if (this.clerk === null && event === undefined && ticket === undefined) return true;
-    const clerkAt = at + ROW.id + 1 + view.getUint8(at + ROW.id);
+    const clerkAt = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
     if (this.clerk !== null && !equalsText(view, clerkAt, this.clerk)) return false;
     return (event === undefined && ticket === undefined) || hasTicket(view, linesAt(view, clerkAt), event, ticket);
   }
@@ -128,10 +128,10 @@ export interface SaleFacts {
 /** Reads the facts for reports from a row. Returns null for a request that was cancelled before it made a sale. */
 export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   const { view, at } = rows.read(row);
-  if (unpackStatus(view.getUint8(at + ROW.status)) === 'never') return null;
-  const payment = PAYMENT_KINDS[view.getUint8(at + ROW.payment)];
+  if (unpackStatus(view.getUint8(at + ROW_OFFSETS.status)) === 'never') return null;
+  const payment = PAYMENT_KINDS[view.getUint8(at + ROW_OFFSETS.payment)];
   invariant(payment !== undefined, 'a sale was paid in no known way');
-  const clerkAt = at + ROW.id + 1 + view.getUint8(at + ROW.id);
+  const clerkAt = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
   const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkAt + 2, view.getUint16(clerkAt)));
   const linesStart = linesAt(view, clerkAt);
   let offset = linesStart + 1;
@@ -145,5 +145,5 @@ export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
     for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) tickets += view.getUint16(offset + 4);
     return { event, category, tickets, cents: price * tickets };
   });
-  return { kiosk: view.getUint8(at + ROW.kiosk), clerk, at: view.getFloat64(at + ROW.at), payment, lines };
+  return { kiosk: view.getUint8(at + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(at + ROW_OFFSETS.at), payment, lines };
 }

@@ -4,11 +4,11 @@ import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
-import type { Paid } from '../../shared/domain/payment';
+import type { PaymentDetails } from '../../shared/domain/payment';
 import type { PrintMarks, ReserveSale } from '../../shared/domain/reserves';
 import type { SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
-import { computePaid } from '../../shared/domain/takings';
+import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
 import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
@@ -17,7 +17,7 @@ import { RowReader, type Rows, RowWriter } from './rows';
 import {
   packStatus,
   RECEIPTS_MAX,
-  ROW,
+  ROW_OFFSETS,
   readSaleFacts,
   type SaleFacts,
   type SaleMatcher,
@@ -65,7 +65,7 @@ export interface NewSale {
   readonly clerk: string;
   /** The log's time, in ms since 1970. */
   readonly at: number;
-  readonly payment: Paid;
+  readonly payment: PaymentDetails;
   /** The shift whose cash drawer got the money; null for none. */
   readonly shift: number | null;
   /** The secret that is embedded in the codes of the sale's tickets; 0 if there is none. */
@@ -107,8 +107,8 @@ export class Sales {
   ) {
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
-      this.index.addBytes(view, at + ROW.id + 1, view.getUint8(at + ROW.id), row);
-      if (view.getUint16(at + ROW.index) & OFFLINE_FLAG) this.indexOfflineSale(this.at(row));
+      this.index.addBytes(view, at + ROW_OFFSETS.id + 1, view.getUint8(at + ROW_OFFSETS.id), row);
+      if (view.getUint16(at + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.at(row));
     }
   }
 
@@ -123,7 +123,7 @@ export class Sales {
     this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
       this.mark(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
-    this.rows.set(sale.row, ROW.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
+    this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
     return this.at(sale.row);
   }
 
@@ -155,7 +155,7 @@ export class Sales {
   findByRequest(id: RequestId): Sale | null {
     const row =
       this.offlineByRequest.get(id) ??
-      this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
+      this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW_OFFSETS.id).matchesAscii(id));
     return row === null ? null : this.at(row);
   }
 
@@ -185,25 +185,26 @@ export class Sales {
   /** Marks tickets as returned, by their indexes in the sale. When the last one is returned, the sale gets the given status. */
   giveBack(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
     for (const ticketIndex of ticketIndexes) this.mark(sale, ticketIndex, RETURNED);
-    if (validTicketIndexes(sale).length === ticketIndexes.length) this.rows.set(sale.row, ROW.status, packStatus(status, sale.receipts));
+    if (validTicketIndexes(sale).length === ticketIndexes.length)
+      this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus(status, sale.receipts));
   }
 
   /** Replaces the recorded payment of a sale. */
-  correct({ row }: Sale, { kind, given }: Paid): void {
-    this.rows.set(row, ROW.payment, PAYMENT_KINDS.indexOf(kind));
-    for (let byte = 0; byte < 4; byte += 1) this.rows.set(row, ROW.payment + 1 + byte, (given >>> (24 - 8 * byte)) & 0xff);
+  correctPayment({ row }: Sale, { kind, given }: PaymentDetails): void {
+    this.rows.setByte(row, ROW_OFFSETS.payment, PAYMENT_KINDS.indexOf(kind));
+    for (let byte = 0; byte < 4; byte += 1) this.rows.setByte(row, ROW_OFFSETS.payment + 1 + byte, (given >>> (24 - 8 * byte)) & 0xff);
     this.corrections += 1;
   }
 
   /** Claims the receipt for printing, and returns the number of earlier claims. */
   claimReceipt({ row, status, receipts }: Sale): number {
-    this.rows.set(row, ROW.status, packStatus(status, Math.min(RECEIPTS_MAX, receipts + 1)));
+    this.rows.setByte(row, ROW_OFFSETS.status, packStatus(status, Math.min(RECEIPTS_MAX, receipts + 1)));
     return receipts;
   }
 
   /** Releases the last claim of the receipt, because no paper came out. */
   unclaimReceipt({ row, status, receipts }: Sale): void {
-    this.rows.set(row, ROW.status, packStatus(status, receipts - 1));
+    this.rows.setByte(row, ROW_OFFSETS.status, packStatus(status, receipts - 1));
   }
 
   /** Claims a ticket for printing, and returns the number of earlier claims. */
@@ -248,15 +249,15 @@ export class Sales {
     return { sales, next: row > this.rows.first ? row : null };
   }
 
-  facts(row: number): SaleFacts | null {
+  readFacts(row: number): SaleFacts | null {
     return readSaleFacts(this.rows, row);
   }
 
   /** Returns the kiosk that made the sale in this row, or null if all of the sale's tickets have been printed, refunded or cancelled. */
   kioskIfUnprinted(row: number): KioskId | null {
     const reader = new RowReader(this.rows.read(row));
-    const kiosk = reader.skip(ROW.kiosk).u8();
-    const idBytes = reader.skip(ROW.id - reader.offset).u8();
+    const kiosk = reader.skip(ROW_OFFSETS.kiosk).u8();
+    const idBytes = reader.skip(ROW_OFFSETS.id - reader.offset).u8();
     const clerkBytes = reader.skip(idBytes).u16();
     const ticketCount = reader.skip(clerkBytes).u16();
     for (let i = 0; i < ticketCount; i += 1) if ((reader.u8() & (CONFIRMED | RETURNED)) === 0) return kiosk;
@@ -274,7 +275,7 @@ export class Sales {
 
   private mark(sale: Sale, ticketIndex: number, bit: number, claims = sale.claims[ticketIndex]!): void {
     const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | bit;
-    this.rows.set(sale.row, sale.claimsAt + ticketIndex, bits | claims);
+    this.rows.setByte(sale.row, sale.claimsAt + ticketIndex, bits | claims);
   }
 
   private write(sale: NewSale, status: Status): void {
@@ -329,7 +330,7 @@ export class Sales {
       const tickets = Array.from({ length: reader.u16() }, () => expandRange([reader.u32(), reader.u16()])).flat();
       return { pool, categoryIndex, price, tickets };
     });
-    const payment = computePaid(kind, given, totalPrice({ items }), this.currency());
+    const payment = computePaymentDetails(kind, given, totalPrice({ items }), this.currency());
     return {
       row,
       requestId,
@@ -355,7 +356,7 @@ export class Sales {
   }
 }
 
-const NOTHING_PAID: Paid = { kind: 'free', given: 0, change: 0, rounding: 0 };
+const NOTHING_PAID: PaymentDetails = { kind: 'free', given: 0, change: 0, rounding: 0 };
 
 /** The category of an item, with its current name. */
 function itemCategory({ pool, categoryIndex }: SaleItem): CategorySpec {

@@ -94,7 +94,7 @@ describe("the log's time", () => {
 });
 
 it('sells the next event with tickets left by default', () => {
-  const resolveDefault = (now: number) => tickets.resolve([{ n: 1 }], now);
+  const resolveDefault = (now: number) => tickets.resolveItems([{ n: 1 }], now);
   expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'match' }] });
   expect(resolveDefault(MATCH_END)).toMatchObject({ items: [{ event: 'next' }] });
   applyAt(DURING_MATCH, buy('all', '100 match'));

@@ -7,7 +7,7 @@ import type { DrawerCount, ShiftTotals, ShiftView, Sums, SumsByKind } from '../.
 import type { Takings } from '../../shared/domain/takings';
 import { messageFields } from '../../shared/i18n/messages';
 import type { OpenShift } from '../log/snapshot';
-import { refused } from './refusals';
+import { createRefusal } from './refusals';
 import { RowReader, type Rows, RowWriter } from './rows';
 
 const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
@@ -48,7 +48,7 @@ export class Shifts {
   }
 
   /** The number of the most recently opened shift; 0 for none. */
-  get newest(): number {
+  get lastShiftNumber(): number {
     return this.lastShift;
   }
 
@@ -91,18 +91,18 @@ export class Shifts {
   }
 
   /** Adds a sale or a refund to the totals of an open shift. */
-  count(shift: number, side: 'sold' | 'back', transaction: Transaction): void {
+  addTransaction(shift: number, side: 'sold' | 'back', transaction: Transaction): void {
     this.add(shift, side, transaction, 1);
   }
 
   /** Adds an offline sale to an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
-  countReported(shift: number, sale: Transaction): void {
+  addReportedSale(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, 1);
     else addAdjustment(this.reportedSince, shift, sale);
   }
 
   /** Removes a cancelled sale from an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
-  subtract(shift: number, sale: Transaction): void {
+  subtractSale(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, -1);
     else addAdjustment(this.cancelledSince, shift, sale);
   }
@@ -117,10 +117,10 @@ export class Shifts {
   apply(slot: Slot, { action, kiosk, clerk, at }: ShiftCommand): CommandResult {
     if (action.kind === 'open') return this.begin(slot, kiosk, clerk, at, action.float);
     const shift = this.open.get(action.shift);
-    if (shift === undefined) return notOpen('shift', action.shift, this.view(action.shift));
+    if (shift === undefined) return refuseShiftNotOpen('shift', action.shift, this.view(action.shift));
     if (action.kind === 'close') return this.close(slot, shift, { clerk, at, counted: action.counted });
     if (action.kind === 'out' && !this.hasCash(action.shift, action.cents))
-      return refused('shift', 'not_allowed', messageFields('drawer_short'));
+      return createRefusal('shift', 'not_allowed', messageFields('drawer_short'));
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
     const updated = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
     this.open.set(shift.shift, updated);
@@ -129,7 +129,7 @@ export class Shifts {
 
   private begin(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
     const existing = this.findOpen(kiosk, clerk);
-    if (existing !== null) return refused('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, existing.shift, kiosk));
+    if (existing !== null) return createRefusal('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, existing.shift, kiosk));
     this.lastShift += 1;
     this.open.set(this.lastShift, newShift(this.lastShift, slot, { kiosk, clerk, at }, float));
     return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
@@ -174,9 +174,9 @@ function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, si
 }
 
 /** Refuses a command because its shift is closed or does not exist. */
-export function notOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
+export function refuseShiftNotOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
   const message = view?.closed == null ? messageFields('unknown_shift', shift) : messageFields('shift_closed', shift, view.closed.z);
-  return refused(op, 'no_shift', message);
+  return createRefusal(op, 'no_shift', message);
 }
 
 /** Returns a shift that has just been opened, with `float` cents in its drawer. */

@@ -289,12 +289,12 @@ describe('change', () => {
 describe('resolve', () => {
   it('fills in the first event and its first category', () => {
     const tickets = openOffice(['match', 3], ['gala', 3]);
-    expect(tickets.resolve([{ n: 2 }], 0)).toEqual({ ok: true, items: [{ event: 'match', category: 'adult', n: 2 }] });
+    expect(tickets.resolveItems([{ n: 2 }], 0)).toEqual({ ok: true, items: [{ event: 'match', category: 'adult', n: 2 }] });
     const requested = [
       { n: 1, event: 'gala' },
       { n: 3, category: 'child' },
     ];
-    expect(tickets.resolve(requested, 0)).toEqual({
+    expect(tickets.resolveItems(requested, 0)).toEqual({
       ok: true,
       items: [
         { event: 'gala', category: 'adult', n: 1 },
@@ -306,7 +306,7 @@ describe('resolve', () => {
   it('skips past events, unless all are past', () => {
     const [first, second] = ['2026-11-28T19:00:00-08:00', '2026-12-02T19:00:00-08:00'];
     const tickets = foundSite({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second });
-    const resolveAt = (now: string) => tickets.resolve([{ n: 1 }], Date.parse(now));
+    const resolveAt = (now: string) => tickets.resolveItems([{ n: 1 }], Date.parse(now));
     expect(resolveAt('2026-11-28T21:59:59-08:00')).toMatchObject({ items: [{ event: 'match' }] });
     expect(resolveAt('2026-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
     expect(resolveAt('2027-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
@@ -315,12 +315,12 @@ describe('resolve', () => {
   it('lists the known ones if something is unknown', () => {
     const tickets = openOffice(['match', 3], ['gala', 3]);
     const refusal = (message: string) => ({ ok: false, refusal: { message } });
-    expect(tickets.resolve([{ n: 1, event: 'opera' }], 0)).toMatchObject(refusal('there is no event "opera"; events: match, gala'));
+    expect(tickets.resolveItems([{ n: 1, event: 'opera' }], 0)).toMatchObject(refusal('there is no event "opera"; events: match, gala'));
     const withVip = [{ n: 1 }, { n: 1, event: 'gala', category: 'vip' }];
-    expect(tickets.resolve(withVip, 0)).toMatchObject(refusal('event gala has no category "vip"; categories: adult, child'));
-    expect(new Tickets().resolve([{ n: 1 }], 0)).toMatchObject(refusal('this site has no events yet; ask a manager to add one'));
+    expect(tickets.resolveItems(withVip, 0)).toMatchObject(refusal('event gala has no category "vip"; categories: adult, child'));
+    expect(new Tickets().resolveItems([{ n: 1 }], 0)).toMatchObject(refusal('this site has no events yet; ask a manager to add one'));
     const withManyEvents = openOffice(...Array.from({ length: 30 }, (_, index): [string, number] => [`e${index}`, 1]));
-    expect(withManyEvents.resolve([{ n: 1, event: 'x' }], 0)).toMatchObject({
+    expect(withManyEvents.resolveItems([{ n: 1, event: 'x' }], 0)).toMatchObject({
       refusal: { message: expect.stringMatching(/e10, e11 and 18 more$/) },
     });
   });

@@ -28,7 +28,7 @@ import { cancel, isUsed, removeFromShift, voidSale } from './commands/reversal';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
 import { Inventory, Pool, type PoolSpec } from './pool';
-import { expired, unknownCategory, unknownEvent } from './refusals';
+import { refuseExpired, unknownCategoryMessage, unknownEventMessage } from './refusals';
 import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
 import { Reserves } from './reserves';
 import { Reversals } from './reversals';
@@ -78,7 +78,8 @@ interface RequestedItem {
   readonly category?: string | undefined;
 }
 
-export type Resolved = { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
+export type ResolvedItems =
+  { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
 
 /**
  * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so it uses
@@ -120,7 +121,7 @@ export class Tickets implements State {
     this.reserves = new Reserves(this.inventory, head.reserves);
     this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'));
     this.reversals = new Reversals(restoreRows('undone'));
-    for (const row of this.reversals.afterClose()) removeFromShift(this, this.sales.at(row));
+    for (const row of this.reversals.salesCancelledAfterClose()) removeFromShift(this, this.sales.at(row));
     this.admissions = new Admissions(restoreRows('admissions'));
     this.requests = new RequestTable(
       this.sales,
@@ -155,7 +156,7 @@ export class Tickets implements State {
       membership: this.membership,
       clerks: this.clerks.all(),
       openShifts: this.shifts.openShifts,
-      lastShift: this.shifts.newest,
+      lastShift: this.shifts.lastShiftNumber,
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       firstRows: { ...EMPTY_HEAD.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
@@ -237,7 +238,7 @@ export class Tickets implements State {
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
   knownResult(command: Command): CommandResult | null {
-    return this.requests.lookup(command, this.slot) ?? (this.isExpired(command) ? expired(command) : null);
+    return this.requests.lookup(command, this.slot) ?? (this.isExpired(command) ? refuseExpired(command) : null);
   }
 
   /** Reports whether a command needs a newer version than the applied log allows, so that some kiosk may not understand it. */
@@ -271,7 +272,7 @@ export class Tickets implements State {
   }
 
   /** The event with this index, including its retired categories. */
-  event(index: number): PoolSpec {
+  eventAt(index: number): PoolSpec {
     return this.inventory.pools[index]!.spec;
   }
 
@@ -287,7 +288,7 @@ export class Tickets implements State {
    * @param now the time in ms since 1970
    * @param originalItems the items of the first attempt, if this is a retry
    */
-  resolve(items: readonly RequestedItem[], now: number, originalItems: readonly BuyItem[] | null = null): Resolved {
+  resolveItems(items: readonly RequestedItem[], now: number, originalItems: readonly BuyItem[] | null = null): ResolvedItems {
     const resolved: BuyItem[] = [];
     for (const [index, { n, event, category }] of items.entries()) {
       const originalItem = originalItems?.length === items.length ? originalItems[index] : undefined;
@@ -300,10 +301,10 @@ export class Tickets implements State {
         continue;
       }
       const pool = event === undefined ? this.inventory.defaultPool(now) : this.inventory.get(event);
-      if (pool === undefined) return { ok: false, refusal: unknownEvent(event ?? '', this.inventory.ids) };
+      if (pool === undefined) return { ok: false, refusal: unknownEventMessage(event ?? '', this.inventory.ids) };
       const categoryId = category ?? pool.categories[0]?.id;
       if (categoryId === undefined || pool.indexOf(categoryId) === -1)
-        return { ok: false, refusal: unknownCategory(pool, categoryId ?? '') };
+        return { ok: false, refusal: unknownCategoryMessage(pool, categoryId ?? '') };
       resolved.push({ event: pool.spec.id, category: categoryId, n });
     }
     return { ok: true, items: resolved };
@@ -361,7 +362,7 @@ export class Tickets implements State {
   private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
     const storedResult = this.requests.lookup(command, slot);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
-    if (changed) this.reserves.membershipChanged(command.change.kiosk);
+    if (changed) this.reserves.onMembershipChanged(command.change.kiosk);
     const result: CommandResult = change.apply(this, { ...command, outcome: changed ? 'done' : 'change_pending' }, slot, 1);
     this.requests.add(slot, command, result);
     return result;
@@ -375,7 +376,7 @@ export class Tickets implements State {
     if (storedResult !== null) return { ...storedResult, duplicate: true };
     const request = offlineRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
-    const result = this.isExpired(command) ? expired(command) : this.applyCommand(command, slot, index);
+    const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
     // A sale needs no stored result, because `lookup` finds it among the sales. `lent` is not final: the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.requests.add(slot, command, result);
     return result;

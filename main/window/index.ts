@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
-import { failStop, limitShutdown } from '../kiosk/failStop';
+import { armShutdownWatchdog, installFailStop } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { toolArguments } from './commandLine';
 import { app } from './electron';
-import { buildPath, registerScheme } from './protocol';
+import { buildOutputPath, registerScheme } from './protocol';
 import { disableChromiumNetwork } from './security';
 import { exitWithError, openWindow } from './window';
 import { peekWindowSpec } from './windowSpec';
@@ -15,7 +15,7 @@ import { peekWindowSpec } from './windowSpec';
  * process while a worker thread loads the kiosk's code and reads its log.
  */
 
-failStop();
+installFailStop();
 
 /** Chromium's switches that turn off all or part of the page's sandbox. ELECTRON_DISABLE_SANDBOX sets the first one. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
@@ -37,7 +37,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
     );
 
   // The threads share their environment, because `openWindow` may change TMPDIR.
-  const worker = new Worker(buildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
+  const worker = new Worker(buildOutputPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
 
   // Usually the window can open now, before any more code is loaded.
   const spec = peekWindowSpec(argv, isInstalled());
@@ -58,8 +58,8 @@ function setupApp(): void {
   app.disableHardwareAcceleration();
   registerScheme();
   disableChromiumNetwork();
-  app.on('before-quit', () => limitShutdown());
-  app.on('quit', (_event, status) => limitShutdown(status));
+  app.on('before-quit', () => armShutdownWatchdog());
+  app.on('quit', (_event, status) => armShutdownWatchdog(status));
 }
 
 async function runCommandLineTool(argv: readonly string[]): Promise<void> {

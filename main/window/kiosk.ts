@@ -2,8 +2,8 @@ import type { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
-import { type KioskArguments, readKioskArguments } from '../cli/kioskArguments';
-import { attachLogFile, FATAL_STATUS, flushLog, limitShutdown, log } from '../kiosk/failStop';
+import { type KioskArguments, parseKioskArguments } from '../cli/kioskArguments';
+import { armShutdownWatchdog, attachLogFile, FATAL_STATUS, flushLog, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
@@ -12,7 +12,7 @@ import { switchValue } from './commandLine';
 import { app, openPath, powerMonitor } from './electron';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
-import { setupPicture } from './picture';
+import { setupScreenshots } from './picture';
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfPrinter, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
@@ -35,7 +35,7 @@ export interface KioskSetup {
 
 /** Returns the kiosk on the command line, or the installed one. If there is none, it returns null and ends the process. */
 export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
-  const parsed = readKioskArguments(argv);
+  const parsed = parseKioskArguments(argv);
   if (parsed.ok) return { args: parsed.value, installation: null };
   if (parsed.unnamed === null || !isInstalled()) {
     exitWithError(parsed.message);
@@ -68,35 +68,35 @@ export async function startKioskInWorker(
   const mode = windowMode(installed);
   let { rejoin } = args;
   // After a failed attempt, the page keeps showing the error until a later one has succeeded.
-  const showsKiosk = () => kioskWindow.failure === null;
+  const isShowingKiosk = () => kioskWindow.failure === null;
   const stop = () => {
     kioskWindow.mayClose = true;
-    limitShutdown();
+    armShutdownWatchdog();
     void kiosk.stop();
   };
   const functions: MainThread = {
     ...createDesktop(kioskWindow),
     log,
-    onFolder(folder) {
+    onFolderLocked(folder) {
       // `--rejoin` moves the old data into quarantine. If this start fails, the next attempt must not do that again.
       rejoin = false;
       attachLogFile(new LogFile(folder));
     },
-    onStartRoutes(routes) {
-      if (showsKiosk()) ipc.serve(kiosk.call, routes);
+    onStartupRoutes(routes) {
+      if (isShowingKiosk()) ipc.serve(kiosk.call, routes);
     },
     onUpdate(route, update) {
-      if (showsKiosk()) ipc.send(route, update);
+      if (isShowingKiosk()) ipc.send(route, update);
       void updatePicture?.();
     },
     onMenuTexts(texts) {
       // A window that is locked to the counter has no menu.
       if (mode !== 'counter') setupMenu(texts, stop);
     },
-    onStopping: limitShutdown,
+    onStopping: armShutdownWatchdog,
     onStopped(status) {
       kioskWindow.mayClose = true;
-      limitShutdown(status);
+      armShutdownWatchdog(status);
       flushLog();
       // After an invariant violation, exit immediately. `app.exit` would let Chromium clean up first.
       if (status === FATAL_STATUS) process.exit(status);
@@ -109,7 +109,7 @@ export async function startKioskInWorker(
     timeout: -1,
   });
   const pictureFile = switchValue('picture');
-  const updatePicture = pictureFile === '' ? null : setupPicture(window, kiosk.isSelling, pictureFile, log);
+  const updatePicture = pictureFile === '' ? null : setupScreenshots(window, kiosk.isSelling, pictureFile, log);
 
   const systemLanguage = matchLanguage(app.getLocale());
   const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });
@@ -128,7 +128,7 @@ export async function startKioskInWorker(
     stop();
   });
   if (installed !== null) keepDisplayAwake();
-  watchSleep(() => void kiosk.slept());
+  watchSuspendAndResume(() => void kiosk.onSuspendOrResume());
   watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
   clearStartFailure(kioskWindow);
@@ -141,7 +141,7 @@ function windowMode(installation: Installation | null): WindowMode {
 }
 
 /** Calls `onSleep` on both suspend and resume, because the other kiosks may sell tickets while this machine is asleep. */
-export function watchSleep(onSleep: () => void): void {
+export function watchSuspendAndResume(onSleep: () => void): void {
   powerMonitor.on('suspend', onSleep);
   powerMonitor.on('resume', onSleep);
 }
@@ -154,7 +154,7 @@ function createDesktop({ window }: KioskWindow) {
     openPath,
     printToPdf: createPdfPrinter(printPage),
     printWindowToPdf: () => printWindowToPdf(window),
-    warmPrintPage: () => printPage.warm(),
+    warmPrintPage: () => printPage.warmUp(),
     printers: spooler.printers.bind(spooler),
     submit: spooler.submit.bind(spooler),
     find: spooler.find.bind(spooler),

@@ -5,7 +5,7 @@ import { powerSaveBlocker } from './electron';
 const EDITING_KEYS = new Set(['a', 'c', 'v', 'x', 'z', 'backspace', 'delete', 'arrowleft', 'arrowright', 'home', 'end']);
 
 /** Whether a key would leave the kiosk's page or change how it is shown. */
-export function isLockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'control' | 'meta' | 'alt'>): boolean {
+export function isBlockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'control' | 'meta' | 'alt'>): boolean {
   const name = key.toLowerCase();
   if (/^f\d{1,2}$/.test(name)) return true;
   if (['meta', 'contextmenu', 'printscreen', 'browserback', 'browserforward', 'browserrefresh'].includes(name)) return true;
@@ -18,14 +18,14 @@ export function isLockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'co
  * Puts a window into kiosk mode: full screen, no menu, no keys that leave the page, and no closing. The only way out is to stop the kiosk,
  * which needs a manager's PIN.
  */
-export function lockToCounter(window: BrowserWindow, mayClose: () => boolean): void {
+export function enterKioskMode(window: BrowserWindow, mayClose: () => boolean): void {
   window.setKiosk(true);
   window.on('leave-full-screen', () => {
     if (!mayClose()) window.setKiosk(true);
   });
   window.on('minimize', () => window.restore());
   window.webContents.on('before-input-event', (event, input) => {
-    if (isLockedKey(input)) event.preventDefault();
+    if (isBlockedKey(input)) event.preventDefault();
   });
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { columnBounds, zoomFor } from './layout';
+import { columnBounds, computeZoomFactor } from './layout';
 
 it.each([
   [1024, 600, 1],
@@ -11,7 +11,7 @@ it.each([
   [1280, 2160, 1.6],
   [3840, 2160, 2.67],
 ])('a window of %i x %i has the zoom factor %f', (width, height, zoom) => {
-  expect(zoomFor({ width, height })).toBeCloseTo(zoom);
+  expect(computeZoomFactor({ width, height })).toBeCloseTo(zoom);
 });
 
 it('three windows share a small screen without overlap, and a fourth lies on the first', () => {

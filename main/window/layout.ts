@@ -15,7 +15,7 @@ const MAX_VIEWPORTS: readonly Size[] = [
 const CASCADE_FRACTION = 0.1;
 
 /** Returns the zoom factor for a window's content: below 1 if no layout fits into it, above 1 on a large screen. */
-export function zoomFor({ width, height }: Size): number {
+export function computeZoomFactor({ width, height }: Size): number {
   const zoomToFit = (viewports: readonly Size[]) =>
     Math.max(...viewports.map((viewport) => Math.min(width / viewport.width, height / viewport.height)));
   return Math.min(zoomToFit(MIN_VIEWPORTS), Math.max(1, zoomToFit(MAX_VIEWPORTS)));

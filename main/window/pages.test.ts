@@ -1,13 +1,16 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CONTENT_SECURITY_POLICY, isOwnPage, pageFile } from './pages';
+import { CONTENT_SECURITY_POLICY, isAppUrl, resolvePageFile } from './pages';
 
 const FOLDER = path.resolve('/srv/renderer');
 
 describe('app:// addresses', () => {
   it('map to page files inside the folder', () => {
-    expect(pageFile('app://kiosk/index.html', FOLDER)).toEqual({ file: path.join(FOLDER, 'index.html'), type: 'text/html; charset=utf-8' });
-    expect(pageFile('app://kiosk/assets/index.js?x#y', FOLDER)?.file).toBe(path.join(FOLDER, 'assets/index.js'));
+    expect(resolvePageFile('app://kiosk/index.html', FOLDER)).toEqual({
+      file: path.join(FOLDER, 'index.html'),
+      type: 'text/html; charset=utf-8',
+    });
+    expect(resolvePageFile('app://kiosk/assets/index.js?x#y', FOLDER)?.file).toBe(path.join(FOLDER, 'assets/index.js'));
   });
 
   it.each([
@@ -25,15 +28,15 @@ describe('app:// addresses', () => {
     'file:///srv/renderer/index.html',
     'nonsense',
   ])('never lead outside the folder: %s', (address) => {
-    const page = pageFile(address, FOLDER);
+    const page = resolvePageFile(address, FOLDER);
     // The URL parser normalizes plain `..` segments away, so such an address may be accepted, but its file must be inside the folder.
     if (page !== null) expect(page.file.startsWith(FOLDER + path.sep)).toBe(true);
     if (/%2f|%5c|%00|other|https?:|file:|nonsense|journal/.test(address)) expect(page).toBeNull();
   });
 
   it("tell the app's page from any other", () => {
-    expect(isOwnPage('app://kiosk/index.html')).toBe(true);
-    for (const other of ['app://evil/index.html', 'https://kiosk/index.html', 'about:blank', '']) expect(isOwnPage(other)).toBe(false);
+    expect(isAppUrl('app://kiosk/index.html')).toBe(true);
+    for (const other of ['app://evil/index.html', 'https://kiosk/index.html', 'about:blank', '']) expect(isAppUrl(other)).toBe(false);
   });
 
   it('allow no script, style or connection from outside', () => {

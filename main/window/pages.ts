@@ -28,7 +28,7 @@ const MEDIA_TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Returns the file and the media type for an app:// address, or null unless it names a file of a known type inside the folder. */
-export function pageFile(address: string, folder: string): { readonly file: string; readonly type: string } | null {
+export function resolvePageFile(address: string, folder: string): { readonly file: string; readonly type: string } | null {
   let url: URL;
   let name: string;
   try {
@@ -45,7 +45,7 @@ export function pageFile(address: string, folder: string): { readonly file: stri
 }
 
 /** Reports whether a URL belongs to the app's own pages. Comparing `origin` would not work, because Node reports "null" for app:// URLs. */
-export function isOwnPage(address: string): boolean {
+export function isAppUrl(address: string): boolean {
   try {
     const { protocol, host } = new URL(address);
     return protocol === `${SCHEME}:` && host === HOST;

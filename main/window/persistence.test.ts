@@ -4,8 +4,8 @@ import path from 'node:path';
 import Datastore from 'nedb-promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
-import { Records } from '../printing/records';
-import { job } from '../printing/testing/job';
+import { PrintQueueStore } from '../printing/records';
+import { makeJob } from '../printing/testing/job';
 import { SettingsFile } from '../requests/settings';
 import { readLedger, Store } from '../storage';
 import { spyOnSync } from '../storage/testing/sync';
@@ -23,7 +23,7 @@ async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
   const store = await Store.open({ folder: path.join(root, 'data'), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
   return use(store).finally(() => store.close());
 }
-const openRecords = () => new Records(root, expect.unreachable);
+const openRecords = () => new PrintQueueStore(root, expect.unreachable);
 const openSettings = () => SettingsFile.open(root, expect.unreachable);
 
 /** How each kind of data saves the word "written", and how the next process reads it. */
@@ -37,7 +37,7 @@ const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unkno
     read: () => withStore(async (store) => store.takeState().ledger),
   },
   'print jobs': {
-    write: () => openRecords().add([job(1), { ...job(2), clerk: 'written' }]),
+    write: () => openRecords().add([makeJob(1), { ...makeJob(2), clerk: 'written' }]),
     read: async () => (await openRecords().load()).jobs,
   },
   'choice of printer': {
@@ -87,16 +87,16 @@ it("a tool that reads a running kiosk's ledger leaves the file alone", async () 
 it('the JSON files of an older version are imported once', async () => {
   const choice = { printer: 'front', paper: 'a4' };
   const files = {
-    'qk-1-a-1.job.json': job(1),
-    'qk-1-a-2.job.json': job(2),
+    'qk-1-a-1.job.json': makeJob(1),
+    'qk-1-a-2.job.json': makeJob(2),
     'choice.json': choice,
     'window.json': { language: 'de' },
   };
   for (const [name, value] of Object.entries(files)) await writeFile(path.join(root, name), JSON.stringify(value));
-  expect(await openRecords().load()).toMatchObject({ jobs: [job(1), job(2)], choice });
-  await openRecords().remove(job(1).id);
+  expect(await openRecords().load()).toMatchObject({ jobs: [makeJob(1), makeJob(2)], choice });
+  await openRecords().remove(makeJob(1).id);
   await openSettings();
   expect((await readdir(root)).sort()).toEqual(['choice.db', 'jobs.db', 'window.db']);
-  expect(await openRecords().load()).toMatchObject({ jobs: [job(2)], choice });
+  expect(await openRecords().load()).toMatchObject({ jobs: [makeJob(2)], choice });
   expect((await openSettings()).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
 });

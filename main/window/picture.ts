@@ -11,7 +11,7 @@ const DRAW_DELAY_MS = 400;
 const CAPTURE_TIMEOUT_MS = 10_000;
 
 /** Saves a PNG of the window to a file, for machines without a screen. Returns a function to call when the page has changed. */
-export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boolean>, file: string, log: (line: string) => void) {
+export function setupScreenshots(window: BrowserWindow, isSelling: () => Promise<boolean>, file: string, log: (line: string) => void) {
   let isScheduled = false;
   let isFirst = true;
   const capture = async () => {

@@ -1,13 +1,13 @@
 import path from 'node:path';
 import type { Session } from 'electron';
 import { app, protocol, session } from './electron';
-import { CONTENT_SECURITY_POLICY, pageFile, SCHEME } from './pages';
+import { CONTENT_SECURITY_POLICY, resolvePageFile, SCHEME } from './pages';
 import { setupLockdown } from './security';
 
 const ERR_FILE_NOT_FOUND = -6;
 
 /** Returns a path in the build output. It is resolved from the app's root, because this code may be bundled into any chunk. */
-export function buildPath(...names: readonly string[]): string {
+export function buildOutputPath(...names: readonly string[]): string {
   return path.join(app.getAppPath(), 'out', ...names);
 }
 
@@ -28,7 +28,7 @@ export function setupSession(): void {
   if (isSetUp) return;
   isSetUp = true;
   setupLockdown(session.defaultSession);
-  setupProtocol(session.defaultSession, buildPath('renderer'));
+  setupProtocol(session.defaultSession, buildOutputPath('renderer'));
 }
 
 /**
@@ -37,7 +37,7 @@ export function setupSession(): void {
  */
 function setupProtocol(session: Session, folder: string): void {
   session.protocol.registerFileProtocol(SCHEME, (request, callback) => {
-    const page = request.method === 'GET' ? pageFile(request.url, folder) : null;
+    const page = request.method === 'GET' ? resolvePageFile(request.url, folder) : null;
     if (page === null) return callback({ error: ERR_FILE_NOT_FOUND });
     callback({
       path: page.file,

@@ -3,12 +3,12 @@ import { flushLog, log } from '../kiosk/failStop';
 import { switchValue } from './commandLine';
 import { app, BrowserWindow, Menu, workArea } from './electron';
 import { IpcServer } from './ipc/server';
-import { lockToCounter } from './kioskMode';
-import { columnBounds, zoomFor } from './layout';
+import { enterKioskMode } from './kioskMode';
+import { columnBounds, computeZoomFactor } from './layout';
 import { PAGE_URL } from './pages';
 import { keepPageLoaded } from './pageWatchdog';
 import { claimProfile } from './profile';
-import { buildPath, setupSession } from './protocol';
+import { buildOutputPath, setupSession } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { handOverToSystemd, isSupervised } from './setup/supervisor';
 import type { WindowSpec } from './windowSpec';
@@ -68,7 +68,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
     if (window.isMinimized()) window.restore();
     window.focus();
   });
-  if (locked) lockToCounter(window, () => kioskWindow.mayClose);
+  if (locked) enterKioskMode(window, () => kioskWindow.mayClose);
   return kioskWindow;
 }
 
@@ -86,11 +86,11 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: buildPath('preload', 'index.cjs') },
+    webPreferences: { ...PAGE_PREFERENCES, preload: buildOutputPath('preload', 'index.cjs') },
   });
   const updateZoom = () => {
     // A minimised window has no size on Windows.
-    if (!window.isMinimized()) window.webContents.setZoomFactor(zoomFor(window.getContentBounds()));
+    if (!window.isMinimized()) window.webContents.setZoomFactor(computeZoomFactor(window.getContentBounds()));
   };
   // Zoom only after the first paint, or `ready-to-show` may never fire (Electron issue 51972). The zoom factor survives a reload.
   window.once('ready-to-show', () => {

@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { readKioskArguments } from '../cli/kioskArguments';
-import { fromCaller } from '../site/folders';
+import { parseKioskArguments } from '../cli/kioskArguments';
+import { resolveUserPath } from '../site/folders';
 import { peekWindowSpec } from './windowSpec';
 
 let home: string;
@@ -34,10 +34,10 @@ describe('the kiosk to open a window for', () => {
   it('has the data folder that the kiosk will use, among the switches of Chromium', async () => {
     await writeJson(sitePath, SITE);
     const argv = ['--lang=de', `--site=${sitePath}`, '--metrics', '9100', '--demo', '1', '--data', 'a=b', '--rejoin'];
-    const dataPath = fromCaller('a=b');
+    const dataPath = resolveUserPath('a=b');
     expect(peekWindowSpec(argv, false)?.folder).toBe(dataPath);
     const metrics = { host: '127.0.0.1', port: 9100 };
-    expect(readKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: sitePath, dataPath, metrics, rejoin: true } });
+    expect(parseKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: sitePath, dataPath, metrics, rejoin: true } });
   });
 
   it.each([[['1', '2']], [['one']], [['1', '--data']], [['1', '--data=']], [['1', '--data', '--rejoin']]])(
@@ -46,7 +46,7 @@ describe('the kiosk to open a window for', () => {
       await writeJson(sitePath, SITE);
       const argv = ['--site', sitePath, ...invalidArgs];
       expect(peekWindowSpec(argv, true)).toBeNull();
-      expect(readKioskArguments(argv)).toMatchObject({ ok: false, unnamed: null, message: expect.stringContaining('; use: ') });
+      expect(parseKioskArguments(argv)).toMatchObject({ ok: false, unnamed: null, message: expect.stringContaining('; use: ') });
     },
   );
 

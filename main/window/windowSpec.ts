@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { KioskId } from '../../shared/ballot';
-import { isKioskId, NAME_ID } from '../../shared/constants';
-import { dataFolder, demoSiteFile, fromCaller, installationFile, installedSiteFile } from '../site/folders';
+import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
+import { dataFolder, demoSiteFile, installationFile, installedSiteFile, resolveUserPath } from '../site/folders';
 
 const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--provision', '--code-file'];
 
@@ -9,7 +9,7 @@ export interface WindowSpec {
   /** The kiosk's data folder. */
   readonly folder: string;
   readonly title: string;
-  /** Whether the window runs in kiosk mode: full screen and impossible to leave. See `lockToCounter`. */
+  /** Whether the window runs in kiosk mode: full screen and impossible to leave. See `enterKioskMode`. */
   readonly locked: boolean;
 }
 
@@ -33,12 +33,12 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   if (!mayBeInstalled || args.has('--provision') || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
   const { site, kiosk, kioskMode } = installation ?? {};
-  if (typeof site !== 'string' || !NAME_ID.test(site) || !isKioskId(kiosk)) return null;
+  if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !isKioskId(kiosk)) return null;
   return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
 }
 
 /**
- * Picks out the kiosk id (key `id`) and the options that have a value, or returns null if in doubt. `readKioskArguments` does the checking
+ * Picks out the kiosk id (key `id`) and the options that have a value, or returns null if in doubt. `parseKioskArguments` does the checking
  * later, because loading commander would delay the window by 10 ms.
  */
 function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
@@ -60,10 +60,10 @@ function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | n
 
 function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
   const { site, kiosks } = readJson(sitePath) ?? {};
-  if (typeof site !== 'string' || !NAME_ID.test(site) || !Array.isArray(kiosks)) return null;
+  if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !Array.isArray(kiosks)) return null;
   const entry: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
   if (!isObject(entry) || typeof entry.name !== 'string') return null;
-  const folder = dataPath === null ? dataFolder(site, kiosk) : fromCaller(dataPath);
+  const folder = dataPath === null ? dataFolder(site, kiosk) : resolveUserPath(dataPath);
   return { folder, title: windowTitle(kiosk, entry.name, site), locked };
 }
 
@@ -74,7 +74,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 function readJson(file: string): Readonly<Record<string, unknown>> | null {
   try {
     // Some editors write a byte order mark at the start.
-    const value: unknown = JSON.parse(readFileSync(fromCaller(file), 'utf8').replace(/^\uFEFF/, ''));
+    const value: unknown = JSON.parse(readFileSync(resolveUserPath(file), 'utf8').replace(/^\uFEFF/, ''));
     return isObject(value) ? value : null;
   } catch {
     return null;

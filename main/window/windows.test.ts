@@ -4,14 +4,14 @@ import { CALL_CHANNEL } from '../../shared/api/ipc';
 import { CATALOGUES } from '../../shared/i18n';
 import { localized } from '../../shared/i18n/messages';
 import { ASSISTANT_CASES, hostileArguments } from '../requests/testing/routeCases';
-import { watchSleep } from './kiosk';
+import { watchSuspendAndResume } from './kiosk';
 import { setupMenu } from './menu';
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL } from './pages';
 import { HiddenPage } from './print/hiddenPage';
 import { registerScheme } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { runAssistant } from './setup/firstStart';
-import { electronState, type FakeWindow, type MenuEntry, requestFile, reset, sessionHandlers } from './testing/electron';
+import { electronState, type FakeWindow, type MenuEntry, requestFile, resetElectronState, sessionHandlers } from './testing/electron';
 import { openWindow } from './window';
 
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
@@ -31,7 +31,7 @@ const FOREIGN_PAGE_REPLY = { ok: false, error: localized('foreign_page') };
 type AssistantRouteName = keyof typeof ASSISTANT_CASES;
 
 beforeEach(() => {
-  reset();
+  resetElectronState();
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 });
 
@@ -205,7 +205,7 @@ describe('the assistant of the first start', () => {
 
 it('the kiosk is told when the machine goes to sleep and when it wakes up', () => {
   let sleepEvents = 0;
-  watchSleep(() => {
+  watchSuspendAndResume(() => {
     sleepEvents += 1;
   });
   electronState.power.emit('suspend');

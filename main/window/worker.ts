@@ -11,18 +11,18 @@ import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
 import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
-import { limitShutdown } from '../kiosk/failStop';
+import { armShutdownWatchdog } from '../kiosk/failStop';
 import type { DocumentPrinter, PrintQueue, Spooler } from '../printing';
-import { printFolder, Records, type SavedQueue } from '../printing/records';
+import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/records';
 import { OpenSales } from '../requests/openSales';
 import type { Desktop } from '../requests/routes';
-import { createRouter, type Router, runningRoutes, startRoutes } from '../requests/routes';
+import { createRouter, createRunningRoutes, createStartupRoutes, type Router } from '../requests/routes';
 import { SettingsFile } from '../requests/settings';
 import type { Installation } from '../site/installation';
 import type { Result } from '../site/load';
-import { VIEW_MS } from '../status/viewFeed';
+import { VIEW_INTERVAL_MS } from '../status/viewFeed';
 import { Publisher } from './ipc/publisher';
-import { pageDeps, setupPrinting, systemPrinting } from './print/printing';
+import { createPageDeps, createSystemPrinting, setupPrinting } from './print/printing';
 import { isSupervised } from './setup/supervisor';
 import { watchMainThread } from './threadWatchdog';
 
@@ -39,13 +39,13 @@ interface StartOptions {
 /** What the main thread can ask of this thread. */
 export interface KioskThread {
   /** Starts the kiosk. After a failure it may be called again. */
-  start(options: StartOptions): Promise<Result<RunningKiosk['ready']>>;
+  start(options: StartOptions): Promise<Result<RunningKiosk['readyInfo']>>;
   call(route: unknown, argument: unknown): Promise<IpcReply>;
   isSelling(): boolean;
   /** A heartbeat in both directions: the call proves that the main thread is alive, and the response that this one is. */
   ping(): void;
   /** Tells the kiosk that the machine is going to sleep or has woken up. */
-  slept(): void;
+  onSuspendOrResume(): void;
   stop(): void;
 }
 
@@ -53,9 +53,9 @@ export interface KioskThread {
 export interface MainThread extends Desktop, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
   /** Called once this process has locked the data folder, so that a log file may be opened in it. */
-  onFolder(folder: string): void;
+  onFolderLocked(folder: string): void;
   /** Called while the kiosk is still starting, with the routes that can already be served. */
-  onStartRoutes(routes: readonly string[]): void;
+  onStartupRoutes(routes: readonly string[]): void;
   onUpdate(route: string, update: Update): void;
   onMenuTexts(texts: Catalogue['menu']): void;
   onStopping(): void;
@@ -78,17 +78,17 @@ let router: Router;
 const functions: KioskThread = {
   start,
   call(route, argument) {
-    runningKiosk?.touched();
+    runningKiosk?.onActivity();
     // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
     publisher.reset(route);
     // This call may return a short-lived state that the view feed never notices, so no update would replace it. Publish again shortly.
-    if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_MS);
+    if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
     return router(route, argument);
   },
   isSelling: () => runningKiosk?.service.view().connection === 'selling',
   // Kill a kiosk with a hung main thread only if systemd will restart it. Otherwise it is better left running, because it still votes.
   ping: isSupervised() ? watchMainThread() : () => undefined,
-  slept: () => runningKiosk?.slept(),
+  onSuspendOrResume: () => runningKiosk?.onSleepOrWake(),
   stop: () => void runningKiosk?.stop(),
 };
 const main = createBirpc<MainThread, KioskThread>(functions, {
@@ -101,25 +101,25 @@ const log = (line: string) => void main.log(line);
 
 async function start(options: StartOptions): ReturnType<KioskThread['start']> {
   let savedData!: SavedData;
-  let routes!: StartRoutes;
+  let routes!: StartupRoutes;
   let unsubscribe = () => {};
   const startResult = await startKiosk({
     ...options.args,
     log,
     async onFolder(folder) {
-      void main.onFolder(folder);
-      savedData = await loadSaved(folder, options.installed);
+      void main.onFolderLocked(folder);
+      savedData = await loadSavedData(folder, options.installed);
     },
     // Serve the first routes early, so that the window can show the kiosk while it is still connecting to the others.
     onMade(kiosk) {
-      routes = startRoutes(kiosk, savedData.settings, options.mode);
+      routes = createStartupRoutes(kiosk, savedData.settings, options.mode);
       router = createRouter(routes, () => kiosk.session.view(), log);
       unsubscribe = kiosk.service.subscribe(() => void publisher.publish('view'));
-      void main.onStartRoutes(Object.keys(routes));
+      void main.onStartupRoutes(Object.keys(routes));
     },
     onStopping() {
       // Both threads set a deadline for the shutdown, because either of them may hang.
-      limitShutdown();
+      armShutdownWatchdog();
       void main.onStopping();
     },
   });
@@ -129,22 +129,22 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
   }
   runningKiosk = startResult.kiosk;
   serve(runningKiosk, options, savedData, routes);
-  return { ok: true, value: runningKiosk.ready };
+  return { ok: true, value: runningKiosk.readyInfo };
 }
 
-type StartRoutes = ReturnType<typeof startRoutes>;
+type StartupRoutes = ReturnType<typeof createStartupRoutes>;
 
 interface SavedData {
   readonly settings: SettingsFile;
   readonly savedQueue: SavedQueue;
 }
 
-async function loadSaved(folder: string, installed: Installation | null): Promise<SavedData> {
+async function loadSavedData(folder: string, installed: Installation | null): Promise<SavedData> {
   // The choices made during setup are the defaults.
   const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
   const [settings, savedQueue] = await Promise.all([
     SettingsFile.open(folder, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
-    new Records(printFolder(folder), log).load(),
+    new PrintQueueStore(printFolder(folder), log).load(),
   ]);
   return { settings, savedQueue };
 }
@@ -153,7 +153,7 @@ function serve(
   kiosk: RunningKiosk,
   { mode, systemLanguage }: StartOptions,
   { settings, savedQueue }: SavedData,
-  routes: StartRoutes,
+  routes: StartupRoutes,
 ): void {
   void kiosk.stopped.then(main.onStopped);
   const language = () => settings.get().language ?? systemLanguage;
@@ -162,18 +162,18 @@ function serve(
 
   const printToPdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;
-  const system = systemPrinting(printToPdf, { tracksJobs: false, printers, submit, find, cancel });
+  const system = createSystemPrinting(printToPdf, { tracksJobs: false, printers, submit, find, cancel });
   const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: printToPdf, system, language, log };
   const queue = setupPrinting(printingDeps);
-  kiosk.beforeStop((limitMs) => queue.finish(limitMs));
-  kiosk.printWith((sale, tickets) => {
+  kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs));
+  kiosk.setReprintHandler((sale, tickets) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ sale, clerk, tickets, ...queue.view().choice });
   });
   queue.subscribe((view) => kiosk.setPrinter(chosenPrinter(view)));
   publishQueue(queue);
 
-  const otherRoutes = runningRoutes({
+  const otherRoutes = createRunningRoutes({
     kiosk,
     exportFolder: path.join(kiosk.dataFolder, 'exports'),
     queue,
@@ -183,7 +183,7 @@ function serve(
       warmPrintPage: main.warmPrintPage,
       printWindowToPdf: () => main.printWindowToPdf().catch(throwPdfFailed),
     },
-    pages: () => pageDeps(printingDeps),
+    pages: () => createPageDeps(printingDeps),
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);

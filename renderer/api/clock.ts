@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useEffect } from '../ui/effects';
-import { cached } from './queries';
+import { getCached } from './queries';
 
 /** Returns the time that the kiosks agree on, in ms since 1970. It may differ from this machine's clock. */
 export function siteTime(): number {
-  return Date.now() - (cached('view')?.clockOffMs ?? 0);
+  return Date.now() - (getCached('view')?.clockOffMs ?? 0);
 }
 
 /** Returns `siteTime()`, and re-renders the component with a new value every `intervalMs` milliseconds. */

@@ -20,10 +20,10 @@ notifyManager.setScheduler(queueMicrotask);
 /** Routes that never need refetching, because the main process pushes their changes to the page. */
 const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
 /** Routes that are loaded before the first render and stay cached even while no screen uses them. */
-export const PRELOADED = ['view', 'settings', 'windowMode', 'till'] as const;
+export const PRELOADED_ROUTES = ['view', 'settings', 'windowMode', 'till'] as const;
 
 for (const route of PUSHED_ROUTES) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
-for (const route of PRELOADED)
+for (const route of PRELOADED_ROUTES)
   queryClient.setQueryDefaults([route], { ...queryClient.getQueryDefaults([route]), staleTime: 'static', gcTime: Infinity });
 
 /** Keeps the result with the higher version, because a response and a push may arrive out of order. */
@@ -51,12 +51,12 @@ export function useCall<N extends Exclude<RouteName, 'execute' | 'approve'>>(rou
   return useMutation({ mutationFn: (argument: Argument<N>) => call(route, ...([argument] as Arguments<N>)) });
 }
 
-export function cached<N extends RouteName>(route: N): Result<N> | undefined {
+export function getCached<N extends RouteName>(route: N): Result<N> | undefined {
   return queryClient.getQueryData([route]);
 }
 
 export function windowMode(): WindowMode {
-  return cached('windowMode') ?? 'plain';
+  return getCached('windowMode') ?? 'plain';
 }
 
 /** Returns a key that changes whenever the session's state, its clerk or the clerk's permissions change. */
@@ -75,9 +75,9 @@ export function subscribeToKiosk(): void {
     // Ignore a patch that has no base result to apply to. This happens right after the page is reloaded.
     if (result === undefined) return;
     lastResults.set(route, result);
-    const previousView = cached('view');
+    const previousView = getCached('view');
     queryClient.setQueryData([route], result);
-    const nextView = cached('view');
+    const nextView = getCached('view');
     if (previousView && nextView && sessionKey(previousView) !== sessionKey(nextView))
       queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
     // Refetch when the log advances, and also when the print queue or the open sales change, which can happen without a log entry.

@@ -3,7 +3,7 @@ import type { Settings } from '../../shared/api/settings';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { setLanguage } from '../messages';
 import { notify } from './call';
-import { cached, queryClient, useRoute } from './queries';
+import { getCached, queryClient, useRoute } from './queries';
 
 /** Returns the settings of this window, and a function that changes and saves some of them. */
 export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
@@ -11,7 +11,7 @@ export function useSettings(): readonly [Settings, (change: Partial<Settings>) =
 }
 
 export function currentSettings(): Settings {
-  return cached('settings') ?? DEFAULT_SETTINGS;
+  return getCached('settings') ?? DEFAULT_SETTINGS;
 }
 
 function updateSettings(patch: Partial<Settings>): void {

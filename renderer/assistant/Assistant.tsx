@@ -1,7 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { FileKey2, FolderOpen } from 'lucide-react';
 import { type DragEvent, type FormEvent, useState } from 'react';
-import type { AssistantState, FoundFile, OpenedFile } from '../../shared/api/assistant';
+import type { AssistantState, DecryptedFileInfo, ProvisioningFileInfo } from '../../shared/api/assistant';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { call } from '../api/call';
@@ -9,7 +9,7 @@ import { routeQuery, useCall } from '../api/queries';
 import { messages, setLanguage, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { Checkbox, Segmented } from '../ui/fields';
+import { Checkbox, SegmentedControl } from '../ui/fields';
 
 const POLL_MS = 2_000;
 
@@ -19,15 +19,15 @@ const STEPS = ['file', 'code', 'options'] as const;
 export function Assistant() {
   const language = useLanguage();
   const state = useQuery({ ...routeQuery('state'), refetchInterval: POLL_MS }).data ?? null;
-  const [file, setFile] = useState<FoundFile | null>(null);
-  const [openedFile, setOpenedFile] = useState<OpenedFile | null>(null);
+  const [file, setFile] = useState<ProvisioningFileInfo | null>(null);
+  const [openedFile, setOpenedFile] = useState<DecryptedFileInfo | null>(null);
   const step = openedFile !== null ? 'options' : file !== null ? 'code' : 'file';
   const stepNumber = STEPS.indexOf(step) + 1;
   return (
     <main className="assistant flex-column">
       <header className="assistant-head">
         <h1>{messages.assistant.title}</h1>
-        <Segmented
+        <SegmentedControl
           label={messages.language.label}
           value={language}
           options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
@@ -57,8 +57,8 @@ function selectLanguage(next: Language): void {
 }
 
 interface CodeStepProps {
-  readonly file: FoundFile;
-  readonly onOpened: (opened: OpenedFile) => void;
+  readonly file: ProvisioningFileInfo;
+  readonly onOpened: (opened: DecryptedFileInfo) => void;
   readonly onBack: () => void;
 }
 
@@ -104,7 +104,7 @@ function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
 
 interface FileStepProps {
   readonly state: AssistantState | null;
-  readonly onFile: (file: FoundFile) => void;
+  readonly onFile: (file: ProvisioningFileInfo) => void;
 }
 
 /** Asks for the kiosk's provisioning file, which can be found on a USB stick, dropped here, picked in a dialog or pasted as text. */
@@ -179,7 +179,7 @@ function FileStep({ state, onFile }: FileStepProps) {
 const PDF_FOLDER_OPTION = '';
 
 interface OptionsStepProps {
-  readonly opened: OpenedFile;
+  readonly opened: DecryptedFileInfo;
   readonly printers: AssistantState['printers'];
   readonly onBack: () => void;
 }

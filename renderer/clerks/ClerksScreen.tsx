@@ -13,18 +13,18 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
-import { EmptyState, PageHead } from '../ui/layout';
+import { EmptyState, PageHeader } from '../ui/layout';
 
 export function ClerksScreen({ view }: { view: KioskView }) {
   /** The clerk whose dialog is open, or null. A new clerk has no id. */
   const [editedClerk, setEditedClerk] = useState<{ readonly id?: string } | null>(null);
   return (
     <div className="page clerks">
-      <PageHead title={messages.nav.clerks}>
+      <PageHeader title={messages.nav.clerks}>
         <Button kind="primary" icon={UserPlus} onClick={() => setEditedClerk({})}>
           {messages.clerks.add}
         </Button>
-      </PageHead>
+      </PageHeader>
       {view.session.clerks.length === 0 && <EmptyState title={messages.clerks.none} hint={messages.setUp.text} />}
       <ul className="clerk-cards">
         {view.session.clerks.map((clerk) => (

@@ -13,7 +13,15 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
 import { usesDecimalComma } from '../ui/format';
-import { CATEGORIES_MAX, type CategoryForm, type EventForm, newFormLike, type TIMES, toEventAction, toEventForm } from './eventForm';
+import {
+  CATEGORIES_MAX,
+  type CategoryForm,
+  type EventForm,
+  formFromTemplate,
+  type TIME_FIELDS,
+  toEventAction,
+  toEventForm,
+} from './eventForm';
 
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */
@@ -29,7 +37,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() =>
-    event === null ? newFormLike(toEventForm(sortByDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
+    event === null ? formFromTemplate(toEventForm(sortByDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
   );
   const savedForm = toEventForm(event, view.site, usesDecimalComma());
   const form = { ...savedForm, ...edits };
@@ -45,7 +53,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const setCategory = (key: number, patch: Partial<CategoryForm>) =>
     update({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
 
-  const renderTimeField = (time: (typeof TIMES)[number]) => (
+  const renderTimeField = (time: (typeof TIME_FIELDS)[number]) => (
     <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => update({ [time]: value })} />
   );
 

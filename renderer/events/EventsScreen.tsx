@@ -14,7 +14,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
 import { formatFullDate, formatMoney, formatNumber } from '../ui/format';
-import { EmptyState, PageHead } from '../ui/layout';
+import { EmptyState, PageHeader } from '../ui/layout';
 import { EventDialog } from './EventDialog';
 
 const MS_PER_MINUTE = 60_000;
@@ -46,11 +46,11 @@ export function EventsScreen({ view }: { view: KioskView }) {
     ));
   return (
     <div className="page events-page">
-      <PageHead title={messages.events.title}>
+      <PageHeader title={messages.events.title}>
         <Button kind="primary" icon={CalendarPlus} onClick={() => setEditedEvent('new')}>
           {messages.events.create}
         </Button>
-      </PageHead>
+      </PageHeader>
       {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={messages.events.noneHint} />}
       <ul className="event-cards">{renderCards(upcomingEvents)}</ul>
       {pastEvents.length > 0 && (

@@ -1,9 +1,9 @@
 import type { EventAction } from '../../shared/commands/event';
-import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS } from '../../shared/constants';
+import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
-import { parseMoney, plainMoney } from '../../shared/domain/money';
+import { formatPlainAmount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../features/slug';
 
@@ -20,7 +20,7 @@ export interface EventForm {
   readonly keep: string;
   readonly categories: readonly CategoryForm[];
 }
-export const TIMES = ['starts', 'ends', 'salesEnd'] as const;
+export const TIME_FIELDS = ['starts', 'ends', 'salesEnd'] as const;
 export interface CategoryForm {
   /** Null for a new category. */
   readonly id: string | null;
@@ -41,7 +41,7 @@ type FormSite = Pick<SiteFile, 'timeZone' | 'currency'>;
 
 /** Formats a price for its input field: 1250 becomes "12.50", or "12,50" with a decimal comma. */
 function priceText(cents: number, currency: string, decimalComma: boolean): string {
-  const text = plainMoney(cents, currency);
+  const text = formatPlainAmount(cents, currency);
   return decimalComma ? text.replace('.', ',') : text;
 }
 
@@ -74,7 +74,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
 }
 
 /** Returns a form for a new event that copies the capacity and prices of another, because these rarely change within a season. */
-export function newFormLike(template: EventForm): EventForm {
+export function formFromTemplate(template: EventForm): EventForm {
   return {
     ...template,
     name: '',
@@ -99,8 +99,8 @@ export function toEventAction(
   const capacity = /^\d+$/.test(form.capacity.trim()) ? Number(form.capacity) : 0;
   if (capacity < 1 || capacity > MAX_CAPACITY) return { ok: false, error: 'capacity' };
   const keep = Number(form.keep);
-  if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_KEEP) return { ok: false, error: 'keep' };
-  if (TIMES.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, error: 'time' };
+  if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_RESERVE_PER_EVENT) return { ok: false, error: 'keep' };
+  if (TIME_FIELDS.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, error: 'time' };
   if (form.ends !== '' && form.ends <= form.starts) return { ok: false, error: 'order' };
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, error: 'categories' };
   const categories: CategorySpec[] = [];
@@ -121,7 +121,9 @@ export function toEventAction(
       ...(quota === '' ? {} : { quota: Number(quota) }),
     });
   }
-  const changedTimes = TIMES.filter((time) => form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)));
+  const changedTimes = TIME_FIELDS.filter(
+    (time) => form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)),
+  );
   const times = Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : fromDateTimeInput(form[time], timeZone)]));
   if (event === null) {
     const newEvent = {

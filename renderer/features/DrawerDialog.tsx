@@ -12,10 +12,10 @@ import { toast } from './Toast';
 import { useAction } from './useAction';
 
 /** A cash drawer operation: opening the shift, paying in or paying out. */
-export type Step = 'open' | 'in' | 'out';
+export type DrawerOperation = 'open' | 'in' | 'out';
 
 interface DrawerDialogProps {
-  readonly step: Step;
+  readonly step: DrawerOperation;
   readonly view: KioskView;
   readonly onDone: () => void;
   readonly onClose: () => void;

@@ -4,7 +4,7 @@ import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { saleText, soldText } from './orderText';
+import { saleText, soldItemsText } from './orderText';
 
 interface UnprintedRowProps {
   readonly id: string;
@@ -27,7 +27,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
   return (
     <li className="open-row" data-testid="unprinted-sale">
       <div className="open-text">
-        <strong>{soldText(items)}</strong>
+        <strong>{soldItemsText(items)}</strong>
         <span>
           {saleText(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>

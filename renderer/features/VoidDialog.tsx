@@ -4,7 +4,7 @@ import { REASON_LENGTH_MAX } from '../../shared/constants';
 import { computeRefund } from '../../shared/domain/takings';
 import { localized } from '../../shared/i18n/messages';
 import { messages } from '../messages';
-import { Choice } from '../ui/Button';
+import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, messageError } from '../ui/errors';
 import { TextField } from '../ui/fields';
@@ -93,9 +93,9 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event: init
           {REASONS.map((key) => {
             const text = messages.voiding.reasons[key];
             return (
-              <Choice key={key} on={reason === text} onClick={() => setReason(text)}>
+              <ToggleButton key={key} on={reason === text} onClick={() => setReason(text)}>
                 {text}
-              </Choice>
+              </ToggleButton>
             );
           })}
         </fieldset>
@@ -148,13 +148,16 @@ function TicketChoice({ tickets, excludedKeys, onChange }: TicketChoiceProps) {
   return (
     <fieldset className="options" data-testid="void-tickets">
       <legend className="label">{messages.voiding.tickets}</legend>
-      <Choice on={excludedKeys.size === 0} onClick={() => onChange(new Set(excludedKeys.size === 0 ? tickets.map(({ key }) => key) : []))}>
+      <ToggleButton
+        on={excludedKeys.size === 0}
+        onClick={() => onChange(new Set(excludedKeys.size === 0 ? tickets.map(({ key }) => key) : []))}
+      >
         {messages.voiding.all(tickets.length)}
-      </Choice>
+      </ToggleButton>
       {tickets.map(({ key, text, used }) => (
-        <Choice key={key} on={excludedKeys.size > 0 && !excludedKeys.has(key)} onClick={() => toggle(key)}>
+        <ToggleButton key={key} on={excludedKeys.size > 0 && !excludedKeys.has(key)} onClick={() => toggle(key)}>
           {used ? `${text} · ${messages.voiding.wasUsed}` : text}
-        </Choice>
+        </ToggleButton>
       ))}
     </fieldset>
   );

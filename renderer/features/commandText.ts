@@ -2,19 +2,19 @@ import type { CommandView, ResultView } from '../../shared/api/log';
 import type { ClerkActionView } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { HoldAction } from '../../shared/commands/hold';
-import type { Report } from '../../shared/commands/settle';
+import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { ShiftAction } from '../../shared/commands/shift';
 import type { EventState } from '../../shared/domain/events';
-import type { Numbers } from '../../shared/domain/reserves';
+import type { TicketNumbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { findName, orderText } from './orderText';
 
 /** The site's settings and names that are needed to describe a command. */
-export interface SiteTerms {
+export interface SiteContext {
   readonly currency: string;
   readonly timeZone: string;
   readonly clerks: readonly { readonly id: string; readonly name: string }[];
@@ -25,8 +25,8 @@ type Op = CommandView['op'];
 
 /** How the window describes a command in the log, and its result if it succeeded. */
 interface CommandText<O extends Op> {
-  readonly request: (command: CommandView<O>, terms: SiteTerms) => string;
-  readonly done: (result: ResultView<O>, terms: SiteTerms, command: CommandView<O>) => string;
+  readonly request: (command: CommandView<O>, terms: SiteContext) => string;
+  readonly done: (result: ResultView<O>, terms: SiteContext, command: CommandView<O>) => string;
 }
 
 const doneText = () => messages.commands.done;
@@ -92,38 +92,41 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
 };
 
-export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteTerms): string {
+export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteContext): string {
   const text = COMMAND_TEXTS[command.op].request(command, terms);
   return command.offline === undefined ? text : `${text} (${messages.reserve.offline})`;
 }
 
-export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, terms: SiteTerms): string {
+export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, terms: SiteContext): string {
   return COMMAND_TEXTS[command.op].done(result, terms, command);
 }
 
-export function eventName(id: string, { events }: SiteTerms): string {
+export function eventName(id: string, { events }: SiteContext): string {
   return findName(events, id);
 }
 
 /** Formats ticket numbers, for example "tickets 4-5". */
 function numbersText(tickets: readonly number[]): string {
-  return messages.commands.numbers(ticketRanges(tickets), tickets.length);
+  return messages.commands.numbers(formatTicketRanges(tickets), tickets.length);
 }
 
 /** Formats a reserve's ticket numbers by event, for example "Match 11-20, Final 1-5". */
-function reserveText(items: readonly Numbers[], terms: SiteTerms): string {
-  return items.map(({ event, tickets }) => `${eventName(event, terms)} ${ticketRanges(tickets)}`).join(', ');
+function reserveText(items: readonly TicketNumbers[], terms: SiteContext): string {
+  return items.map(({ event, tickets }) => `${eventName(event, terms)} ${formatTicketRanges(tickets)}`).join(', ');
 }
 
 /** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
-function leftoverText(freed: readonly Numbers[], heldBack: readonly Numbers[], terms: SiteTerms): string {
+function leftoverText(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], terms: SiteContext): string {
   return joinParts(
     freed.length > 0 && messages.commands.freed(reserveText(freed, terms)),
     heldBack.length > 0 && messages.commands.heldBack(reserveText(heldBack, terms)),
   );
 }
 
-function reportText({ sales, notes, freed = [] }: Report & { readonly freed?: readonly Numbers[] }, terms: SiteTerms): string {
+function reportText(
+  { sales, notes, freed = [] }: OfflineSalesReport & { readonly freed?: readonly TicketNumbers[] },
+  terms: SiteContext,
+): string {
   return joinParts(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
     leftoverText(freed, [], terms),
@@ -131,7 +134,7 @@ function reportText({ sales, notes, freed = [] }: Report & { readonly freed?: re
   );
 }
 
-function copiesText({ copies }: ResultView<'print'>, _: SiteTerms, { receipt }: CommandView<'print'>): string {
+function copiesText({ copies }: ResultView<'print'>, _: SiteContext, { receipt }: CommandView<'print'>): string {
   const reprintCount = copies.filter((copy) => copy > 0).length;
   const originalCount = copies.length - reprintCount;
   if (receipt) return reprintCount === 0 ? messages.commands.original : messages.print.copy(copies[0] ?? 0);
@@ -139,7 +142,7 @@ function copiesText({ copies }: ResultView<'print'>, _: SiteTerms, { receipt }: 
   return originalCount === 0 ? messages.commands.copies : messages.commands.originalsAndCopies(originalCount, reprintCount);
 }
 
-function eventText(action: EventAction, terms: SiteTerms): string {
+function eventText(action: EventAction, terms: SiteContext): string {
   const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
   const dateText = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
@@ -187,7 +190,7 @@ function clerkText({ kind, target, name, permissions, active, newPin }: ClerkAct
   return kind === 'add' ? texts.clerkAdded(target, details) : texts.clerkChanged(target, details);
 }
 
-function shiftText(action: ShiftAction, { currency }: SiteTerms): string {
+function shiftText(action: ShiftAction, { currency }: SiteContext): string {
   switch (action.kind) {
     case 'open':
       return messages.commands.shiftOpened(formatMoney(action.float, currency));
@@ -200,7 +203,7 @@ function shiftText(action: ShiftAction, { currency }: SiteTerms): string {
   }
 }
 
-function holdText(action: HoldAction, terms: SiteTerms): string {
+function holdText(action: HoldAction, terms: SiteContext): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
   const subject = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
   return messages.commands.hold(subject, action.for, formatFullDate(action.until, terms.timeZone));

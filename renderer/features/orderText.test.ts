@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { lineText, saleText, soldText } from './orderText';
+import { lineText, saleText, soldItemsText } from './orderText';
 
 describe('the text of an order', () => {
   it('isolates right-to-left names from the numbers next to them', () => {
     expect(lineText(2, 'Match', 'Adult')).toBe('2 × Match, Adult');
     expect(lineText(2, 'كأس 2026', 'طفل')).toBe('2 × \u2068كأس 2026\u2069, \u2068طفل\u2069');
     const items = [{ eventName: 'גביע', categoryName: 'Adult', tickets: [1, 2] }];
-    expect(soldText([...items, { eventName: 'Match', categoryName: 'Child', tickets: [7] }])).toBe(
+    expect(soldItemsText([...items, { eventName: 'Match', categoryName: 'Child', tickets: [7] }])).toBe(
       '2 × \u2068גביע\u2069, Adult + 1 × Match, Child',
     );
   });

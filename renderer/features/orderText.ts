@@ -1,5 +1,5 @@
 import type { EventState } from '../../shared/domain/events';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
@@ -28,7 +28,7 @@ export function orderText(
 }
 
 /** Describes the items of a sale, in the same form as `orderText`. */
-export function soldText(
+export function soldItemsText(
   items: readonly { readonly eventName: string; readonly categoryName: string; readonly tickets: readonly number[] }[],
 ): string {
   return messages.openSales.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
@@ -38,7 +38,7 @@ export function soldText(
 export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
   return spansSeveralEvents(items)
     ? messages.print.sale(sale, tickets.length)
-    : messages.openSales.sale(sale, ticketRanges(tickets), tickets.length);
+    : messages.openSales.sale(sale, formatTicketRanges(tickets), tickets.length);
 }
 
 export function spansSeveralEvents(items: readonly { readonly event: string }[]): boolean {

@@ -1,4 +1,4 @@
-import { NAME_ID } from '../../shared/constants';
+import { NAME_ID_PATTERN } from '../../shared/constants';
 
 const SLUG_LENGTH_MAX = 40;
 
@@ -12,7 +12,7 @@ export function makeSlug(name: string, takenIds: readonly string[], fallback: st
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, SLUG_LENGTH_MAX);
-  const base = NAME_ID.test(slug) ? slug : fallback;
+  const base = NAME_ID_PATTERN.test(slug) ? slug : fallback;
   for (let n = 1; ; n += 1) {
     const id = n === 1 ? base : `${base}-${n}`;
     if (!takenIds.includes(id)) return id;

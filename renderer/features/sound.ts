@@ -9,7 +9,7 @@ let audioContext: AudioContext | null = null;
 let activeNoteCount = 0;
 
 /** Plays a sound, if sounds are on, so that the clerk knows the outcome without looking at the screen. */
-export function play(sound: keyof typeof FREQUENCIES_HZ): void {
+export function playSound(sound: keyof typeof FREQUENCIES_HZ): void {
   if (!currentSettings().sound) return;
   audioContext ??= new AudioContext();
   void audioContext.resume();

@@ -1,10 +1,10 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
-import { type ActionView, DELAYED_MS } from '../../shared/api/actions';
-import type { ChangingRequest, PageRequest } from '../../shared/api/requests';
+import { type ActionView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
+import type { MutatingRequest, PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Permission } from '../../shared/constants';
 import { call, send } from '../api/call';
-import { cached, queryClient, useRoute } from '../api/queries';
+import { getCached, queryClient, useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
@@ -33,12 +33,12 @@ function subscribe(listener: () => void): () => void {
 }
 
 function isListed(id: string): boolean {
-  return cached('actions')?.actions.some(({ command }) => command.requestId === id) === true;
+  return getCached('actions')?.actions.some(({ command }) => command.requestId === id) === true;
 }
 
 /** Returns the text to show while an outcome is unknown. A kiosk that was removed or has stopped can't find out the outcome. */
 export function checkingText(): string {
-  const role = cached('view')?.role;
+  const role = getCached('view')?.role;
   return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
 }
 
@@ -72,7 +72,7 @@ async function nextInput(): Promise<void> {
 }
 
 export function newRequestId(): string {
-  return `w${cached('view')?.kiosk.id}-${crypto.randomUUID()}`;
+  return `w${getCached('view')?.kiosk.id}-${crypto.randomUUID()}`;
 }
 
 export interface Action {
@@ -80,7 +80,7 @@ export interface Action {
    * Sends a change, with a manager's PIN if it needs one. Resolves with the final response, which the caller must show. Resolves with
    * null if there is nothing to show: the call was a double tap, nobody approved the request, or the request was detached.
    */
-  run(request: ChangingRequest): Promise<Response | null>;
+  run(request: MutatingRequest): Promise<Response | null>;
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
@@ -119,7 +119,7 @@ export function useAction(onDetach?: () => void): Action {
     if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
   }, [supersededId]);
 
-  const run = async (input: ChangingRequest) => {
+  const run = async (input: MutatingRequest) => {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // A repeat of a detached request, such as a ticket scanned again, reuses the original id and so waits for the same outcome.
@@ -141,7 +141,7 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
-    const wasDelayed = performance.now() - startedAt > DELAYED_MS && isListed(watch.id);
+    const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isListed(watch.id);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
     else void acknowledge(watch.id, wasDelayed ? nextInput() : undefined);

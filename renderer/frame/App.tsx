@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useRef, useState } from 'react';
-import { allows, PRINT_ACCESS } from '../../shared/api/access';
+import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
@@ -12,8 +12,8 @@ import { localEvents, localTicketsLeft } from '../features/offline';
 import { printProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
-import { type News, useNews } from '../kiosks/news';
-import { findBlockedReason, useChange } from '../kiosks/useChange';
+import { type KioskActivity, useKioskActivity } from '../kiosks/news';
+import { findBlockedReason, useMembershipChange } from '../kiosks/useChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
 import { OpenSalesDialog } from '../open-sales/OpenSalesDialog';
@@ -29,12 +29,12 @@ import { useAutoLock } from '../sign-in/useAutoLock';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorCode, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
-import { DemoBar, firstScreen } from './DemoBar';
+import { DemoBar, initialScreen } from './DemoBar';
 import { Header } from './Header';
-import { Notice } from './Notice';
+import { FullPageNotice } from './Notice';
 import { NoticeRows } from './NoticeRows';
-import { hasNoClerks, type NoticeItem, openNotices, stateNotices, unprintableNotices, useReportNotices } from './notices';
-import { Rail } from './Rail';
+import { hasNoClerks, type NoticeItem, openSalesNotices, stateNotices, unprintableNotices, useReportNotices } from './notices';
+import { NavRail } from './Rail';
 import { type Screen, screensFor } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
@@ -56,32 +56,32 @@ export function App() {
     );
   if (error !== null)
     return (
-      <Notice kind="waiting" title={messages.state.cantStart} text={error.format()}>
+      <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
         {error.code !== null && <ErrorCode code={error.code} />}
         <Button kind="primary" onClick={() => window.close()}>
           {messages.common.close}
         </Button>
-      </Notice>
+      </FullPageNotice>
     );
-  return <Notice kind="loading" title={messages.state.loading} />;
+  return <FullPageNotice kind="loading" title={messages.state.loading} />;
 }
 
-/** The whole window. Its state outlives a session, whereas the state of `Counter` is dropped when the screen locks or the clerk changes. */
+/** The whole window. Its state outlives a session, whereas the state of `SignedIn` is dropped when the screen locks or the clerk changes. */
 function Kiosk({ view }: { view: KioskView }) {
-  const [screen, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
+  const [screen, setScreen] = useState<Screen>(initialScreen(view.kiosk.id));
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
-  const news = useNews(view);
+  const news = useKioskActivity(view);
   const reportNotices = useReportNotices(view.reserve?.reported ?? null);
-  const till = useQuery({ ...routeQuery('till'), enabled: allows(view.session, ['sell']) });
+  const till = useQuery({ ...routeQuery('till'), enabled: hasAccess(view.session, ['sell']) });
   // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
   useTouchInput();
   return (
     <div className="frame">
-      {allows(view.session, 'clerk') ? (
+      {hasAccess(view.session, 'clerk') ? (
         !till.isLoading && (
-          <Counter
+          <SignedIn
             key={sessionKey(view)}
             view={view}
             requestedScreen={screen}
@@ -125,7 +125,7 @@ interface CounterProps {
   readonly view: KioskView;
   /** The screen to show, if this clerk may use it. */
   readonly requestedScreen: Screen;
-  readonly news: readonly News[];
+  readonly news: readonly KioskActivity[];
   readonly reports: readonly NoticeItem[];
   readonly setScreen: (screen: Screen) => void;
   readonly onSetUp: () => void;
@@ -135,10 +135,10 @@ interface CounterProps {
  * The window for a signed-in clerk. The current sale and any membership change are held here, so that they survive a change of
  * screen.
  */
-function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: CounterProps) {
+function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: CounterProps) {
   const screens = screensFor(view.session);
   const screen = screens.includes(requestedScreen) ? requestedScreen : screens[0];
-  const mayPrint = allows(view.session, PRINT_ACCESS);
+  const mayPrint = hasAccess(view.session, PRINT_ACCESS);
   const [saleToPrint, setSaleToPrint] = useState<string | null>(null);
   const onPrint = mayPrint ? setSaleToPrint : () => toast(messageError(localized('no_permission')));
   const [{ printsAtOnce }] = useSettings();
@@ -159,7 +159,7 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
     openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );
-  const membershipChange = useChange(screen === 'kiosks');
+  const membershipChange = useMembershipChange(screen === 'kiosks');
   const consoleLog = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
@@ -200,14 +200,14 @@ function Counter({ view, requestedScreen, news, reports, setScreen, onSetUp }: C
     ...stateNotices(view, freshness, screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null),
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
-    ...openNotices(openSales),
+    ...openSalesNotices(openSales),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (
     <>
-      <Rail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
+      <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
         <ExitButton view={view} className="tab flex-column" />
-      </Rail>
+      </NavRail>
       <div className="stage flex-column">
         <Header
           view={view}

@@ -5,7 +5,7 @@ import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember } from '../features/members';
 import { toast } from '../features/Toast';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import type { Screen } from './screens';
@@ -18,7 +18,7 @@ const STEPS = [
 ] as const;
 
 /** Returns the initial screen. Each demo window opens on a different screen, so that a sale in one shows up in another's log. */
-export function firstScreen(kiosk: number): Screen {
+export function initialScreen(kiosk: number): Screen {
   return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
@@ -42,7 +42,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
         <Step
           icon={view.unplugged ? Plug : Unplug}
           {...(view.unplugged ? demo.plugIn : demo.unplug)}
-          onClick={singleTap(() => notify('setCable', view.unplugged ? 'in' : 'out'))}
+          onClick={ignoreDoubleTap(() => notify('setCable', view.unplugged ? 'in' : 'out'))}
         />
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />

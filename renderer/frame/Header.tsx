@@ -1,6 +1,6 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Settings2, Unplug, UserRound, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
-import { allows } from '../../shared/api/access';
+import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { CATALOGUES } from '../../shared/i18n';
@@ -13,10 +13,10 @@ import { messages, useLanguage } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
-import { Segmented, toOptions } from '../ui/fields';
+import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
 import { ClerkMenu } from './ClerkMenu';
-import { NoticeLines } from './NoticeRows';
+import { HeaderNotices } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
 
 const CLOCK_INTERVAL_MS = 5_000;
@@ -46,7 +46,7 @@ export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, on
         </h1>
         <p className="identity-place note truncate">{view.site.place || view.site.id}</p>
       </div>
-      <NoticeLines notices={notices} onOpenMessages={onOpenMessages} />
+      <HeaderNotices notices={notices} onOpenMessages={onOpenMessages} />
       <MajorityBar view={view} ticketsLeft={ticketsLeft} />
       <Clock timeZone={view.site.timeZone} />
       {hasNoClerks(view) && (
@@ -150,28 +150,28 @@ function SettingsDialog({ session, onClose }: { session: SessionView; onClose: (
   const language = useLanguage();
   return (
     <Dialog title={messages.settings.title} onClose={onClose}>
-      <Segmented
+      <SegmentedControl
         label={messages.language.label}
         value={language}
         options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
         onChange={(next) => updateSettings({ language: next })}
       />
-      <Segmented
+      <SegmentedControl
         label={messages.theme.label}
         value={theme}
         options={toOptions(THEMES, messages.theme)}
         onChange={(next) => updateSettings({ theme: next })}
       />
-      {allows(session, ['clerks']) && (
-        <Segmented
+      {hasAccess(session, ['clerks']) && (
+        <SegmentedControl
           label={messages.settings.lock}
           value={String(lockMinutes)}
           options={LOCK_MINUTE_OPTIONS.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
           onChange={(next) => updateSettings({ lockMinutes: Number(next) })}
         />
       )}
-      {allows(session, 'clerk') && (
-        <Segmented
+      {hasAccess(session, 'clerk') && (
+        <SegmentedControl
           label={messages.settings.sound}
           value={sound ? 'on' : 'off'}
           options={toOptions(['on', 'off'] as const, messages.settings.sounds)}

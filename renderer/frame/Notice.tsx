@@ -16,7 +16,7 @@ interface NoticeProps {
 }
 
 /** A full-page message, shown while the kiosk is loading or when the normal screens can't be shown. */
-export function Notice({ kind, title, text = null, children }: NoticeProps) {
+export function FullPageNotice({ kind, title, text = null, children }: NoticeProps) {
   const Icon = ICONS[kind];
   return (
     <main className={`notice flex-column notice-${kind}`}>
@@ -41,12 +41,12 @@ export class CrashScreen extends Component<{ readonly children: ReactNode }, { r
   override render(): ReactNode {
     if (!this.state.crashed) return this.props.children;
     return (
-      <Notice kind="problem" title={messages.state.crashed}>
+      <FullPageNotice kind="problem" title={messages.state.crashed}>
         <ErrorCode code="page_crashed" />
         <Button kind="primary" onClick={() => window.location.reload()}>
           {messages.state.reload}
         </Button>
-      </Notice>
+      </FullPageNotice>
     );
   }
 }

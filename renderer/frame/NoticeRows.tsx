@@ -7,7 +7,7 @@ import { type NoticeItem, noticeText } from './notices';
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const;
 
 /** Shows as many notices as fit in the header. The area has a fixed size, so nothing moves when a notice appears or disappears. */
-export function NoticeLines({ notices, onOpenMessages }: { notices: readonly NoticeItem[]; onOpenMessages: () => void }) {
+export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly NoticeItem[]; onOpenMessages: () => void }) {
   return (
     <section className={`notices flex-row notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
       <ul>

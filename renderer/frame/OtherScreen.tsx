@@ -7,7 +7,7 @@ import { EventsScreen } from '../events/EventsScreen';
 import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
-import type { News } from '../kiosks/news';
+import type { KioskActivity } from '../kiosks/news';
 import type { ChangeController } from '../kiosks/useChange';
 import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
@@ -28,7 +28,7 @@ interface OtherScreenProps {
   readonly queue: PrintQueueView | null;
   readonly open: OpenSales;
   readonly change: ChangeController;
-  readonly news: readonly News[];
+  readonly news: readonly KioskActivity[];
   readonly consoleLog: ConsoleLog;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];

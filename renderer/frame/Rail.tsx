@@ -40,7 +40,7 @@ interface RailProps {
   readonly children: ReactNode;
 }
 
-export function Rail({ kiosk, screens, screen, onScreen, children }: RailProps) {
+export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProps) {
   const tabs = useRef<HTMLElement>(null);
   // In a short window the list scrolls, so keep the current tab visible.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the screen changes

@@ -1,14 +1,14 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { cached, PRELOADED, queryClient, routeQuery, subscribeToKiosk } from '../api/queries';
+import { getCached, PRELOADED_ROUTES, queryClient, routeQuery, subscribeToKiosk } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
 import { interceptScans } from '../input/useScan';
 import { messages } from '../messages';
 import { KioskIdContext } from '../ui/errors';
 import { App } from './App';
-import { CrashScreen, Notice } from './Notice';
+import { CrashScreen, FullPageNotice } from './Notice';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
 import '../ui/base.css';
@@ -39,18 +39,21 @@ const LOADING_NOTICE_DELAY_MS = 400;
 async function start(): Promise<void> {
   applySettings();
   const root = createRoot(document.getElementById('root')!);
-  if (!('kiosk' in window)) return root.render(<Notice kind="problem" title={messages.state.noBridge} />);
-  const loadingTimer = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_NOTICE_DELAY_MS);
+  if (!('kiosk' in window)) return root.render(<FullPageNotice kind="problem" title={messages.state.noBridge} />);
+  const loadingTimer = setTimeout(
+    () => root.render(<FullPageNotice kind="loading" title={messages.state.loading} />),
+    LOADING_NOTICE_DELAY_MS,
+  );
   // Load the font before the first render, so that the layout does not shift.
   const fontLoaded = document.fonts.load('1em "Inter Variable"').catch(() => null);
   subscribeToKiosk();
-  await Promise.all([...PRELOADED.map((route) => queryClient.prefetchQuery(routeQuery(route))), fontLoaded]);
+  await Promise.all([...PRELOADED_ROUTES.map((route) => queryClient.prefetchQuery(routeQuery(route))), fontLoaded]);
   applySettings();
   clearTimeout(loadingTimer);
   interceptScans();
   root.render(
     <StrictMode>
-      <KioskIdContext.Provider value={cached('view')?.kiosk.id ?? null}>
+      <KioskIdContext.Provider value={getCached('view')?.kiosk.id ?? null}>
         <CrashScreen>
           <QueryClientProvider client={queryClient}>
             <App />

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { notesText, openNotices, unprintableNotices } from './notices';
+import { notesText, openSalesNotices, unprintableNotices } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
@@ -26,6 +26,6 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {
-  const titleFor = (length: number) => openNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
+  const titleFor = (length: number) => openSalesNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
   expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { Note, OwnReserve } from '../../shared/domain/reserves';
+import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { notesToShow } from '../features/notes';
 import { isOffline, localTicketsLeft } from '../features/offline';
@@ -110,7 +110,7 @@ export function notesText(notes: readonly Note[]): string {
 }
 
 /** Returns one notice that counts the delayed actions and unprinted sales, or none if there are none. */
-export function openNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
+export function openSalesNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
     [pendingCount, messages.openSales.checking],
@@ -129,7 +129,7 @@ export function noticeText({ title, text }: NoticeItem): string {
 /** How long the notice about reported offline sales is shown if the report has no notes. */
 const REPORT_NOTICE_MS = 30_000;
 
-type Report = NonNullable<OwnReserve['reported']>;
+type Report = NonNullable<LocalReserveView['reported']>;
 
 /** The key that marks a report as dismissed in the session storage, which survives a reload. It changes when the report grows. */
 const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;

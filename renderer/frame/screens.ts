@@ -1,4 +1,4 @@
-import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 
 /** The screens in navigation order, with the access that each requires. The main process checks every call independently. */
@@ -21,5 +21,5 @@ export type Screen = keyof typeof ACCESS;
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 
 export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
-  return SCREENS.filter((screen) => allows(session, ACCESS[screen]));
+  return SCREENS.filter((screen) => hasAccess(session, ACCESS[screen]));
 }

@@ -7,13 +7,13 @@ import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { send } from '../api/call';
 import { siteTime } from '../api/clock';
 import { useSettings } from '../api/useSettings';
-import { play } from '../features/sound';
+import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Segmented } from '../ui/fields';
+import { SegmentedControl } from '../ui/fields';
 import { capitalize, formatTime } from '../ui/format';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
@@ -61,7 +61,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
     const tone = verdictTone(response);
-    if (tone !== 'wait' && key === sequence.shown) play(SOUNDS[tone]);
+    if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
     setScans((old) =>
       [{ key, at: siteTime(), code: ticketCode, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH + 1),
     );
@@ -105,7 +105,7 @@ export function GateScreen({ view }: { view: KioskView }) {
         <Button type="submit" kind="primary" disabled={code.trim() === ''}>
           {messages.gate.check}
         </Button>
-        <Segmented
+        <SegmentedControl
           label={messages.gate.mode}
           value={mode}
           options={MODES.filter((value) => value !== 'out' || allowsReentry).map((value) => ({ value, label: messages.gate.modes[value] }))}
@@ -187,7 +187,7 @@ function DelayedScans() {
               {response === null ? messages.actions.checking : verdictTitle(response)} · {messages.result.numbers(String(number))}
               {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
             </span>
-            {response !== null && <Button onClick={singleTap(() => void acknowledge(requestId))}>{messages.common.ok}</Button>}
+            {response !== null && <Button onClick={ignoreDoubleTap(() => void acknowledge(requestId))}>{messages.common.ok}</Button>}
           </li>
         ))}
       </ul>

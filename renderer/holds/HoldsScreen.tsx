@@ -9,14 +9,14 @@ import { siteTime } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
-import { EmptyState, PageHead } from '../ui/layout';
+import { EmptyState, PageHeader } from '../ui/layout';
 
 interface HoldsScreenProps {
   readonly view: KioskView;
@@ -33,11 +33,11 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     .sort((a, b) => parseTime(a.hold.until) - parseTime(b.hold.until));
   return (
     <div className="page">
-      <PageHead title={messages.holds.title}>
+      <PageHeader title={messages.holds.title}>
         <Button kind="primary" icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
           {messages.holds.make}
         </Button>
-      </PageHead>
+      </PageHeader>
       <ErrorLine error={error} />
       {holds.length === 0 && <EmptyState title={messages.holds.none} hint={messages.holds.noneHint} />}
       <ul>
@@ -54,7 +54,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
             <div className="open-actions">
               <Button
                 aria-label={messages.holds.releaseOf(hold.for)}
-                onClick={singleTap(() => void run({ op: 'hold', action: { kind: 'release', hold: hold.id } }))}
+                onClick={ignoreDoubleTap(() => void run({ op: 'hold', action: { kind: 'release', hold: hold.id } }))}
               >
                 {messages.holds.release}
               </Button>
@@ -62,7 +62,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
                 kind="primary"
                 aria-label={messages.holds.sellTo(hold.for)}
                 disabled={!event.open}
-                onClick={singleTap(() => onSell(event, hold))}
+                onClick={ignoreDoubleTap(() => onSell(event, hold))}
               >
                 {messages.sell.sell}
               </Button>

@@ -9,12 +9,12 @@ const DIGITS_MAX = 9;
 const BASE = 10;
 
 /** Appends a digit as a cash register does: typing 1, 2, 5, 0 gives 12.50. Digits beyond `DIGITS_MAX` are ignored. */
-export function typeCents(cents: number, digit: number): number {
+export function appendDigit(cents: number, digit: number): number {
   const next = cents * BASE + digit;
   return String(next).length > DIGITS_MAX ? cents : next;
 }
 
-export function eraseCents(cents: number): number {
+export function dropLastDigit(cents: number): number {
   return Math.floor(cents / BASE);
 }
 
@@ -34,8 +34,8 @@ interface NumberFieldProps {
 /** A field for a whole number. As on a cash register, digits are only appended or erased at the end. */
 export function NumberField({ label, value, text, className, onValue, onKey, onFocus, children }: NumberFieldProps) {
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    if (/^\d$/.test(event.key)) onValue(typeCents(value, Number(event.key)), false);
-    else if (event.key === 'Backspace') onValue(eraseCents(value), false);
+    if (/^\d$/.test(event.key)) onValue(appendDigit(value, Number(event.key)), false);
+    else if (event.key === 'Backspace') onValue(dropLastDigit(value), false);
     else onKey(event);
   };
   return (
@@ -84,9 +84,9 @@ export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
         </NumberField>
       </div>
       <Keypad
-        onDigit={(digit) => onCents(typeCents(cents, digit))}
-        onErase={() => onCents(eraseCents(cents))}
-        corner={{ label: messages.keypad.hundred, onPress: () => onCents(typeCents(typeCents(cents, 0), 0)) }}
+        onDigit={(digit) => onCents(appendDigit(cents, digit))}
+        onErase={() => onCents(dropLastDigit(cents))}
+        corner={{ label: messages.keypad.hundred, onPress: () => onCents(appendDigit(appendDigit(cents, 0), 0)) }}
       />
     </div>
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isTicket, NO_SCAN, NO_TYPING, type Scan, type Typing, trackScan, trackTyping } from './scanner';
+import { isTicketScan, NO_SCAN, NO_TYPING, type Scan, type TypingState, trackScan, trackTyping } from './scanner';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
 const US_LAYOUT = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
@@ -20,7 +20,7 @@ function keyPress(character: string, timeStamp: number, layout: string = US_LAYO
 
 /** Types the keys at a fixed interval, and returns for each whether it is attributed to a scanner. */
 function classifyKeys(keys: readonly string[], intervalMs: number, layout?: string): boolean[] {
-  let typing: Typing = NO_TYPING;
+  let typing: TypingState = NO_TYPING;
   return keys.map((key, index) => {
     typing = trackTyping(typing, keyPress(key, index * intervalMs, layout));
     return typing.scanner;
@@ -89,7 +89,7 @@ describe('the code of a ticket', () => {
   const code = 'QK20123456789ABCDEFGHJKMNPQRSTVWXYZ';
 
   it.each(Object.entries(LAYOUTS))('is read by the keys under a layout: %s', (_, layout) => {
-    expect(isTicket(scan(code, 5, layout))).toBe(true);
+    expect(isTicketScan(scan(code, 5, layout))).toBe(true);
     expect(scan(code, 5, layout).keys).toBe(code);
   });
 
@@ -98,11 +98,13 @@ describe('the code of a ticket', () => {
     const frenchScan = trackScan(scan('A', 5, LAYOUTS.French), keyPress('K', 5));
     const scanWithDigit = trackScan(frenchScan, { key: '2', code: 'Digit2', timeStamp: 10 });
     expect(scanWithDigit).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });
-    expect(isTicket([...'BCD'].reduce((state, key, index) => trackScan(state, keyPress(key, 15 + index * 5)), scanWithDigit))).toBe(true);
+    expect(isTicketScan([...'BCD'].reduce((state, key, index) => trackScan(state, keyPress(key, 15 + index * 5)), scanWithDigit))).toBe(
+      true,
+    );
   });
 
   it('is not taken from a person who types it, although the first letters are typed fast', () => {
-    expect(isTicket(scan(code, 150))).toBe(false);
+    expect(isTicketScan(scan(code, 150))).toBe(false);
     expect([...'0123'].reduce((state, key, index) => trackScan(state, keyPress(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
   });
 });

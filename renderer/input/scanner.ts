@@ -21,7 +21,7 @@ function usKeyLabel({ key, code }: Key): string {
 }
 
 /** The state used to tell a scanner from a person. Both produce ordinary key events, and a scanner ends each code with Enter. */
-export interface Typing {
+export interface TypingState {
   readonly at: number;
   /** The number of digits typed so far without a pause. */
   readonly digits: number;
@@ -29,10 +29,10 @@ export interface Typing {
   readonly scanner: boolean;
 }
 
-export const NO_TYPING: Typing = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
+export const NO_TYPING: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
 
 /** Records a key press. A letter, or more digits than a quantity can have, marks the input as a scanner's until the next pause. */
-export function trackTyping(state: Typing, key: Key): Typing {
+export function trackTyping(state: TypingState, key: Key): TypingState {
   const at = key.timeStamp;
   const isSameBurst = at - state.at < HUMAN_PAUSE_MS;
   const character = usKeyLabel(key);
@@ -71,7 +71,7 @@ export function trackScan(state: Scan, key: Key): Scan {
   return { at, times, fast: fast || isFast, keys, text };
 }
 
-export function isTicket({ fast, keys, text }: Scan): boolean {
+export function isTicketScan({ fast, keys, text }: Scan): boolean {
   return fast && hasPrefix(keys, text);
 }
 

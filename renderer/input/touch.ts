@@ -7,7 +7,7 @@ export function isRepeatedTap({ detail }: { readonly detail: number }): boolean 
 /**
  * Returns a click handler that ignores the second tap of a double tap. Use it where the first tap may move another button under the finger.
  */
-export function singleTap(onTap: () => void): (click: { readonly detail: number }) => void {
+export function ignoreDoubleTap(onTap: () => void): (click: { readonly detail: number }) => void {
   return (click) => {
     if (!isRepeatedTap(click)) onTap();
   };

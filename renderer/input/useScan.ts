@@ -1,7 +1,7 @@
 import type { RefObject } from 'react';
 import { send } from '../api/call';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { isTicket, NO_SCAN, NO_TYPING, type Scan, trackScan, trackTyping } from './scanner';
+import { isTicketScan, NO_SCAN, NO_TYPING, type Scan, trackScan, trackTyping } from './scanner';
 import { writeField } from './writeField';
 
 let scanHandler: ((code: string) => void) | null = null;
@@ -30,7 +30,7 @@ export function interceptScans(): void {
     (event) => {
       if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
       const { activeElement: element } = document;
-      const isScan = () => isTicket(scan) || (scan.fast && element?.hasAttribute(SCAN_TARGET_ATTRIBUTE) !== true);
+      const isScan = () => isTicketScan(scan) || (scan.fast && element?.hasAttribute(SCAN_TARGET_ATTRIBUTE) !== true);
       const wasScan = isScan();
       scan = trackScan(scan, event);
       // Track typing only while a button has the focus. Otherwise, typing in a field and then pressing a button would look like a scan.
@@ -46,7 +46,7 @@ export function interceptScans(): void {
       // The first characters have already reached the field, so restore its value.
       if (!wasScan && fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
       if (event.key !== 'Enter') return;
-      if (isTicket(scan)) void deliver(scan);
+      if (isTicketScan(scan)) void deliver(scan);
       scan = NO_SCAN;
     },
     true,

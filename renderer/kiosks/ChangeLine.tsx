@@ -1,8 +1,8 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
 import type { ProgressResponse } from '../../shared/api/responses';
-import type { PendingView } from '../../shared/api/service';
+import type { PendingRequestView } from '../../shared/api/service';
 import { useNow } from '../api/clock';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
@@ -13,7 +13,7 @@ import { type ChangeRequest, changeKind, listSteps } from './useChange';
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
 const OTHER_CHANGE_DELAY_MS = 2_000;
 
-export function ChangeLine({ change }: { change: ChangeController }) {
+export function ChangeStatus({ change }: { change: ChangeController }) {
   const { state } = change;
   switch (state.kind) {
     case 'none':
@@ -26,7 +26,7 @@ export function ChangeLine({ change }: { change: ChangeController }) {
             <span>{messages.kiosks.withdrawing}</span>
           ) : (
             changeKind(state.request) !== 'leader' && (
-              <Button onClick={singleTap(() => change.withdraw(state.id))}>{messages.kiosks.withdraw}</Button>
+              <Button onClick={ignoreDoubleTap(() => change.withdraw(state.id))}>{messages.kiosks.withdraw}</Button>
             )
           )}
         </StatusLine>
@@ -53,7 +53,7 @@ export function ChangeLine({ change }: { change: ChangeController }) {
 }
 
 /** Lists the pending membership changes that this screen is not tracking, such as those requested on the console or before a reload. */
-export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeController }) {
+export function OtherChanges({ pending, change }: { pending: readonly PendingRequestView[]; change: ChangeController }) {
   const { state } = change;
   const ownRequestId = state.kind === 'working' ? state.id : undefined;
   const now = useNow(OTHER_CHANGE_DELAY_MS);
@@ -66,7 +66,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
         {withdrawnIds.has(requestId) ? (
           messages.kiosks.withdrawing
         ) : (
-          <Button onClick={singleTap(() => change.withdraw(requestId))}>{messages.kiosks.withdraw}</Button>
+          <Button onClick={ignoreDoubleTap(() => change.withdraw(requestId))}>{messages.kiosks.withdraw}</Button>
         )}
       </StatusLine>
     ));

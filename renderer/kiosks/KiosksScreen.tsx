@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { isKioskId } from '../../shared/constants';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReserveView } from '../../shared/domain/reserves';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { notify } from '../api/call';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
@@ -15,16 +15,16 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatTime, formatTimestamp } from '../ui/format';
-import { ChangeLine, OtherChanges } from './ChangeLine';
+import { ChangeStatus, OtherChanges } from './ChangeLine';
 import { KioskCard } from './KioskCard';
-import { MeshPicture } from './MeshPicture';
-import type { News } from './news';
+import { MeshDiagram } from './MeshPicture';
+import type { KioskActivity } from './news';
 import { type ChangeController, findBlockedReason } from './useChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
   readonly change: ChangeController;
-  readonly news: readonly News[];
+  readonly news: readonly KioskActivity[];
 }
 
 export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
@@ -43,7 +43,7 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
       </div>
       <div className="kiosks-site">
         <div className="card kiosks-live">
-          <MeshPicture kiosks={view.kiosks} />
+          <MeshDiagram kiosks={view.kiosks} />
           <NewsList news={news} timeZone={view.site.timeZone} />
         </div>
         <ul className="kiosk-cards">
@@ -67,7 +67,7 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
       <AddForm blocked={blockedReason !== null} change={change} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
-        <ChangeLine change={change} />
+        <ChangeStatus change={change} />
         <OtherChanges pending={view.pending} change={change} />
       </section>
       {kioskToRemove !== null && (
@@ -87,7 +87,7 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
   );
 }
 
-function NewsList({ news, timeZone }: { news: readonly News[]; timeZone: string }) {
+function NewsList({ news, timeZone }: { news: readonly KioskActivity[]; timeZone: string }) {
   return (
     <section className="news" aria-label={messages.kiosks.latest} aria-live="polite">
       <h3 className="label">{messages.kiosks.latest}</h3>
@@ -182,7 +182,7 @@ function ReserveList({ view }: { view: KioskView }) {
             </span>
             <span>
               {items
-                .map(({ event, tickets }) => `${findName(view.events, event)}: ${messages.result.numbers(ticketRanges(tickets))}`)
+                .map(({ event, tickets }) => `${findName(view.events, event)}: ${messages.result.numbers(formatTicketRanges(tickets))}`)
                 .join(' · ')}
             </span>
             {state === 'lost' && <span>{messages.reserve.lostText(id)}</span>}

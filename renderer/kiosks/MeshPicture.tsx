@@ -9,7 +9,7 @@ const MARGIN = 38;
 const NODE_RADIUS = 26;
 
 /** A diagram of the connections between kiosks, with a text alternative for screen readers. */
-export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
+export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   const nodes = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
   const positions = layOutKiosks(nodes.length, WIDTH, HEIGHT, MARGIN);
   const links = listLinks(nodes);

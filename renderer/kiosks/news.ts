@@ -9,7 +9,7 @@ import { useEffect } from '../ui/effects';
 const NEWS_MAX = 5;
 
 /** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
-export interface News {
+export interface KioskActivity {
   readonly kind: 'online' | 'offline' | 'joined' | 'removed' | 'leader';
   readonly kiosk: KioskId;
   /** When the change was noticed, in ms since 1970. */
@@ -17,8 +17,8 @@ export interface News {
 }
 
 /** Lists the changes between two views. Connections come first, because they cause the other changes. */
-export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly News[] {
-  const transitions = (kind: News['kind'], predicate: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
+export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly KioskActivity[] {
+  const transitions = (kind: KioskActivity['kind'], predicate: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
     to
       .filter((kiosk) => predicate(kiosk) && !from.some((old) => old.id === kiosk.id && predicate(old)))
       .map(({ id }) => ({ kind, kiosk: id, at }));
@@ -33,8 +33,8 @@ export function diffKiosks(before: readonly KioskSummary[], after: readonly Kios
 }
 
 /** Returns the latest changes, newest first. On page load, the online kiosks and the leader are reported as changes. */
-export function useNews({ kiosks }: KioskView): readonly News[] {
-  const [news, setNews] = useState<readonly News[]>([]);
+export function useKioskActivity({ kiosks }: KioskView): readonly KioskActivity[] {
+  const [news, setNews] = useState<readonly KioskActivity[]>([]);
   const previousKiosks = useRef<readonly KioskSummary[]>([]);
   useEffect(() => {
     const changes = diffKiosks(previousKiosks.current, kiosks, siteTime()).toReversed();

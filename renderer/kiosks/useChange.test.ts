@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ProgressResponse, Reason, Response } from '../../shared/api/responses';
-import { afterResponse, type ChangeRequest, changeKind, listSteps } from './useChange';
+import { type ChangeRequest, changeKind, listSteps, stateAfterResponse } from './useChange';
 
 const ADD_REQUEST: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
 const REMOVE_REQUEST: ChangeRequest = { op: 'change', change: 'remove', kiosk: 2, id: 'w1-b' };
@@ -31,9 +31,9 @@ describe('a membership change', () => {
   });
 
   it('ends as done, withdrawn or refused', () => {
-    expect(afterResponse(ADD_REQUEST, DONE_RESPONSE)).toEqual({ kind: 'done', request: ADD_REQUEST, members: [1, 2, 3, 4] });
+    expect(stateAfterResponse(ADD_REQUEST, DONE_RESPONSE)).toEqual({ kind: 'done', request: ADD_REQUEST, members: [1, 2, 3, 4] });
     for (const reason of ['withdrawn', 'cancelled'] as const)
-      expect(afterResponse(ADD_REQUEST, refusal(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
-    expect(afterResponse(ADD_REQUEST, refusal('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
+      expect(stateAfterResponse(ADD_REQUEST, refusal(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
+    expect(stateAfterResponse(ADD_REQUEST, refusal('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
   });
 });

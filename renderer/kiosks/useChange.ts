@@ -31,7 +31,7 @@ export function changeKind(request: ChangeRequest): Change['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
 }
 
-export function afterResponse(request: ChangeRequest, response: Response): ChangeState {
+export function stateAfterResponse(request: ChangeRequest, response: Response): ChangeState {
   if (response.ok) return { kind: 'done', request, members: 'members' in response ? response.members : [] };
   if (response.reason === 'withdrawn' || response.reason === 'cancelled') return { kind: 'taken_back', kiosk: request.kiosk };
   return { kind: 'refused', refusal: response };
@@ -53,13 +53,13 @@ export function listSteps(progress: ProgressResponse | null): readonly ChangeSte
   });
 }
 
-export type ChangeController = ReturnType<typeof useChange>;
+export type ChangeController = ReturnType<typeof useMembershipChange>;
 
 /**
  * Runs membership changes, one at a time. Their progress is kept while other screens are open.
  * @param visible whether the Kiosks screen is open; if it is not, the outcome is shown as a toast
  */
-export function useChange(visible: boolean) {
+export function useMembershipChange(visible: boolean) {
   const [state, setState] = useState<ChangeState>({ kind: 'none' });
   const change = useAction();
   const withdrawal = useAction();
@@ -77,7 +77,7 @@ export function useChange(visible: boolean) {
       const id = newRequestId();
       setState({ kind: 'working', request, id, progress: null, withdrawing: false });
       const response = await change.run({ ...request, id });
-      setState(response === null ? { kind: 'none' } : afterResponse(request, response));
+      setState(response === null ? { kind: 'none' } : stateAfterResponse(request, response));
     },
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });

@@ -1,7 +1,7 @@
 import { Layers, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { describeCommand, describeResult, eventName, type SiteTerms } from '../features/commandText';
+import { describeCommand, describeResult, eventName, type SiteContext } from '../features/commandText';
 import { isAlarm } from '../features/notes';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
@@ -15,7 +15,7 @@ const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-/;
 interface LogRowProps {
   readonly slot: number;
   readonly entry: LogEntryView | null;
-  readonly terms: SiteTerms;
+  readonly terms: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onDetails: (entry: LogEntryView) => void;
 }
@@ -77,7 +77,7 @@ function PrintButton({ command: { op, result }, onPrint }: { command: LoggedComm
   );
 }
 
-function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteTerms }): ReactNode {
+function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteContext }): ReactNode {
   const members = (entry.members ?? []).join(' ');
   const [first] = entry.commands;
   switch (entry.kind) {
@@ -111,7 +111,7 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 }
 
 /** Displays a logged command and its result, as the console's `show` command does. */
-export function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteTerms }) {
+export function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteContext }) {
   const { op, result } = command;
   return (
     <span className="log-command" data-op={op}>
@@ -131,7 +131,7 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
 
 interface LogDetailsProps {
   readonly entry: LogEntryView;
-  readonly terms: SiteTerms;
+  readonly terms: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onClose: () => void;
 }

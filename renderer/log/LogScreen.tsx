@@ -18,7 +18,7 @@ import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { foldedRows, listedRows } from './folds';
 import { FoldRow, LogDetails, LogRow } from './LogRow';
-import { anchorFor, logWindow } from './logWindow';
+import { findAnchor, logWindow } from './logWindow';
 import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
 import { useLogFilter } from './useLogFilter';
@@ -104,7 +104,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const jump = (slot: Slot) => {
     const nearestSlot = Math.max(logShape.firstSlot, Math.min(slot, view.applied));
     setMissingSlot(nearestSlot === slot ? null : slot);
-    setAnchor(anchorFor(nearestSlot, logShape.firstSlot, view.applied, anchor));
+    setAnchor(findAnchor(nearestSlot, logShape.firstSlot, view.applied, anchor));
     setTargetSlot(nearestSlot);
   };
   const jumpToNewest = () => {

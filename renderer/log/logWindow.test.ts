@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { anchorFor, logWindow, ROWS_MAX } from './logWindow';
+import { findAnchor, logWindow, ROWS_MAX } from './logWindow';
 
 const ROW_PX = 72;
 const BROWSER_MAX_PX = 2 ** 25;
@@ -19,13 +19,13 @@ describe('the listed section of the log', () => {
   });
 
   it('moves for a slot outside of it, and stays for one inside', () => {
-    expect(anchorFor(999_000, 1, 1_000_000, null)).toBeNull();
+    expect(findAnchor(999_000, 1, 1_000_000, null)).toBeNull();
     for (const slot of [1, 2, 300_000, 500_000]) {
-      const anchor = anchorFor(slot, 1, 1_000_000, null);
+      const anchor = findAnchor(slot, 1, 1_000_000, null);
       const { newest, oldest } = logWindow(1, 1_000_000, anchor);
       expect(slot >= oldest && slot <= newest).toBe(true);
     }
-    const oldestAnchor = anchorFor(1, 1, 1_000_000, null);
-    expect(anchorFor(1_000_000, 1, 1_000_000, oldestAnchor)).toBeNull();
+    const oldestAnchor = findAnchor(1, 1, 1_000_000, null);
+    expect(findAnchor(1_000_000, 1, 1_000_000, oldestAnchor)).toBeNull();
   });
 });

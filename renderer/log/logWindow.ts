@@ -16,7 +16,7 @@ export function logWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): 
 }
 
 /** Returns an anchor whose section contains `slot`, preferring the current one. */
-export function anchorFor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
+export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
   const { newest, oldest } = logWindow(firstSlot, applied, anchor);
   if (slot >= oldest && slot <= newest) return anchor;
   const next = slot + ROWS_MAX / 2;

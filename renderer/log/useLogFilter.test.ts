@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { afterRange, mentionsEvent, nextRange, type Range, type Scan, startScan } from './useLogFilter';
+import { advanceScan, type LogScan, mentionsEvent, nextRange, type Range, startScan } from './useLogFilter';
 
 /** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
 function entry(slot: number): LogEntryView {
@@ -30,11 +30,18 @@ function entries({ from, to }: Range): LogEntryView[] {
 }
 
 /** Reads until there are enough matches. Returns the scan and the number of pages. */
-function readAll(scan: Scan, applied: number, firstSlot: number, pageSize: number, minMatches: number, untilSlot: number): [Scan, number] {
+function readAll(
+  scan: LogScan,
+  applied: number,
+  firstSlot: number,
+  pageSize: number,
+  minMatches: number,
+  untilSlot: number,
+): [LogScan, number] {
   let pageCount = 0;
   for (let range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot); range !== null; pageCount += 1) {
     expect(range.to - range.from + 1).toBeLessThanOrEqual(pageSize);
-    scan = afterRange(scan, range, entries(range));
+    scan = advanceScan(scan, range, entries(range));
     range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot);
   }
   return [scan, pageCount];
@@ -68,8 +75,8 @@ describe('the log filtered by event', () => {
   it('ignores a repeated page', () => {
     const scan = startScan('match', 20);
     const range = nextRange(scan, 20, 1, 10, 3, 20)!;
-    const updatedScan = afterRange(scan, range, entries(range));
-    expect(afterRange(updatedScan, range, entries(range))).toEqual(updatedScan);
+    const updatedScan = advanceScan(scan, range, entries(range));
+    expect(advanceScan(updatedScan, range, entries(range))).toEqual(updatedScan);
   });
 
   it('reads nothing in an empty log', () => {

@@ -5,7 +5,7 @@ import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
 
 /** The progress of a search through the committed log for an event's entries. */
-export interface Scan {
+export interface LogScan {
   readonly event: string;
   /** Matching slots, newest first. */
   readonly matches: readonly Slot[];
@@ -20,7 +20,7 @@ export interface Range {
   readonly to: Slot;
 }
 
-export function startScan(event: string, applied: Slot): Scan {
+export function startScan(event: string, applied: Slot): LogScan {
   return { event, matches: [], low: applied + 1, high: applied };
 }
 
@@ -28,7 +28,14 @@ export function startScan(event: string, applied: Slot): Scan {
  * Returns the next range to read, or null if the search is complete. New entries come first, then older ones until there are `minMatches`
  * matches and slot `untilSlot` is reached.
  */
-export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, pageSize: number, minMatches: number, untilSlot: Slot): Range | null {
+export function nextRange(
+  scan: LogScan,
+  applied: Slot,
+  firstSlot: Slot,
+  pageSize: number,
+  minMatches: number,
+  untilSlot: Slot,
+): Range | null {
   if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + pageSize) };
   const isComplete = scan.matches.length >= minMatches && scan.low <= untilSlot;
   if (isComplete || scan.low <= firstSlot) return null;
@@ -36,7 +43,7 @@ export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, pageSize: 
 }
 
 /** Returns the scan updated with the matches in `range`. `entries` are that range's log entries, oldest first. */
-export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryView[]): Scan {
+export function advanceScan(scan: LogScan, range: Range, entries: readonly LogEntryView[]): LogScan {
   const newMatches = entries
     .filter((entry) => mentionsEvent(entry, scan.event))
     .map(({ slot }) => slot)
@@ -68,7 +75,7 @@ const PAGE_SIZE = 500;
 
 /** Finds an event's log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `untilSlot`. */
 export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, minMatches: number, untilSlot: Slot) {
-  const [scan, setScan] = useState<Scan | null>(null);
+  const [scan, setScan] = useState<LogScan | null>(null);
   const currentScan = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
   const range = currentScan && nextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
   // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
@@ -76,7 +83,7 @@ export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slo
     queryKey: ['log', event, currentScan?.low, currentScan?.high],
     queryFn:
       currentScan && range
-        ? async () => afterRange(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries)
+        ? async () => advanceScan(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries)
         : skipToken,
     staleTime: 'static',
   });

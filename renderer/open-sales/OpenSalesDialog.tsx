@@ -9,7 +9,7 @@ import { findName, saleText } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, checkingText, useAction } from '../features/useAction';
 import { refundedText } from '../features/VoidDialog';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
@@ -109,7 +109,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
             {messages.common.print}
           </Button>
         )}
-        {response !== null && <Button onClick={singleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
+        {response !== null && <Button onClick={ignoreDoubleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
       </div>
       {cancelAction.approval}
     </li>

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { isInProgress, needsClerk, type PrintDecision, type PrinterView, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
 import { spansSeveralEvents } from '../features/orderText';
@@ -40,7 +40,7 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
 /** Describes the tickets of a job by their numbers, or by their count if they are for several events. */
 function ticketsText({ tickets }: PrintJobView): string {
   if (spansSeveralEvents(tickets)) return messages.common.tickets(tickets.length);
-  return messages.print.jobTickets(ticketRanges(tickets.map(({ number }) => number)), tickets.length);
+  return messages.print.jobTickets(formatTicketRanges(tickets.map(({ number }) => number)), tickets.length);
 }
 
 interface PrintJobRowProps {

@@ -8,7 +8,7 @@ import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { Segmented, toOptions } from '../ui/fields';
+import { SegmentedControl, toOptions } from '../ui/fields';
 import { PrintJobRow, printerName } from './PrintJobRow';
 
 interface PrintingScreenProps {
@@ -109,7 +109,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
         })}
       </ul>
       <ErrorLine error={savePrinter.error} />
-      <Segmented
+      <SegmentedControl
         label={messages.print.paper}
         value={choice.paper}
         options={toOptions(PAPERS, messages.print.papers)}

@@ -7,7 +7,7 @@ import { centsPerUnit } from '../../shared/domain/money';
 import { useSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
 import { formatMoney } from '../ui/format';
-import { type Bars, tickTexts, toBars } from './hours';
+import { type Bars, tickLabels, toBars } from './hours';
 
 const HEIGHT_PX = 220;
 /** The width of the printed chart, which fits an A4 page. */
@@ -128,7 +128,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         ...axis,
         size: AXIS_HEIGHT_PX,
         incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
-        values: (_chart, ticks) => tickTexts(ticks, unit, timeZone, messages.locale),
+        values: (_chart, ticks) => tickLabels(ticks, unit, timeZone, messages.locale),
       },
       { ...axis, scale: 'tickets', size: 60, filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)) },
       {

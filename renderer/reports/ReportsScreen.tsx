@@ -9,7 +9,7 @@ import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, DayField, eventOptions, PERIOD_KINDS, type Period, Picker, resolvePeriod } from '../features/filters';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
-import { Segmented, toOptions } from '../ui/fields';
+import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { HoursChart } from './HoursChart';
@@ -28,7 +28,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
     <div className="page reports">
       <h2 className="visually-hidden">{messages.nav.reports}</h2>
       <div className="page-head not-printed">
-        <Segmented
+        <SegmentedControl
           label={messages.sales.period}
           value={period.span}
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}

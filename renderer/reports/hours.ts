@@ -58,7 +58,7 @@ function emptyBar(at: number): Bar {
 }
 
 /** Returns the axis labels for `ticks`, in seconds since 1970. If they span several days, the first hour of each day also gets the date. */
-export function tickTexts(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
+export function tickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
   const dayFormat = new Intl.DateTimeFormat(locale, { timeZone, day: 'numeric', month: 'short' });
   const hourFormat = new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric' });
   const dates = ticks.map((tick) => dayFormat.format(tick * MS_PER_SECOND));

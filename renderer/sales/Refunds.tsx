@@ -3,7 +3,7 @@ import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useSaleView } from '../api/queries';
 import { findName } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
@@ -58,7 +58,7 @@ function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskVi
                   {[
                     messages.result.sale(refund.sale),
                     findName(view.events, refund.event),
-                    messages.sales.tickets(ticketRanges(refund.tickets), refund.tickets.length),
+                    messages.sales.tickets(formatTicketRanges(refund.tickets), refund.tickets.length),
                   ].join(' · ')}
                 </span>
               </div>

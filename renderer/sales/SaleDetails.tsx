@@ -1,7 +1,7 @@
 import { Ban, Printer } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { findName, lineText } from '../features/orderText';
@@ -40,10 +40,12 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
             <li key={`${item.event}/${item.category}`}>
               <strong>{lineText(item.tickets.length, item.eventName, item.categoryName)}</strong>
               <span>
-                {messages.sales.tickets(ticketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(printCount)}
+                {messages.sales.tickets(formatTicketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(printCount)}
                 {(['used', 'void'] as const).map((state) => {
                   const numbers = item.tickets.filter((_, index) => item.states[index] === state);
-                  return numbers.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(numbers))} ${messages.sales.states[state]}`;
+                  return numbers.length === 0
+                    ? ''
+                    : ` · ${messages.result.numbers(formatTicketRanges(numbers))} ${messages.sales.states[state]}`;
                 })}
               </span>
               <strong className="details-amount numeric">{formatMoney(item.price * item.tickets.length, currency)}</strong>
@@ -72,7 +74,10 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         {reversals.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
           <Fact key={slot} label={messages.reports.back} wide>
             {[
-              messages.sales.tickets(ticketRanges(items.flatMap(({ tickets }) => tickets)), items.flatMap(({ tickets }) => tickets).length),
+              messages.sales.tickets(
+                formatTicketRanges(items.flatMap(({ tickets }) => tickets)),
+                items.flatMap(({ tickets }) => tickets).length,
+              ),
               formatMoney(total, currency),
               formatTimestamp(at, timeZone),
               clerkName(clerk),

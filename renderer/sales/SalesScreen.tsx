@@ -1,6 +1,6 @@
 import { Search as SearchIcon, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
-import { allows } from '../../shared/api/access';
+import { hasAccess } from '../../shared/api/access';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { siteTime } from '../api/clock';
@@ -17,7 +17,7 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
-import { saleText, soldText } from '../features/orderText';
+import { saleText, soldItemsText } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -28,7 +28,7 @@ import { formatMoney, formatTimestamp } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
-import { type SaleSelection, type SearchFilter, shownSale, singleMatch, useSearch } from './useSearch';
+import { type SaleSelection, type SearchFilter, saleToShow, singleMatch, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 
@@ -61,7 +61,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
   const results = search.settled ? search.sales : null;
-  const listedSale = shownSale(selection, results, filters.text);
+  const listedSale = saleToShow(selection, results, filters.text);
   // The selected sale has its own query, so that it stays up to date after it has left the list.
   const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
   const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
@@ -160,7 +160,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           {selectedSale === null ? (
             <div className="empty">
               <p>{messages.sales.choose}</p>
-              {allows(view.session, ['reports']) && <CsvButton query={{ what: 'sales', query: filter }} />}
+              {hasAccess(view.session, ['reports']) && <CsvButton query={{ what: 'sales', query: filter }} />}
             </div>
           ) : (
             <SaleDetails key={selectedSale.sale} sale={selectedSale} view={view} onPrint={onPrint} />
@@ -198,7 +198,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
     <li>
       <button type="button" className={`row-button flex-row row-${sale.status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="row-text">
-          <strong className="clamp">{soldText(sale.items)}</strong>
+          <strong className="clamp">{soldItemsText(sale.items)}</strong>
           <span>
             {saleText(sale.sale, sale.items, tickets)} · {formatTimestamp(sale.at, view.site.timeZone)}
           </span>

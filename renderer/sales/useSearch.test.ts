@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
-import { shownSale, singleMatch } from './useSearch';
+import { saleToShow, singleMatch } from './useSearch';
 
 const [A, B] = ['3.1', '4.1'].map((sale) => ({ sale, status: 'live' }) as unknown as SaleView) as [SaleView, SaleView];
 
 describe('the selected sale', () => {
   it('is that of the last scan, or none if the ticket is unknown', () => {
     const selection = { sale: A, text: 'ticket of A' };
-    expect(shownSale(selection, [A], 'ticket of A')).toBe(A);
+    expect(saleToShow(selection, [A], 'ticket of A')).toBe(A);
     // Another ticket is scanned. At first the search is still running (null), and then it finds nothing.
-    expect(shownSale(selection, null, 'ticket of B')).toBeNull();
-    expect(shownSale(selection, [], 'ticket of B')).toBeNull();
+    expect(saleToShow(selection, null, 'ticket of B')).toBeNull();
+    expect(saleToShow(selection, [], 'ticket of B')).toBeNull();
     expect(singleMatch(null, 'ticket of B')).toBeNull();
     expect(singleMatch([B], 'ticket of B')).toBe(B);
   });
@@ -18,9 +18,9 @@ describe('the selected sale', () => {
   it('stays selected and up to date, also when it no longer matches after a void', () => {
     const selection = { sale: A, text: '' };
     const voidedSale = { ...A, status: 'void' } as SaleView;
-    expect(shownSale(selection, [B, voidedSale], '7')).toBe(voidedSale);
-    expect(shownSale(selection, [B], '')).toBe(A);
-    expect(shownSale(null, [A], '')).toBeNull();
+    expect(saleToShow(selection, [B, voidedSale], '7')).toBe(voidedSale);
+    expect(saleToShow(selection, [B], '')).toBe(A);
+    expect(saleToShow(null, [A], '')).toBeNull();
   });
 
   it('is only selected automatically after typing', () => {

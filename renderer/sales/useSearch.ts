@@ -83,7 +83,7 @@ export function singleMatch(results: readonly SaleView[] | null, text: string): 
  * Returns the sale whose details are shown. A new scan never shows the previous ticket's sale. A sale that no longer matches the filters,
  * for example because it was just voided, stays until the search text changes.
  */
-export function shownSale(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
+export function saleToShow(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.
   const latestSale = results?.find(({ sale }) => sale === selection?.sale.sale);
   if (latestSale !== undefined) return latestSale;

@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { useRef } from 'react';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { lineText } from '../features/orderText';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
@@ -52,13 +52,13 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
                 icon={X}
                 kind="quiet"
                 label={messages.cart.remove(lineText(n, eventName, categoryName))}
-                onClick={singleTap(() => onCart(withLine(cart, line, 0)))}
+                onClick={ignoreDoubleTap(() => onCart(withLine(cart, line, 0)))}
               />
             </li>
           );
         })}
       </ul>
-      <Button kind="quiet" onClick={singleTap(() => onCart([]))}>
+      <Button kind="quiet" onClick={ignoreDoubleTap(() => onCart([]))}>
         {messages.cart.clear}
       </Button>
     </section>

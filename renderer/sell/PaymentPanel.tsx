@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
-import { Choice } from '../ui/Button';
+import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
@@ -38,23 +38,23 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
     <div className="payment flex-column">
       <fieldset className="payment-kinds" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
-        <Choice className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>
+        <ToggleButton className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>
           <Banknote aria-hidden="true" />
           {messages.payment.kinds.cash}
-        </Choice>
-        <Choice className="payment-kind" on={tender.kind === 'card'} onClick={() => onTender({ kind: 'card', cash: 0 })}>
+        </ToggleButton>
+        <ToggleButton className="payment-kind" on={tender.kind === 'card'} onClick={() => onTender({ kind: 'card', cash: 0 })}>
           <CreditCard aria-hidden="true" />
           {messages.payment.kinds.card}
-        </Choice>
+        </ToggleButton>
       </fieldset>
       {tender.kind === 'cash' && (
         <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.given}</legend>
-          <Choice on={givenCents === null} onClick={() => onTender({ kind: 'cash', given: null })}>
+          <ToggleButton on={givenCents === null} onClick={() => onTender({ kind: 'cash', given: null })}>
             {messages.payment.exact}
-          </Choice>
+          </ToggleButton>
           {cashAmounts.map((note, index) => (
-            <Choice
+            <ToggleButton
               key={note}
               className={`payment-note-${index + 1}`}
               on={givenCents === note}
@@ -62,22 +62,27 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
               {formatNarrowMoney(note, currency, true)}
-            </Choice>
+            </ToggleButton>
           ))}
-          <Choice className="payment-other" on={isCustomAmount} aria-label={messages.payment.other} onClick={() => setKeypadOpen(true)}>
+          <ToggleButton
+            className="payment-other"
+            on={isCustomAmount}
+            aria-label={messages.payment.other}
+            onClick={() => setKeypadOpen(true)}
+          >
             {isCustomAmount ? formatNarrowMoney(givenCents, currency, true) : <Keyboard aria-hidden="true" />}
-          </Choice>
+          </ToggleButton>
         </fieldset>
       )}
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.partInCash}</legend>
-          <Choice on={cashCents === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
+          <ToggleButton on={cashCents === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
             {messages.payment.allByCard}
-          </Choice>
-          <Choice on={cashCents > 0} onClick={() => setKeypadOpen(true)}>
+          </ToggleButton>
+          <ToggleButton on={cashCents > 0} onClick={() => setKeypadOpen(true)}>
             {cashCents > 0 ? messages.payment.inCash(formatMoney(cashCents, currency)) : messages.payment.partInCash}
-          </Choice>
+          </ToggleButton>
         </fieldset>
       )}
       {keypadOpen && (

@@ -2,13 +2,13 @@ import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import type { PendingSale } from '../../shared/api/till';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
-import { ticketRanges } from '../../shared/i18n/ticketText';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
 import { isOffline, localTicketsLeft } from '../features/offline';
 import { orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { includeHeld } from '../features/stock';
-import { singleTap } from '../input/touch';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
@@ -136,7 +136,8 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
               <ul className="result-items">
                 {sold.items.map((item) => (
                   <li key={`${item.event}/${item.category}`}>
-                    <span>{orderText([item], view.events)}</span> <strong>{messages.result.numbers(ticketRanges(item.tickets))}</strong>
+                    <span>{orderText([item], view.events)}</span>{' '}
+                    <strong>{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
                   </li>
                 ))}
               </ul>
@@ -149,10 +150,10 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
           </p>
           <div className="result-actions">
             <span className="result-printed">{messages.result[progress]}</span>
-            <Button onClick={singleTap(() => props.onPrint(sold.sale))}>
+            <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
               {progress === 'notPrinted' ? messages.common.print : messages.result.reprint}
             </Button>
-            <Button onClick={singleTap(() => props.onUndo(sold.sale))}>{messages.result.undo}</Button>
+            <Button onClick={ignoreDoubleTap(() => props.onUndo(sold.sale))}>{messages.result.undo}</Button>
           </div>
         </>
       );
@@ -199,7 +200,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
 }
 
 function formatTickets(tickets: readonly number[]): string {
-  const numbers = ticketRanges(tickets);
+  const numbers = formatTicketRanges(tickets);
   return tickets.length === 1 ? messages.result.ticket(numbers) : messages.result.tickets(numbers);
 }
 

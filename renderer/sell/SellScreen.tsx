@@ -9,7 +9,7 @@ import { includeHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { NO_TYPING, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
-import { Choice } from '../ui/Button';
+import { ToggleButton } from '../ui/Button';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatMoney, formatNarrowMoney, formatNumber } from '../ui/format';
 import { CartList } from './CartList';
@@ -24,7 +24,7 @@ import { Till } from './Till';
 import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
 import type { OrderEditor } from './useOrder';
 import type { Sale } from './useSale';
-import { canBegin } from './useSale';
+import { canBeginSale } from './useSale';
 
 /** The longest word and the longest price, in characters, that fit in a narrow category button. */
 const WORD_LENGTH_MAX = 8;
@@ -85,7 +85,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   /** The last order, if it was refused. A retry uses its payment method and hold. */
   const refusedOrder = sale.state.kind === 'refused' ? sale.state.pending.order : null;
   const retryTender = refusedOrder === null ? EXACT_CASH : toTender(refusedOrder.payment);
-  const showsCart = cart.length > 0 && canBegin(sale.state) && !sale.unseen;
+  const showsCart = cart.length > 0 && canBeginSale(sale.state) && !sale.unseen;
 
   const screen = useRef<HTMLDivElement>(null);
   // Scroll the selection into view, because the arrow keys can select an event or category that is off screen.
@@ -156,7 +156,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <fieldset className="categories" data-long={event !== null && needsWideButtons(event, currency)}>
           <legend className="label">{messages.sell.price}</legend>
           {event?.categories.map((other) => (
-            <Choice
+            <ToggleButton
               key={other.id}
               on={other.id === category?.id}
               disabled={other.left === 0}
@@ -167,7 +167,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
                 {other.price === 0 ? messages.sell.free : formatNarrowMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>
-            </Choice>
+            </ToggleButton>
           ))}
         </fieldset>
         <QuantityPad {...order} event={event} />

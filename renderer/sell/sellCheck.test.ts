@@ -5,13 +5,13 @@ import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { localEvents } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';
-import { findDisabledReason, type SellSituation } from './sellCheck';
+import { findDisabledReason, type SellContext } from './sellCheck';
 import { EXACT_CASH } from './tender';
 import type { SaleState } from './useSale';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
-const SET_UP_SESSION: SellSituation['session'] = { state: 'set_up', clerk: null, shift: null };
-const SELLING_VIEW: SellSituation['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
+const SET_UP_SESSION: SellContext['session'] = { state: 'set_up', clerk: null, shift: null };
+const SELLING_VIEW: SellContext['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
 const idle: SaleState = { kind: 'idle' };
 const pending = {
   id: 'w1-x',
@@ -44,7 +44,7 @@ describe('Sell', () => {
   const demo: EventState = { ...event, categories: [category, { ...category, id: 'child' }] };
   const cup: EventState = { ...demo, id: 'cup' };
   const line = (n: number, eventId = 'demo', category = 'adult') => ({ event: eventId, category, n, price: 100 });
-  const reasonFor = (overrides: Partial<SellSituation>) =>
+  const reasonFor = (overrides: Partial<SellContext>) =>
     findDisabledReason({
       view: SELLING_VIEW,
       events: [demo, cup],
@@ -118,12 +118,12 @@ describe('Sell', () => {
   it('is blocked at a kiosk that sells alone only for what its reserve can’t sell', () => {
     const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], scans: 0, reported: null };
     const view = { ...SELLING_VIEW, connection: 'cut_off', reserve } as const;
-    const checkOffline = (overrides: Partial<SellSituation>, change: Partial<EventState> = {}) =>
+    const checkOffline = (overrides: Partial<SellContext>, change: Partial<EventState> = {}) =>
       reasonFor({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });
     expect(checkOffline({})).toBeNull();
     expect(checkOffline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
     expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('none_here');
-    expect(checkOffline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_offline');
+    expect(checkOffline({ hold: { id: '4.1' } as SellContext['hold'] })).toBe('hold_offline');
     expect(checkOffline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
     expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
     expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();

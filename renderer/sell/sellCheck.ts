@@ -7,7 +7,7 @@ import { isOffline, unreachableTickets } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPrice } from './cart';
-import { isShort, type Tender } from './tender';
+import { isUnderpaid, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
 export type SellingStatus = Connection | 'offline' | 'removed' | 'faulty';
@@ -42,7 +42,7 @@ export type DisabledReason =
   | 'no_shift'
   | 'short_cash';
 
-export interface SellSituation {
+export interface SellContext {
   readonly view: Pick<KioskView, 'role' | 'connection' | 'why' | 'reserve'>;
   readonly events: readonly EventState[];
   /** The selected event; null if there is nothing to sell. */
@@ -72,7 +72,7 @@ export function findDisabledReason({
   session,
   tender,
   currency,
-}: SellSituation): DisabledReason | null {
+}: SellContext): DisabledReason | null {
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);
@@ -100,7 +100,7 @@ export function findDisabledReason({
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
-  return isShort(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
+  return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 
 function hasQuota({ event, category }: Cart[number], events: readonly EventState[]): boolean {

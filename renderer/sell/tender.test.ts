@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changeDue, EXACT_CASH, isShort, suggestCashAmounts, toPayment } from './tender';
+import { changeDue, EXACT_CASH, isUnderpaid, suggestCashAmounts, toPayment } from './tender';
 
 describe('the cash given', () => {
   it('gives change only if it is more than the total', () => {
@@ -11,10 +11,10 @@ describe('the cash given', () => {
   });
 
   it('is too little if the cart costs more', () => {
-    expect(isShort({ kind: 'cash', given: 2000 }, 2400)).toBe(true);
-    expect(isShort({ kind: 'cash', given: 2400 }, 2400)).toBe(false);
-    expect(isShort(EXACT_CASH, 2400)).toBe(false);
-    expect(isShort({ kind: 'card', cash: 0 }, 2400)).toBe(false);
+    expect(isUnderpaid({ kind: 'cash', given: 2000 }, 2400)).toBe(true);
+    expect(isUnderpaid({ kind: 'cash', given: 2400 }, 2400)).toBe(false);
+    expect(isUnderpaid(EXACT_CASH, 2400)).toBe(false);
+    expect(isUnderpaid({ kind: 'card', cash: 0 }, 2400)).toBe(false);
   });
 
   it('is sent to the log; a total of 0 is free', () => {

@@ -14,7 +14,7 @@ export function changeDue(tender: Tender, dueCents: number): number | null {
 }
 
 /** Whether the cash given is less than the amount due, which can happen if tickets were added after the cash was entered. */
-export function isShort(tender: Tender, dueCents: number): boolean {
+export function isUnderpaid(tender: Tender, dueCents: number): boolean {
   return tender.kind === 'cash' && tender.given !== null && tender.given < dueCents;
 }
 

@@ -4,7 +4,7 @@ import type { Till } from '../../shared/api/till';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
-import { cached, queryClient } from '../api/queries';
+import { getCached, queryClient } from '../api/queries';
 import { canBeSold, eventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
 import { type Cart, lineQuantity, withLine } from './cart';
@@ -33,7 +33,7 @@ export function useOrder(allEvents: readonly EventState[]) {
   const [typing, setTyping] = useState(false);
   const [tender, setTender] = useState(() => savedTill().tender);
   useEffect(() => {
-    keepTill({ cart: [...cart], hold: holdId, tender });
+    saveTill({ cart: [...cart], hold: holdId, tender });
   }, [cart, holdId, tender]);
 
   const defaultEvent = events.find(canBeSold) ?? events[0];
@@ -104,11 +104,11 @@ export function useOrder(allEvents: readonly EventState[]) {
 
 /** Returns the saved cart and current sale. The main process keeps them while the page reloads or the screen is locked. */
 export function savedTill(): Till {
-  return cached('till') ?? EMPTY_TILL;
+  return getCached('till') ?? EMPTY_TILL;
 }
 
 /** Saves changes to the till in the main process. Calls are handled in order, so a pending sale is stored before its buy request runs. */
-export function keepTill(patch: Partial<Till>): void {
+export function saveTill(patch: Partial<Till>): void {
   const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...patch });
   if (till !== undefined) notify('keepTill', till);
 }

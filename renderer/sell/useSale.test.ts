@@ -3,7 +3,15 @@ import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { Reason, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import { type PendingSale, tillSchema } from '../../shared/api/till';
-import { afterChange, afterResponse, canBegin, reducedOffer, type SaleState, toPendingSale, toSold } from './useSale';
+import {
+  canBeginSale,
+  reducedOffer,
+  type SaleState,
+  stateAfterResponse,
+  stateAfterSaleUpdate,
+  toCompletedSale,
+  toPendingSale,
+} from './useSale';
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];
 const pending: PendingSale = { id: 'w1-x', order: { items, payment: { kind: 'cash' }, expects: 6000 } };
@@ -30,19 +38,23 @@ function refusal(reason: Reason, remaining?: number): Response {
 
 describe('a sale', () => {
   it('ends as sold, refused or cancelled', () => {
-    expect(afterResponse(pending, soldResponse)).toEqual({ kind: 'sold', sold: soldResponse, fresh: true, printed: false });
-    expect(afterResponse(pending, refusal('sold_out')).kind).toBe('refused');
-    expect(afterResponse(pending, refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
+    expect(stateAfterResponse(pending, soldResponse)).toEqual({ kind: 'sold', sold: soldResponse, fresh: true, printed: false });
+    expect(stateAfterResponse(pending, refusal('sold_out')).kind).toBe('refused');
+    expect(stateAfterResponse(pending, refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
   });
 
   it('only blocks the next one while its outcome is unknown', () => {
-    expect([sellingState, checkingState].map(canBegin)).toEqual([false, false]);
-    const finalStates: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, soldResponse), afterResponse(pending, refusal('sold_out'))];
-    expect(finalStates.map(canBegin)).toEqual([true, true, true]);
+    expect([sellingState, checkingState].map(canBeginSale)).toEqual([false, false]);
+    const finalStates: SaleState[] = [
+      { kind: 'idle' },
+      stateAfterResponse(pending, soldResponse),
+      stateAfterResponse(pending, refusal('sold_out')),
+    ];
+    expect(finalStates.map(canBeginSale)).toEqual([true, true, true]);
   });
 
   it('offers the rest only if too few tickets are left', () => {
-    const offerFor = (reason: Reason, remaining: number) => reducedOffer(afterResponse(pending, refusal(reason, remaining)), []);
+    const offerFor = (reason: Reason, remaining: number) => reducedOffer(stateAfterResponse(pending, refusal(reason, remaining)), []);
     expect(offerFor('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
     expect(offerFor('not_enough', 0)).toBeNull();
     expect(offerFor('no_majority', 3)).toBeNull();
@@ -74,14 +86,14 @@ describe('after a reload', () => {
   });
 
   it('a finished sale is not continued', () => {
-    expect(roundTrip(afterResponse(pending, soldResponse))).toBeNull();
+    expect(roundTrip(stateAfterResponse(pending, soldResponse))).toBeNull();
   });
 
   it('the last sale is loaded from the log', () => {
     const line = { event: 'demo', eventName: 'Demo', starts: null, category: 'adult', categoryName: 'Adult', price: 1200, printed: [0, 0] };
     const payment = { kind: 'cash', given: 3000, change: 600, rounding: 0 };
     const view = { sale: '2.1', total: 2400, payment, items: [{ ...line, tickets: [4, 5], states: ['good', 'good'] }] };
-    expect(toSold(view as unknown as SaleView)).toEqual({
+    expect(toCompletedSale(view as unknown as SaleView)).toEqual({
       sale: '2.1',
       total: 2400,
       payment,
@@ -103,18 +115,18 @@ describe('the last sale', () => {
     }) as unknown as SaleView;
 
   it('is printed once each ticket that counts is confirmed, and undone once the log says so', () => {
-    expect(afterChange(state, view('live', [true, false]))).toBe(state);
-    expect(afterChange(state, view('live', [true, true]))).toEqual({ ...state, printed: true });
-    expect(afterChange(state, view('live', [true, false], ['good', 'void']))).toMatchObject({ printed: true });
-    expect(afterChange(state, view('void', [true, true]))).toEqual({ kind: 'undone', sold: twoTicketSale });
+    expect(stateAfterSaleUpdate(state, view('live', [true, false]))).toBe(state);
+    expect(stateAfterSaleUpdate(state, view('live', [true, true]))).toEqual({ ...state, printed: true });
+    expect(stateAfterSaleUpdate(state, view('live', [true, false], ['good', 'void']))).toMatchObject({ printed: true });
+    expect(stateAfterSaleUpdate(state, view('void', [true, true]))).toEqual({ kind: 'undone', sold: twoTicketSale });
   });
 
   it('is shown without the tickets that were refunded', () => {
-    expect(afterChange(state, view('live', [true, true], ['void', 'good']))).toMatchObject({ sold: { tickets: [2], total: 500 } });
+    expect(stateAfterSaleUpdate(state, view('live', [true, true], ['void', 'good']))).toMatchObject({ sold: { tickets: [2], total: 500 } });
   });
 
   it('does not change a newer one', () => {
     for (const newerState of [sellingState, { ...state, sold: { ...soldResponse, sale: '3.1' } }] as const)
-      expect(afterChange(newerState, view('void', [true, true]))).toBe(newerState);
+      expect(stateAfterSaleUpdate(newerState, view('void', [true, true]))).toBe(newerState);
   });
 });

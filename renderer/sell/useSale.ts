@@ -9,7 +9,7 @@ import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
 import { replicationState } from '../features/members';
 import { isOffline } from '../features/offline';
-import { play } from '../features/sound';
+import { playSound } from '../features/sound';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
 import { refundedText } from '../features/VoidDialog';
@@ -17,7 +17,7 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 import { type Cart, countsByEvent, limitCart } from './cart';
-import { keepTill, savedTill } from './useOrder';
+import { savedTill, saveTill } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
 type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
@@ -42,7 +42,7 @@ export function toPendingSale(state: SaleState): PendingSale | null {
   return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
 }
 
-export function afterResponse(pending: PendingSale, response: Response): SaleState {
+export function stateAfterResponse(pending: PendingSale, response: Response): SaleState {
   if (!response.ok)
     return response.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: response, pending };
   invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
@@ -66,7 +66,7 @@ export function reducedOffer(state: SaleState, events: readonly Pick<EventState,
 }
 
 /** Converts a sale for the result panel, omitting its refunded tickets. */
-export function toSold({ sale, slot, items, payment, unreported }: SaleView): CompletedSale {
+export function toCompletedSale({ sale, slot, items, payment, unreported }: SaleView): CompletedSale {
   const validItems = items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
     .filter(({ tickets }) => tickets.length > 0);
@@ -86,11 +86,11 @@ export function toSold({ sale, slot, items, payment, unreported }: SaleView): Co
 }
 
 /** Returns the state after the log has changed: the last sale may have been reported, printed or refunded, in part or in full. */
-export function afterChange(state: SaleState, sale: SaleView): SaleState {
+export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
   const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, index) => ticket === 'void' || confirmed[index]));
-  const sold = toSold(sale);
+  const sold = toCompletedSale(sale);
   const isUnchanged =
     sold.unreported === state.sold.unreported &&
     sold.tickets.length === state.sold.tickets.length &&
@@ -99,7 +99,7 @@ export function afterChange(state: SaleState, sale: SaleView): SaleState {
 }
 
 /** Whether a new sale can begin, which is once the previous one has its response. */
-export function canBegin(state: SaleState): boolean {
+export function canBeginSale(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
 
@@ -114,23 +114,23 @@ export function useSale(view: KioskView, isOrdering: boolean) {
 
   const loggedSale = useSaleView(storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null);
   if (storedState === null && loggedSale?.status === 'live')
-    setState({ kind: 'sold', sold: toSold(loggedSale), fresh: false, printed: false });
-  if (storedState !== null && loggedSale !== null && afterChange(storedState, loggedSale) !== storedState)
-    setState(afterChange(storedState, loggedSale));
+    setState({ kind: 'sold', sold: toCompletedSale(loggedSale), fresh: false, printed: false });
+  if (storedState !== null && loggedSale !== null && stateAfterSaleUpdate(storedState, loggedSale) !== storedState)
+    setState(stateAfterSaleUpdate(storedState, loggedSale));
   const state: SaleState =
     storedState?.kind === 'selling' && buy.delayed !== null
       ? { ...storedState, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
       : (storedState ?? { kind: 'idle' });
 
   const transition = (next: SaleState) => {
-    keepTill({ pending: toPendingSale(next), last: next.kind === 'sold' ? next.sold.sale : null });
+    saveTill({ pending: toPendingSale(next), last: next.kind === 'sold' ? next.sold.sale : null });
     setState(next);
   };
   const sell = async (pending: PendingSale) => {
     transition({ kind: 'selling', pending });
     const items = pending.order.items.map(({ event, category, n }) => ({ event, category, n }));
     const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items });
-    if (response !== null) transition(afterResponse(pending, response));
+    if (response !== null) transition(stateAfterResponse(pending, response));
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: resume the sale only once, on mount, with its original request id
   useEffect(() => {
@@ -150,7 +150,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
 
   const sound = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
   useEffect(() => {
-    if (sound !== null) play(sound);
+    if (sound !== null) playSound(sound);
   }, [sound]);
 
   const [unseenRefusal, setUnseenRefusal] = useState<SaleState | null>(null);
@@ -182,7 +182,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       const response = await cancel.run({ op: 'cancel', target: state.pending.id });
       if (response?.ok === false) toast(refusalError(response));
     },
-    dismiss: () => canBegin(state) && transition({ kind: 'idle' }),
+    dismiss: () => canBeginSale(state) && transition({ kind: 'idle' }),
     /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
     async undo(sale: string) {
       // While offline, open the refund dialog, which explains that refunds have to wait.

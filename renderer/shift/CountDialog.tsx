@@ -4,7 +4,7 @@ import type { ShiftView } from '../../shared/domain/shifts';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { useAction } from '../features/useAction';
-import { eraseCents, NumberField, typeCents } from '../input/AmountPad';
+import { appendDigit, dropLastDigit, NumberField } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
@@ -14,7 +14,7 @@ import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 import { countedCents, denominations } from './cash';
-import { openedText } from './ShiftReport';
+import { shiftOpenedText } from './ShiftReport';
 
 interface CountDialogProps {
   readonly shift: ShiftView;
@@ -58,7 +58,7 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
         </p>
       ) : (
         <p className="count-text">
-          {isOtherClerk && `${openedText(shift, view)} `}
+          {isOtherClerk && `${shiftOpenedText(shift, view)} `}
           {texts.text}
         </p>
       )}
@@ -150,8 +150,8 @@ function CashCount({ faceValues, currency, counts, onCounts }: CashCountProps) {
         })}
       </div>
       <Keypad
-        onDigit={(digit) => setCount(activeCell, typeCents(counts[activeCell] ?? 0, digit))}
-        onErase={() => setCount(activeCell, eraseCents(counts[activeCell] ?? 0))}
+        onDigit={(digit) => setCount(activeCell, appendDigit(counts[activeCell] ?? 0, digit))}
+        onErase={() => setCount(activeCell, dropLastDigit(counts[activeCell] ?? 0))}
         corner={{ label: messages.shift.count.next, onPress: () => focus((activeCell + 1) % (faceValues.length + 1)) }}
       />
     </div>

@@ -1,7 +1,7 @@
 import { useQueries } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/domain/shifts';
+import { SHIFT_PAYMENT_KINDS, type ShiftView, type SumsByKind } from '../../shared/domain/shifts';
 import { computeTakings } from '../../shared/domain/takings';
 import { routeQuery } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
@@ -24,7 +24,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       <header>
         <h3>{reportTitle(shift)}</h3>
         <p>
-          {openedText(shift, view)}
+          {shiftOpenedText(shift, view)}
           {shift.closed !== null &&
             ` ${messages.shift.closedAt(findName(view.session.clerks, shift.closed.clerk), formatTimestamp(shift.closed.at, timeZone))}`}
         </p>
@@ -56,7 +56,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           </tr>
         </thead>
         <tbody>
-          {SHIFT_KINDS.map((kind) => (
+          {SHIFT_PAYMENT_KINDS.map((kind) => (
             <tr key={kind}>
               <th scope="row">{messages.payment.kinds[kind]}</th>
               <td>{sold[kind].tickets - back[kind].tickets}</td>
@@ -104,12 +104,12 @@ function ChangesSinceClosing({
   if (closed === null) return null;
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
   const renderRows = (sums: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
-    SHIFT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => (
+    SHIFT_PAYMENT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => (
       <Sum key={kind} label={label(sums[kind].sales, messages.payment.kinds[kind])}>
         {cash(sign * sums[kind].cents || 0)}
       </Sum>
     ));
-  const adjustment = cashSince(closed);
+  const adjustment = cashSinceClosing(closed);
   return (
     <>
       {cancelled && renderRows(cancelled, messages.shift.cancelledSince, -1)}
@@ -131,11 +131,11 @@ function ChangesSinceClosing({
 }
 
 /** Returns how much the sales reported or cancelled after closing change a shift's expected cash, in cents. */
-export function cashSince({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
+export function cashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
   return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }
 
-export function openedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskView): string {
+export function shiftOpenedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskView): string {
   return messages.shift.opened(findName(view.session.clerks, clerk), kiosk, formatTimestamp(openedAt, view.site.timeZone));
 }
 

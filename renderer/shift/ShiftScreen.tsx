@@ -1,25 +1,25 @@
 import { useQuery } from '@tanstack/react-query';
 import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-react';
 import { useState } from 'react';
-import { allows } from '../../shared/api/access';
+import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { routeQuery } from '../api/queries';
-import { DrawerDialog, type Step } from '../features/DrawerDialog';
+import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
 import { PdfButton } from '../features/ExportButton';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { EmptyState, PageHead, ScrollRegion } from '../ui/layout';
+import { EmptyState, PageHeader, ScrollRegion } from '../ui/layout';
 import { CountDialog } from './CountDialog';
-import { cashSince, ShiftReport } from './ShiftReport';
+import { cashSinceClosing, ShiftReport } from './ShiftReport';
 
 const SHIFTS_MAX = 50;
 
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session, site } = view;
-  const [drawerStep, setDrawerStep] = useState<Step | null>(null);
+  const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
   /** The shift whose drawer is being counted: the clerk's own, or one that another clerk has left open. */
   const [shiftToCount, setShiftToCount] = useState<ShiftView | null>(null);
   /** The number of the shift that was just closed on this screen, so that its closing (Z) report can be shown. */
@@ -32,7 +32,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   }
   const zReport = useShift(closedShiftNumber);
   const liveShift = useShift(shiftToCount?.shift ?? null);
-  const mayListShifts = allows(session, ['reports']);
+  const mayListShifts = hasAccess(session, ['reports']);
   const { data: shifts = null, error } = useQuery({
     ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }),
     enabled: mayListShifts,
@@ -44,9 +44,9 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const report = selectedShiftNumber === null ? ownShift : findShift(selectedShiftNumber);
   return (
     <div className="page shift">
-      <PageHead title={messages.shift.title}>
+      <PageHeader title={messages.shift.title}>
         {session.shift === null ? (
-          <Button kind="primary" disabled={!allows(session, ['sell'])} onClick={() => setDrawerStep('open')}>
+          <Button kind="primary" disabled={!hasAccess(session, ['sell'])} onClick={() => setDrawerStep('open')}>
             {messages.shift.open}
           </Button>
         ) : (
@@ -62,7 +62,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             </Button>
           </>
         )}
-      </PageHead>
+      </PageHeader>
       <ErrorLine error={error} />
       <div className="shift-columns">
         <div className="card shift-shown printable">
@@ -103,9 +103,9 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                     </span>
                     {shift.closed !== null && (
                       <span className="row-amount flex-column numeric">
-                        {formatMoney(shift.closed.difference - cashSince(shift.closed), site.currency)}
+                        {formatMoney(shift.closed.difference - cashSinceClosing(shift.closed), site.currency)}
                         <span className="quiet">
-                          {cashSince(shift.closed) === 0 ? messages.shift.difference : messages.reserve.corrected}
+                          {cashSinceClosing(shift.closed) === 0 ? messages.shift.difference : messages.reserve.corrected}
                         </span>
                       </span>
                     )}

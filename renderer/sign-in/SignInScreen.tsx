@@ -1,7 +1,7 @@
 import { CircleAlert, Lock, UserRound } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { SignIn } from '../../shared/api/session';
+import type { SignInResult } from '../../shared/api/session';
 import { DEMO_CLERK } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import { useCall } from '../api/queries';
@@ -16,7 +16,7 @@ import { ExitButton } from './ExitButton';
 
 const MS_PER_SECOND = 1_000;
 
-type Failure = Extract<SignIn, { ok: false }>;
+type Failure = Extract<SignInResult, { ok: false }>;
 
 /** Asks for a clerk and a PIN. A locked screen asks for the PIN of the clerk who locked it. */
 export function SignInScreen({ view }: { view: KioskView }) {

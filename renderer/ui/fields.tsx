@@ -64,7 +64,7 @@ export function SelectField<V extends string>({
   );
 }
 
-export function Segmented<V extends string>({ label, value, options, onChange }: ChoiceProps<V>) {
+export function SegmentedControl<V extends string>({ label, value, options, onChange }: ChoiceProps<V>) {
   const name = useId();
   return (
     <fieldset className="segmented">

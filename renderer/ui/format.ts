@@ -1,4 +1,4 @@
-import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
+import { centsPerUnit, currencyFormatOptions } from '../../shared/domain/money';
 import { messages } from '../messages';
 
 /** The formatters created so far, by locale and options. They are cached because they are slow to create. */
@@ -22,7 +22,7 @@ function dateFormat(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
 export function formatMoney(cents: number, currency: string, short = false): string {
   const centsInUnit = centsPerUnit(currency);
   const noDecimals = short && cents % centsInUnit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
-  return numberFormat({ ...moneyFormat(currency), ...noDecimals }).format(cents / centsInUnit);
+  return numberFormat({ ...currencyFormatOptions(currency), ...noDecimals }).format(cents / centsInUnit);
 }
 
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */

@@ -1,7 +1,7 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 
-export function PageHead({ title, children }: { title: string; children: ReactNode }) {
+export function PageHeader({ title, children }: { title: string; children: ReactNode }) {
   return (
     <div className="page-head">
       <h2>{title}</h2>

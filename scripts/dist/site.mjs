@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { run } from '../setup/command.mjs';
-import { builtProgram, readJson } from '../setup/paths.mjs';
+import { builtProgramPath, readJson } from '../setup/paths.mjs';
 
 /**
  * Validates a site and prepares its files in a working folder: the public files for the packages (`publicFiles`), and the provisioning
@@ -16,7 +16,7 @@ export async function prepareSite(folder, releaseFolder) {
   for (const workFolder of [publicFiles, stagingFolder]) rmSync(workFolder, { recursive: true, force: true });
   mkdirSync(publicFiles, { recursive: true });
   // This also checks that the site's id is a plain name, so it must come before the id is used in a path.
-  const codeList = await run(process.execPath, [builtProgram('cli'), 'site', 'provision', folder, '--to', stagingFolder]);
+  const codeList = await run(process.execPath, [builtProgramPath('cli'), 'site', 'provision', folder, '--to', stagingFolder]);
   const { site } = readJson(path.join(folder, 'site.json'));
   // Copy only these files, so that no secret from the site's folder gets into a package.
   for (const name of ['site.json', 'tickets.pub'])

@@ -47,7 +47,7 @@ export function chooseTargets(requestedNames, platform) {
 }
 
 /** Returns why a package can't be built now and what to do about it, or null if it can be built. @param {Target} target */
-export async function findObstacle(target) {
+export async function whyUnbuildable(target) {
   if (target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb') && !(await canReachTools()))
     return 'deb needs dpkg-deb, which is not here: make it on Debian or Ubuntu';
   if (target.needsDownload && !(await canReachTools()))

@@ -6,12 +6,12 @@ export const ROOT = path.resolve(import.meta.dirname, '../..');
 export const PLAYWRIGHT = path.join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js');
 
 /** Returns the path of a program that the build has made. @param {string} name `cli`, or a developer's program such as `bench` */
-export function builtProgram(name) {
+export function builtProgramPath(name) {
   return path.join(ROOT, 'out', 'main', `${name}.js`);
 }
 
 /** Resolves a path from the folder in which the user typed the command. npm keeps that folder in INIT_CWD. @param {string} file */
-export function fromCaller(file) {
+export function resolveFromInitCwd(file) {
   return path.resolve(process.env.INIT_CWD ?? '', file);
 }
 

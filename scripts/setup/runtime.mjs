@@ -61,7 +61,7 @@ export function runtimeVersion() {
   }
 }
 
-export function isFallback() {
+export function isFallbackRuntime() {
   return runtimeVersion() === FALLBACK.version;
 }
 
@@ -279,7 +279,7 @@ async function unzip(file, target) {
   await new Promise((resolve, reject) => {
     zip.on('end', resolve).on('error', reject);
     zip.on('entry', (entry) => {
-      const relativePath = runtimeName(entry.fileName);
+      const relativePath = toRuntimePath(entry.fileName);
       if (relativePath === null) {
         zip.readEntry();
         return;
@@ -295,7 +295,7 @@ async function unzip(file, target) {
 }
 
 /** Returns a zip entry's path within the runtime folder, or null if the entry is not part of the runtime. @param {string} entry */
-export function runtimeName(entry) {
+export function toRuntimePath(entry) {
   const name = entry.replace(/^Cypress\//, '');
   if (name === '' || name.endsWith('/') || name.split('/').includes('..')) return null;
   if (name.startsWith('resources/app/') || name === 'resources/app-update.yml' || name === 'browser_v8_context_snapshot.bin') return null;

@@ -4,9 +4,9 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { isAlive } from '../setup/lock.mjs';
-import { builtProgram, fromCaller, readJson } from '../setup/paths.mjs';
+import { builtProgramPath, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
 import { errorCode, SetupError } from '../setup/report.mjs';
-import { seasonFile, seasonFrom } from './season.mjs';
+import { createSeason, writeSeasonFile } from './season.mjs';
 
 /** ALL_KIOSKS lists every kiosk of the demo site, and DEMO_KIOSKS those that `npm start` opens. */
 export const ALL_KIOSKS = [1, 2, 3, 4, 5];
@@ -15,7 +15,7 @@ export const DEMO_KIOSKS = [1, 2, 3];
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
 function homeFolder() {
   const { QUORUM_HOME, APPDATA, XDG_DATA_HOME } = process.env;
-  if (QUORUM_HOME) return fromCaller(QUORUM_HOME);
+  if (QUORUM_HOME) return resolveFromInitCwd(QUORUM_HOME);
   if (process.platform === 'win32') return path.join(APPDATA ?? path.join(os.homedir(), 'AppData', 'Roaming'), 'quorum-kiosk');
   if (process.platform === 'darwin') return path.join(os.homedir(), 'Library', 'Application Support', 'quorum-kiosk');
   return path.join(XDG_DATA_HOME || path.join(os.homedir(), '.local', 'share'), 'quorum-kiosk');
@@ -36,8 +36,8 @@ export function makeDemoSite() {
   if (!existed) {
     mkdirSync(folder, { recursive: true });
     const sizeArgs = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
-    const options = ['--site', 'demo', ...sizeArgs, '--from', seasonFile()];
-    const { status, stderr, error } = spawnSync(process.execPath, [builtProgram('cli'), 'site', 'create', folder, ...options]);
+    const options = ['--site', 'demo', ...sizeArgs, '--from', writeSeasonFile()];
+    const { status, stderr, error } = spawnSync(process.execPath, [builtProgramPath('cli'), 'site', 'create', folder, ...options]);
     if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
   // With this flag, the windows start with a signed-in clerk and an open shift.
@@ -53,7 +53,7 @@ export function makeDemoSite() {
  * @returns {Promise<unknown>} the response, or null if it is a refusal
  */
 function sendCommand(siteFile, ...command) {
-  const args = [builtProgram('cli'), 'client', String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
+  const args = [builtProgramPath('cli'), 'client', String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
   return new Promise((resolve) => {
     execFile(process.execPath, args, (error, stdout) => resolve(error === null ? JSON.parse(stdout) : null));
   });
@@ -73,7 +73,7 @@ export async function fetchMembers(siteFile) {
 export async function renewSeason(siteFile) {
   const response = /** @type {import('../../shared/api/responses').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
   if (response === null || response.state.events.some(({ ended }) => !ended)) return false;
-  for (const { id, name, starts, capacity, categories } of seasonFrom(Date.now())) {
+  for (const { id, name, starts, capacity, categories } of createSeason(Date.now())) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
     const options = ['--capacity', String(capacity), '--price', prices, '--starts', starts, '--name', name];
     await sendCommand(siteFile, 'event', 'create', id, ...options);
@@ -127,7 +127,7 @@ function isStartScript(pid) {
  * @param {string} siteFile
  * @param {readonly number[]} kiosks
  */
-export async function busyKiosks(siteFile, kiosks) {
+export async function findBusyPorts(siteFile, kiosks) {
   /** @type {import('../../shared/domain/site').SiteFile} */
   const site = readJson(siteFile);
   const busyAddresses = [];

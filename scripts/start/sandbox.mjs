@@ -14,7 +14,7 @@ let isAvailable;
  */
 export function hasSandbox(electron) {
   if (isAvailable === undefined) {
-    const reason = findObstacle(electron);
+    const reason = whyNoSandbox(electron);
     if (reason !== null) log(`Running without Chromium's sandbox, because ${reason}. An installed kiosk always uses it.`);
     isAvailable = reason === null;
   }
@@ -31,7 +31,7 @@ export function sandboxArguments(electron) {
  * kernel, on AppArmor's profile for this particular executable, and on the SUID helper.
  * @param {string} electron
  */
-function findObstacle(electron) {
+function whyNoSandbox(electron) {
   if (process.platform !== 'linux') return null;
   if (process.getuid?.() === 0) return 'it does not work for root';
   const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {

@@ -13,7 +13,7 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
  * The example's events with new dates: the first one begins within the next 24 hours. Their ids begin with their date.
  * @param {number} now ms since 1970
  */
-export function seasonFrom(now) {
+export function createSeason(now) {
   /** @type {{ timeZone: string, events: [DatedEvent, ...DatedEvent[]] }} */
   const { timeZone, events } = readJson(EXAMPLE_FILE);
   const offsetDays = Math.ceil((now - Date.parse(events[0].starts)) / DAY_MS);
@@ -24,11 +24,11 @@ export function seasonFrom(now) {
 }
 
 /** Writes a site file with a season that begins now, and returns its path. */
-export function seasonFile() {
+export function writeSeasonFile() {
   const file = path.join(ROOT, 'out', 'season.json');
   const tempFile = `${file}.${process.pid}`;
   // The demo opens on the first event, which uses plain Multi-Paxos. The second event gets reserves, so that it can be sold offline.
-  const events = seasonFrom(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_RESERVE_SIZE } : event));
+  const events = createSeason(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_RESERVE_SIZE } : event));
   writeFileSync(tempFile, JSON.stringify({ ...readJson(EXAMPLE_FILE), events }, null, 2));
   renameSync(tempFile, file);
   return file;

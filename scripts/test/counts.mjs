@@ -111,7 +111,7 @@ export function mergeRetry(first, second) {
  * @param {Counts[]} results
  * @returns {Required<Counts>}
  */
-export function sum(results) {
+export function sumCounts(results) {
   return {
     passed: results.reduce((total, { passed }) => total + passed, 0),
     failed: results.flatMap(({ failed }) => failed),

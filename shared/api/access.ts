@@ -16,7 +16,7 @@ export function activeClerk({ state, clerk }: Session): ClerkView | null {
   return state === 'signed_in' || state === 'set_up' ? clerk : null;
 }
 
-export function allows(session: Session, access: Access): boolean {
+export function hasAccess(session: Session, access: Access): boolean {
   if (access === 'anyone') return true;
   const clerk = activeClerk(session);
   return clerk !== null && (access === 'clerk' || access.some((permission) => clerk.permissions.includes(permission)));

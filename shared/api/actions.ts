@@ -2,7 +2,7 @@ import type { CommandView } from './log';
 import type { ProgressResponse, Response } from './responses';
 
 /** An action counts as delayed if the clerk has not seen its outcome within this time. */
-export const DELAYED_MS = 2_000;
+export const DELAY_THRESHOLD_MS = 2_000;
 
 /** A state-changing request that a clerk has made in the window, and whose outcome that clerk has not seen yet. */
 export interface ActionView {

@@ -18,7 +18,7 @@ export const installChoicesSchema = z.strictObject({
 });
 
 /** A provisioning file and the kiosk that it is for. */
-export interface FoundFile {
+export interface ProvisioningFileInfo {
   readonly site: string;
   readonly kiosk: KioskId;
   readonly name: string;
@@ -33,11 +33,11 @@ export interface AssistantState {
     readonly kiosks: readonly { readonly id: KioskId; readonly name: string }[];
   } | null;
   /** The provisioning files found on connected USB sticks. */
-  readonly found: readonly FoundFile[];
+  readonly found: readonly ProvisioningFileInfo[];
   readonly printers: readonly PrinterView[];
 }
 
 /** Describes the kiosk that a provisioning file is for, after the file has been decrypted with its code. */
-export interface OpenedFile extends Omit<FoundFile, 'text'> {
+export interface DecryptedFileInfo extends Omit<ProvisioningFileInfo, 'text'> {
   readonly place: string;
 }

@@ -35,7 +35,7 @@ export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Obje
 /**
  * Parses a line of the command language, and returns null if it is empty.
  * @param currency the site's currency, in which amounts are given, or null if it is not known yet
- * @throws CurrencyNeeded if the line has an amount and `currency` is null
+ * @throws CurrencyRequiredError if the line has an amount and `currency` is null
  */
 export function parseLine(line: string, currency: string | null): ParsedLine | null {
   const [op, ...words] = line.split(/\s+/).filter(Boolean);

@@ -46,7 +46,7 @@ export interface LogEntryView {
   readonly inForce?: Slot;
 }
 
-export function commandView(command: Command): CommandView {
+export function toCommandView(command: Command): CommandView {
   const { op, requestId, kiosk, clerk, approver, at } = command;
   const fields = findLoggedDefinition(op).view.command(command as never);
   return {
@@ -61,10 +61,10 @@ export function commandView(command: Command): CommandView {
   } as CommandView;
 }
 
-export function loggedCommand(command: Command, result: CommandResult): LoggedCommand {
+export function toLoggedCommand(command: Command, result: CommandResult): LoggedCommand {
   const { ok, duplicate } = result;
   const fields = ok
     ? findLoggedDefinition(result.op).view.result(result as never)
     : { reason: result.reason, ...(result.first && { first: result.first }) };
-  return { ...commandView(command), result: { ok, ...fields, ...(duplicate && { duplicate }) } } as LoggedCommand;
+  return { ...toCommandView(command), result: { ok, ...fields, ...(duplicate && { duplicate }) } } as LoggedCommand;
 }

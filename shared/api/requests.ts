@@ -8,11 +8,11 @@ export type Request = z.infer<typeof requestSchema>;
 export type Operation = Request['op'];
 
 /** A request that changes the state of the site. Its id is optional, but its response always has one. */
-export type ChangingRequest = Extract<Request, { id?: unknown }>;
+export type MutatingRequest = Extract<Request, { id?: unknown }>;
 
 /** A request from the page. One that changes state must have an id, so that it takes effect only once even if it is resent. */
-export type PageRequest = Exclude<Request, ChangingRequest> | (ChangingRequest & { readonly id: string });
+export type PageRequest = Exclude<Request, MutatingRequest> | (MutatingRequest & { readonly id: string });
 
-export function isChanging(request: Request): request is ChangingRequest {
+export function isMutating(request: Request): request is MutatingRequest {
   return changesState(request.op);
 }

@@ -2,8 +2,8 @@ import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
 import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
-import type { Paid } from '../domain/payment';
-import type { OwnReserve, ReserveView } from '../domain/reserves';
+import type { PaymentDetails } from '../domain/payment';
+import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { LogEntryView } from './log';
@@ -51,7 +51,7 @@ export interface CertificateView {
 }
 
 /** A request whose outcome is unknown. */
-export interface PendingView {
+export interface PendingRequestView {
   readonly requestId: string;
   readonly op: Command['op'];
   /** When the request was made, in ms since 1970 by this kiosk's clock. */
@@ -87,7 +87,7 @@ export interface KioskView {
   /** How far this machine's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   readonly clockOffMs: number;
   /** Requests that this kiosk has sent and that have no response yet. */
-  readonly pending: readonly PendingView[];
+  readonly pending: readonly PendingRequestView[];
   /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
   readonly lostData: boolean;
   readonly generation: number;
@@ -101,7 +101,7 @@ export interface KioskView {
   /** True while the demo simulates an unplugged network cable. */
   readonly unplugged: boolean;
   /** The state of this kiosk's own reserve, or null if it has never asked for a reserve or worked offline. */
-  readonly reserve: OwnReserve | null;
+  readonly reserve: LocalReserveView | null;
 }
 
 /** A sale is `live` as long as at least one of its tickets is valid. */
@@ -123,7 +123,7 @@ export interface SaleView {
   /** Set for an offline sale that is only in this kiosk's ledger so far. `slot` is then the slot of its reserve. */
   readonly unreported?: true;
   readonly total: number;
-  readonly payment: Paid;
+  readonly payment: PaymentDetails;
   /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
   /** How many times the receipt has been claimed for printing. */

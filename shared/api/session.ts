@@ -23,7 +23,7 @@ export interface SessionView {
 
 export const signInSchema = z.strictObject({ clerk: clerkIdSchema, pin: z.string().max(64) });
 
-export type SignIn =
+export type SignInResult =
   | { readonly ok: true }
   | {
       readonly ok: false;

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { Gate } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
 import { ParseError, parseGateOption, parseRequestOptions, parseTicketCode, REQUEST_OPTIONS, splitOptions } from './parsing';
 
@@ -40,7 +40,7 @@ const commandSchema = z.strictObject({
 export type GateAction = z.infer<typeof actionSchema>;
 export type AdmitRequest = z.infer<typeof requestSchema>;
 export type AdmitCommand = z.infer<typeof commandSchema>;
-export interface AdmitResult extends Applied<'admit'> {
+export interface AdmitResult extends AppliedResult<'admit'> {
   readonly action: GateAction;
   readonly sale: string;
   readonly event: string;
@@ -87,7 +87,7 @@ export const admit = {
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline }: ResponseTo<AdmitResult>) =>
     `${ACTION_TEXTS[action]}${action === 'in' ? idCheckText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ sale, event, number, action }: AdmitCommand) => ({ sale, event, number, change: action }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
     commandText: ({ change, number, event, sale }) => `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change}`}`,

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
-import { plainMoney } from '../domain/money';
-import { centsSchema, type Paid, type Payment, paymentSchema } from '../domain/payment';
+import { formatPlainAmount } from '../domain/money';
+import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
 import type { SoldItem } from '../domain/sales';
 import { withTickets } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import { formatTickets } from '../i18n/ticketText';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
   ParseError,
@@ -72,12 +72,12 @@ const commandSchema = z.strictObject({
 export type BuyItem = z.infer<typeof itemSchema>;
 export type BuyRequest = z.infer<typeof requestSchema>;
 export type BuyCommand = z.infer<typeof commandSchema>;
-export interface BuyResult extends Applied<'buy'> {
+export interface BuyResult extends AppliedResult<'buy'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
   /** The total price in cents. */
   readonly total: number;
-  readonly payment: Paid;
+  readonly payment: PaymentDetails;
   /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
   /** How many tickets of the first item's event are left. */
@@ -122,9 +122,9 @@ export const buy = {
   },
   formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
     const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
-    return `sold ${itemsText} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
+    return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
-  view: logView({
+  view: defineLogView({
     command: ({ items, own }: BuyCommand) => ({
       n: items.reduce((ticketCount, item) => ticketCount + item.n, 0),
       event: items[0]!.event,
@@ -188,9 +188,11 @@ function parsePayment(options: ReadonlyMap<string, string>, currency: string | n
 }
 
 /** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */
-export function paymentText({ kind, given, change, rounding }: Paid, total: number, currency: string): string {
+export function paymentText({ kind, given, change, rounding }: PaymentDetails, total: number, currency: string): string {
   if (kind === 'card') return ' by card';
-  if (kind === 'split') return ` (${plainMoney(given, currency)} in cash, ${plainMoney(total - given, currency)} by card)`;
-  const roundedCashText = rounding === 0 ? '' : `, in cash ${plainMoney(given - change, currency)}`;
-  return change === 0 ? roundedCashText : `${roundedCashText} (${plainMoney(given, currency)} given, ${plainMoney(change, currency)} back)`;
+  if (kind === 'split') return ` (${formatPlainAmount(given, currency)} in cash, ${formatPlainAmount(total - given, currency)} by card)`;
+  const roundedCashText = rounding === 0 ? '' : `, in cash ${formatPlainAmount(given - change, currency)}`;
+  return change === 0
+    ? roundedCashText
+    : `${roundedCashText} (${formatPlainAmount(given, currency)} given, ${formatPlainAmount(change, currency)} back)`;
 }

@@ -3,8 +3,8 @@ import { type RequestId, requestIdSchema } from '../domain/ids';
 import type { SoldItem } from '../domain/sales';
 import { withTickets } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
-import type { Applied, LoggedDefinition, RequiredPermission, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, RequiredPermission, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, ownerFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { quote } from './typedText';
@@ -15,7 +15,7 @@ const commandSchema = z.strictObject({ ...fields, ...commandFields, ...ownerFiel
 
 export type CancelRequest = z.infer<typeof requestSchema>;
 export type CancelCommand = z.infer<typeof commandSchema>;
-export interface CancelResult extends Applied<'cancel'> {
+export interface CancelResult extends AppliedResult<'cancel'> {
   readonly target: RequestId;
   /** The sale that was cancelled, or null if the target request had sold nothing. In that case it can no longer take effect. */
   readonly sale: string | null;
@@ -59,7 +59,7 @@ export const cancel = {
     sale === null
       ? `${target} is cancelled: nothing was sold, and nothing will be (${requestId})`
       : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ target }: CancelCommand) => ({ target }),
     result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTickets(items) }),
     commandText: ({ target }) => `cancel ${target}`,

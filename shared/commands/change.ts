@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
-import { type Applied, type Definition, type LoggedDefinition, logView } from './definition';
+import { type AppliedResult, type Definition, defineLogView, type LoggedDefinition } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions, unexpectedWordText } from './parsing';
 import { quote } from './typedText';
@@ -75,11 +75,11 @@ export const change = {
   },
   formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
     `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ change }: ChangeCommand) => ({
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
     }),
-    result: (_: Applied<'change'>) => ({}),
+    result: (_: AppliedResult<'change'>) => ({}),
     commandText: ({ change }) => `change ${change}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
+  idToDisplayName,
   NAME_LENGTH_MAX,
   ParseError,
   parseRequestOptions,
@@ -12,7 +13,6 @@ import {
   requireOneArgument,
   splitFreeText,
   splitOptions,
-  titleCase,
   unexpectedWordText,
 } from './parsing';
 import { quote } from './typedText';
@@ -47,7 +47,7 @@ const commandSchema = z.strictObject({ op: opSchema, ...commandFields, action: b
 export type ClerkRequest = z.infer<typeof requestSchema>;
 export type ClerkCommand = z.infer<typeof commandSchema>;
 export type ClerkAction = ClerkCommand['action'];
-export interface ClerkResult extends Applied<'clerk'> {
+export interface ClerkResult extends AppliedResult<'clerk'> {
   readonly clerk: string;
 }
 
@@ -83,7 +83,7 @@ export const clerk = {
         const target = parseClerkId(positional, kind);
         if (pin === undefined) throw new ParseError('say a PIN of 4 to 12 digits: --pin PIN');
         const permissions: Permission[] = permissionList === undefined ? ['sell', 'reprint', 'admit'] : parsePermissions(permissionList);
-        return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...requestOptions };
+        return { op: 'clerk', action: { kind, target, name: text ?? idToDisplayName(target), permissions, pin }, ...requestOptions };
       }
       case 'change': {
         const target = parseClerkId(positional, kind);
@@ -108,7 +108,7 @@ export const clerk = {
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ op, action }: ClerkCommand) => ({ change: describeClerkAction(action), action: { op, action: withoutPin(action) } }),
     result: (_: ClerkResult) => ({}),
     commandText: ({ change }) => `clerk ${change}`,

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = {
@@ -17,7 +17,7 @@ const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFi
 
 export type ConfirmRequest = z.infer<typeof requestSchema>;
 export type ConfirmCommand = z.infer<typeof commandSchema>;
-export interface ConfirmResult extends Applied<'confirm'> {
+export interface ConfirmResult extends AppliedResult<'confirm'> {
   readonly sale: string;
 }
 
@@ -33,7 +33,7 @@ export const confirm = {
   request: requestSchema,
   command: commandSchema,
   formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
       sale,
       n: tickets.length,

@@ -62,12 +62,12 @@ interface LogView<Command, Result, PublicCommand, PublicResult> {
 }
 
 /** Returns its argument unchanged. It exists so that the compiler infers the public types from `command` and `result`. */
-export function logView<C, R, PublicCommand, PublicResult>(view: LogView<C, R, PublicCommand, PublicResult>) {
+export function defineLogView<C, R, PublicCommand, PublicResult>(view: LogView<C, R, PublicCommand, PublicResult>) {
   return view;
 }
 
 /** Fields of the result of every applied command. */
-export interface Applied<Op extends string> {
+export interface AppliedResult<Op extends string> {
   readonly ok: true;
   readonly op: Op;
   readonly slot: Slot;

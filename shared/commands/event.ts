@@ -1,11 +1,12 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_KEEP, RESERVES_VERSION } from '../constants';
-import { plainMoney } from '../domain/money';
+import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
+import { formatPlainAmount } from '../domain/money';
 import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
+  idToDisplayName,
   NAME_LENGTH_MAX,
   ParseError,
   parseAmount,
@@ -16,7 +17,6 @@ import {
   requireOneArgument,
   splitFreeText,
   splitOptions,
-  titleCase,
   unexpectedWordText,
 } from './parsing';
 import { quote } from './typedText';
@@ -66,7 +66,7 @@ const commandSchema = z.strictObject({ ...fields, ...commandFields, ...recallFie
 export type EventAction = z.infer<typeof eventActionSchema>;
 export type EventRequest = z.infer<typeof requestSchema>;
 export type EventCommand = z.infer<typeof commandSchema>;
-export interface EventResult extends Applied<'event'> {
+export interface EventResult extends AppliedResult<'event'> {
   readonly event: string;
 }
 
@@ -105,7 +105,7 @@ export const event = {
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ op, action }: EventCommand) => ({
       event: action.kind === 'create' ? action.event.id : action.event,
       action: { op, action },
@@ -140,7 +140,10 @@ function parseEventDetails(
       }),
     );
   const keepText = options.get('keep');
-  const settings = { ...parseReentry(options), ...(keepText === undefined ? {} : { keep: parseInteger(keepText, '--keep', 0, MAX_KEEP) }) };
+  const settings = {
+    ...parseReentry(options),
+    ...(keepText === undefined ? {} : { keep: parseInteger(keepText, '--keep', 0, MAX_RESERVE_PER_EVENT) }),
+  };
   const timeChanges = parseTimes((value, option) => (value === 'none' ? null : parseEventTime(value, option)));
   const capacity = capacityText === undefined ? undefined : parseInteger(capacityText, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
@@ -150,9 +153,9 @@ function parseEventDetails(
     if (unpricedQuota !== undefined) throw new ParseError(`--quota names the category ${unpricedQuota.category}, but --price does not`);
     const categories = prices.map((entry) => {
       const quota = quotas.find(({ category }) => category === entry.category)?.quota ?? null;
-      return { id: entry.category, name: titleCase(entry.category), price: entry.price, ...(quota === null ? {} : { quota }) };
+      return { id: entry.category, name: idToDisplayName(entry.category), price: entry.price, ...(quota === null ? {} : { quota }) };
     });
-    const spec = { id, name: name ?? titleCase(id), capacity, categories };
+    const spec = { id, name: name ?? idToDisplayName(id), capacity, categories };
     return { kind, event: { ...spec, ...settings, ...parseTimes(parseEventTime) } };
   }
   if (
@@ -244,6 +247,6 @@ function priceListText(
   currency: string,
 ): string {
   return categories
-    .map(({ id, price, quota }) => `${id} ${plainMoney(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}`)
+    .map(({ id, price, quota }) => `${id} ${formatPlainAmount(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}`)
     .join(', ');
 }

@@ -3,8 +3,8 @@ import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
   ParseError,
@@ -55,7 +55,7 @@ const commandSchema = z.strictObject({
 export type HoldRequest = z.infer<typeof requestSchema>;
 export type HoldCommand = z.infer<typeof commandSchema>;
 export type HoldAction = HoldCommand['action'];
-export interface HoldResult extends Applied<'hold'> {
+export interface HoldResult extends AppliedResult<'hold'> {
   /** The id of the hold, for example 12.1. */
   readonly hold: string;
   readonly event: string;
@@ -101,7 +101,7 @@ export const hold = {
   },
   formatResponse: ({ hold: id, event, n: quantity, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${quantity} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ op, action }: HoldCommand) => ({ action: { op, action } }),
     result: ({ hold }: HoldResult) => ({ hold }),
     commandText: ({ action: { action } }) =>

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
 import { reserveSaleSchema } from '../domain/reserves';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
-import { type Report, reportText } from './settle';
+import { type OfflineSalesReport, reportText } from './settle';
 
 const opSchema = z.literal('import');
 /** `file` is a full path on the kiosk's machine. */
@@ -15,7 +15,7 @@ const commandSchema = z.strictObject({ op: opSchema, ...commandFields, sale: res
 
 export type ImportRequest = z.infer<typeof requestSchema>;
 export type ImportCommand = z.infer<typeof commandSchema>;
-export interface ImportResult extends Applied<'import'>, Report {}
+export interface ImportResult extends AppliedResult<'import'>, OfflineSalesReport {}
 
 /** Imports the offline sales from a lost kiosk's ledger file. It frees no unsold ticket numbers, because the file may be out of date. */
 export const importLedger = {
@@ -32,7 +32,7 @@ export const importLedger = {
     return { op: 'import', file: positional.join(' '), ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${reportText(response)} (${response.requestId})`,
-  view: logView({
+  view: defineLogView({
     command: (_: ImportCommand) => ({}),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
     commandText: () => 'import',

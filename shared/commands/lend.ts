@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { MAX_KEEP, MAX_RESERVE, OFFLINE_VERSION, RESERVES_VERSION } from '../constants';
+import { MAX_RESERVE_PER_EVENT, MAX_RESERVE_TOTAL, OFFLINE_VERSION, RESERVES_VERSION } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
-import { type Numbers, reserveSchema } from '../domain/reserves';
+import { reserveSchema, type TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
-import { numbersText } from '../i18n/reserveText';
-import type { Applied, EntryDefinition } from './definition';
-import { logView } from './definition';
+import { formatTicketNumbers } from '../i18n/reserveText';
+import type { AppliedResult, EntryDefinition } from './definition';
+import { defineLogView } from './definition';
 import { commandFields } from './fields';
 
 const commandSchema = z.strictObject({
@@ -20,18 +20,18 @@ const commandSchema = z.strictObject({
    * field did not exist and the state machine chose the amounts.
    */
   wanted: z
-    .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_KEEP) }))
-    .max(MAX_RESERVE)
+    .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_RESERVE_PER_EVENT) }))
+    .max(MAX_RESERVE_TOTAL)
     .optional(),
 });
 
 export type LendCommand = z.infer<typeof commandSchema>;
 
-export interface LendResult extends Applied<'lend'> {
+export interface LendResult extends AppliedResult<'lend'> {
   /** The id of the new reserve, or null if nothing was lent. */
   readonly reserve: string | null;
   /** The ticket numbers in the new reserve. */
-  readonly lent: readonly Numbers[];
+  readonly lent: readonly TicketNumbers[];
 }
 
 /** Requests a reserve: ticket numbers that the kiosk can sell while it is offline. */
@@ -40,10 +40,10 @@ export const lend = {
   notDone: 'changed',
   command: commandSchema,
   since: ({ wanted }: LendCommand) => (wanted === undefined ? RESERVES_VERSION : OFFLINE_VERSION),
-  view: logView({
+  view: defineLogView({
     command: (_: LendCommand) => ({}),
     result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),
     commandText: () => 'lend',
-    resultText: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${numbersText(lent)}`),
+    resultText: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${formatTicketNumbers(lent)}`),
   }),
 } as const satisfies EntryDefinition;

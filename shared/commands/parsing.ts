@@ -1,7 +1,7 @@
 import { kioskIdSchema } from '../ballot';
 import { CODE_LENGTH_MAX, MAX_CAPACITY } from '../constants';
 import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
-import { parseMoney, plainMoney } from '../domain/money';
+import { formatPlainAmount, parseMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
 import { MAX_TIMEOUT_MS } from './fields';
@@ -80,14 +80,14 @@ export function parseHoldId(text: string): string {
 }
 
 /** Thrown if a line contains an amount while the site's currency is not known yet. */
-export class CurrencyNeeded extends Error {}
+export class CurrencyRequiredError extends Error {}
 
-/** Parses an amount of money into cents. It throws `CurrencyNeeded` if `currency` is null. */
+/** Parses an amount of money into cents. It throws `CurrencyRequiredError` if `currency` is null. */
 export function parseAmount(text: string, label: string, currency: string | null): number {
-  if (currency === null) throw new CurrencyNeeded();
+  if (currency === null) throw new CurrencyRequiredError();
   const amount = centsSchema.safeParse(parseMoney(text, currency));
   if (amount.success) return amount.data;
-  const [max, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => plainMoney(cents, currency));
+  const [max, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => formatPlainAmount(cents, currency));
   throw new ParseError(`${label} is an amount up to ${max}, for example ${example}, not ${quote(text)}`);
 }
 
@@ -140,7 +140,7 @@ export function parseGateOption(options: ReadonlyMap<string, string>): { gate?: 
 }
 
 /** Derives a display name from an id: `first-night` becomes "First night". */
-export function titleCase(id: string): string {
+export function idToDisplayName(id: string): string {
   const words = id.replace(/[._-]+/g, ' ').trim();
   return words.charAt(0).toUpperCase() + words.slice(1);
 }

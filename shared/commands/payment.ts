@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { plainMoney } from '../domain/money';
-import { type Paid, paymentSchema } from '../domain/payment';
+import { formatPlainAmount } from '../domain/money';
+import { type PaymentDetails, paymentSchema } from '../domain/payment';
 import { paymentText } from './buy';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parsePaymentKind, parseRequestOptions, parseSaleId, REQUEST_OPTIONS, splitOptions } from './parsing';
 
@@ -14,10 +14,10 @@ const commandSchema = z.strictObject({ ...fields, ...commandFields });
 
 export type PaymentRequest = z.infer<typeof requestSchema>;
 export type PaymentCommand = z.infer<typeof commandSchema>;
-export interface PaymentResult extends Applied<'payment'> {
+export interface PaymentResult extends AppliedResult<'payment'> {
   readonly sale: string;
   readonly total: number;
-  readonly payment: Paid;
+  readonly payment: PaymentDetails;
 }
 
 /** Corrects how a sale was paid. This is allowed only while the sale's shift is open. */
@@ -36,8 +36,8 @@ export const payment = {
     return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, currency), ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
-    `sale ${sale}: ${plainMoney(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,
-  view: logView({
+    `sale ${sale}: ${formatPlainAmount(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,
+  view: defineLogView({
     command: ({ sale }: PaymentCommand) => ({ sale }),
     result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),
     commandText: ({ sale }) => `payment of ${sale}`,

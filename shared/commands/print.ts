@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { copiesText } from '../i18n/ticketText';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import { formatCopies } from '../i18n/ticketText';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...printTargetFields };
@@ -11,7 +11,7 @@ const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFi
 
 export type PrintRequest = z.infer<typeof requestSchema>;
 export type PrintCommand = z.infer<typeof commandSchema>;
-export interface PrintResult extends Applied<'print'> {
+export interface PrintResult extends AppliedResult<'print'> {
   readonly sale: string;
   /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
   readonly copies: readonly number[];
@@ -30,10 +30,10 @@ export const print = {
   request: requestSchema,
   command: commandSchema,
   formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
     result: ({ sale, copies }: PrintResult) => ({ sale, copies }),
     commandText: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
-    resultText: ({ copies }) => copiesText(copies),
+    resultText: ({ copies }) => formatCopies(copies),
   }),
 } as const satisfies LoggedDefinition;

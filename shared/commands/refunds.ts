@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type PaymentKind, plainMoney } from '../domain/money';
+import { formatPlainAmount, type PaymentKind } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
 import { parseNameId, requireOneArgument, splitOptions } from './parsing';
@@ -48,13 +48,13 @@ export const refunds = {
     if (sales === 0) return 'nothing is left to refund';
     const lines = due.map(
       (refund) =>
-        `void ${refund.sale} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${plainMoney(refund.total, currency)} ${refund.payment}`,
+        `void ${refund.sale} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${formatPlainAmount(refund.total, currency)} ${refund.payment}`,
     );
     const omittedCount = sales - due.length;
     return [
       ...lines,
       ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
-      `left to refund: ${sales} sales, ${tickets} tickets, ${plainMoney(total, currency)}; ${plainMoney(cash, currency)} of it in cash`,
+      `left to refund: ${sales} sales, ${tickets} tickets, ${formatPlainAmount(total, currency)}; ${formatPlainAmount(cash, currency)} of it in cash`,
     ].join('\n');
   },
 } as const satisfies Definition;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, saleIdSchema } from '../domain/ids';
-import { copiesText } from '../i18n/ticketText';
+import { formatCopies } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
@@ -34,5 +34,5 @@ export const reprint = {
     return { op: 'reprint', sale, ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, copies, requestId }: ReprintResponse) =>
-    `sale ${sale}: ${copies.length} on the way to the printer, ${copiesText(copies)} (${requestId})`,
+    `sale ${sale}: ${copies.length} on the way to the printer, ${formatCopies(copies)} (${requestId})`,
 } as const satisfies Definition;

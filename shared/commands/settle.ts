@@ -2,13 +2,13 @@ import { z } from 'zod';
 import { incarnationSchema } from '../ballot';
 import { RESERVES_VERSION } from '../constants';
 import { type RequestId, reserveIdSchema } from '../domain/ids';
-import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../domain/reserves';
+import { MAX_SALES_PER_SETTLE, type Note, reserveSaleSchema, type TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
-import { describeNote, numbersText } from '../i18n/reserveText';
-import { ticketRanges } from '../i18n/ticketText';
-import type { Applied, EntryDefinition } from './definition';
-import { logView } from './definition';
+import { describeNote, formatTicketNumbers } from '../i18n/reserveText';
+import { formatTicketRanges } from '../i18n/ticketText';
+import type { AppliedResult, EntryDefinition } from './definition';
+import { defineLogView } from './definition';
 import { commandFields } from './fields';
 
 const commandSchema = z.strictObject({
@@ -16,7 +16,7 @@ const commandSchema = z.strictObject({
   ...commandFields,
   reserve: reserveIdSchema,
   incarnation: incarnationSchema,
-  sales: z.array(reserveSaleSchema).max(REPORTED_MAX),
+  sales: z.array(reserveSaleSchema).max(MAX_SALES_PER_SETTLE),
   /** True in the reserve's last report, after which its remaining numbers are freed. */
   last: z.boolean(),
 });
@@ -34,14 +34,14 @@ export interface ReportedSale {
 }
 
 /** The outcome of reporting offline sales: those that were new to the log, and notes on conflicts or changes since they were made. */
-export interface Report {
+export interface OfflineSalesReport {
   readonly sales: readonly ReportedSale[];
   readonly notes: readonly Note[];
 }
 
-export interface SettleResult extends Applied<'settle'>, Report {
+export interface SettleResult extends AppliedResult<'settle'>, OfflineSalesReport {
   /** The unsold ticket numbers that returned to the pool. */
-  readonly freed: readonly Numbers[];
+  readonly freed: readonly TicketNumbers[];
 }
 
 /** Reports the offline sales made from a reserve. The final report also returns the unsold tickets to the pool. It is never refused. */
@@ -50,17 +50,17 @@ export const settle = {
   notDone: 'changed',
   command: commandSchema,
   since: () => RESERVES_VERSION,
-  view: logView({
+  view: defineLogView({
     command: ({ reserve }: SettleCommand) => ({ reserve }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
     commandText: ({ reserve }) => `settle ${reserve}`,
-    resultText: (result) => `${numbersText(result.freed)} back, ${reportText(result)}`,
+    resultText: (result) => `${formatTicketNumbers(result.freed)} back, ${reportText(result)}`,
   }),
 } as const satisfies EntryDefinition;
 
-export function reportText({ sales, notes }: Report): string {
+export function reportText({ sales, notes }: OfflineSalesReport): string {
   const saleTexts = sales.map(
-    ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${ticketRanges(tickets)}`).join(' + ')}`,
+    ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ')}`,
   );
   return [saleTexts.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeNote(note))}]`)].join(' ');
 }

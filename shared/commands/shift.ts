@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
 import { shiftNumberSchema } from '../domain/ids';
-import { plainMoney } from '../domain/money';
+import { formatPlainAmount } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { DrawerCount } from '../domain/shifts';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, offlineFields, requestFields } from './fields';
 import {
   ParseError,
@@ -41,7 +41,7 @@ const commandSchema = z.strictObject({ op: opSchema, ...commandFields, ...offlin
 export type ShiftRequest = z.infer<typeof requestSchema>;
 export type ShiftCommand = z.infer<typeof commandSchema>;
 export type ShiftAction = ShiftCommand['action'];
-export interface ShiftResult extends Applied<'shift'> {
+export interface ShiftResult extends AppliedResult<'shift'> {
   /** The shift's number. A shift that was opened offline has the number 0 until it has been reported to the log. */
   readonly shift: number;
   /** Cash that should be in the drawer now. */
@@ -89,14 +89,14 @@ export const shift = {
     }
   },
   formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
-    `shift ${number || 'opened offline'}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : drawerCountText(closed, currency)} (${requestId})`,
-  view: logView({
+    `shift ${number || 'opened offline'}: ${closed === undefined ? `${formatPlainAmount(expected, currency)} in the drawer` : drawerCountText(closed, currency)} (${requestId})`,
+  view: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
     commandText({ action: { action } }, currency) {
-      if (action.kind === 'open') return `shift open with ${plainMoney(action.float, currency)}`;
+      if (action.kind === 'open') return `shift open with ${formatPlainAmount(action.float, currency)}`;
       if (action.kind === 'close') return `shift close ${action.shift}`;
-      return `shift ${action.kind} ${plainMoney(action.cents, currency)} (${action.reason})`;
+      return `shift ${action.kind} ${formatPlainAmount(action.cents, currency)} (${action.reason})`;
     },
     resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : drawerCountText(closed, currency)),
   }),
@@ -112,6 +112,6 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
 }
 
 function drawerCountText({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {
-  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
+  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatPlainAmount(cents, currency));
   return `closed, Z report ${reportNumber}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

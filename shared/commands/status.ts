@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Incarnation, KioskId, Slot } from '../ballot';
-import type { OwnReserve, ReserveView } from '../domain/reserves';
-import { reserveLine } from '../i18n/reserveText';
+import type { LocalReserveView, ReserveView } from '../domain/reserves';
+import { formatReserve } from '../i18n/reserveText';
 import type { Definition } from './definition';
 import { ParseError } from './parsing';
 import { quote } from './typedText';
@@ -44,7 +44,7 @@ export interface StatusResponse {
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
   /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */
-  readonly reserve?: OwnReserve;
+  readonly reserve?: LocalReserveView;
 }
 
 export const status = {
@@ -69,7 +69,7 @@ export const status = {
     if (response.problem !== null) lines.push(`problem: ${response.problem}`);
     else if (reserve?.alone) lines.push(`cut off: ${reserve.left.map(({ event, n }) => `${n} of ${event}`).join(', ')} left here`);
     else if (response.notSelling !== null) lines.push(`not selling: ${response.notSelling}`);
-    lines.push(...reserves.map(reserveLine));
+    lines.push(...reserves.map(formatReserve));
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
     if (reserve?.scans) lines.push(`scans not yet reported: ${reserve.scans}`);
     for (const lostKiosk of response.lost)

@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_TICKETS_PER_BUY, REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
-import { plainMoney } from '../domain/money';
+import { formatPlainAmount } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { SoldItem } from '../domain/sales';
 import { withTickets } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, requestFields, ticketsSchema } from './fields';
 import {
   ParseError,
@@ -54,7 +54,7 @@ const commandSchema = z.strictObject({
 
 export type VoidRequest = z.infer<typeof requestSchema>;
 export type VoidCommand = z.infer<typeof commandSchema>;
-export interface VoidResult extends Applied<'void'> {
+export interface VoidResult extends AppliedResult<'void'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
   /** The refunded tickets that had already been used at the gate. They are not resold, whereas the others return to the pool. */
@@ -102,7 +102,7 @@ export const voidSale = {
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
     `sale ${sale}: refunded ${refundText(refund, currency)} for ${formatTickets(tickets)}${usedText(used)} (${requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ sale, tickets, reason }: VoidCommand) => ({
       sale,
       ...(tickets && { n: tickets.length }),
@@ -122,7 +122,7 @@ function parseTicket(text: string): { event?: string; number: number } {
 }
 
 function refundText({ cash, card }: Takings, currency: string): string {
-  const parts = [cash > 0 ? plainMoney(cash, currency) : '', card > 0 ? `${plainMoney(card, currency)} by card` : ''];
+  const parts = [cash > 0 ? formatPlainAmount(cash, currency) : '', card > 0 ? `${formatPlainAmount(card, currency)} by card` : ''];
   return parts.filter((part) => part !== '').join(' and ') || 'nothing';
 }
 

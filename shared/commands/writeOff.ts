@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_RESERVE, RESERVES_VERSION } from '../constants';
+import { MAX_CAPACITY, MAX_RESERVE_TOTAL, RESERVES_VERSION } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
-import type { Numbers } from '../domain/reserves';
+import type { TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
-import { numbersText } from '../i18n/reserveText';
-import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { logView } from './definition';
+import { formatTicketNumbers } from '../i18n/reserveText';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseEventUpTo, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 
@@ -14,7 +14,7 @@ const fields = {
   reserve: reserveIdSchema,
   /** For each event, the highest ticket number that the kiosk sold (0 for none), or `stolen` if a thief could sell the whole reserve. */
   soldUpTo: z.union([
-    z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE),
+    z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE_TOTAL),
     z.literal('stolen'),
   ]),
 };
@@ -24,12 +24,12 @@ const commandSchema = z.strictObject({ ...fields, ...commandFields });
 export type WriteOffRequest = z.infer<typeof requestSchema>;
 export type WriteOffCommand = z.infer<typeof commandSchema>;
 
-export interface WriteOffResult extends Applied<'write-off'> {
+export interface WriteOffResult extends AppliedResult<'write-off'> {
   readonly reserve: string;
   /** The unsold ticket numbers that returned to the pool. */
-  readonly freed: readonly Numbers[];
+  readonly freed: readonly TicketNumbers[];
   /** The ticket numbers that stay withheld from sale, because they may have been sold. */
-  readonly heldBack: readonly Numbers[];
+  readonly heldBack: readonly TicketNumbers[];
 }
 
 /** Writes off a lost kiosk's reserve. By issuing it, the operator confirms that the kiosk will never sell from that reserve again. */
@@ -57,7 +57,7 @@ export const writeOff = {
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
     `reserve ${response.reserve} is written off: ${outcomeText(response)} (${response.requestId})`,
-  view: logView({
+  view: defineLogView({
     command: ({ reserve, soldUpTo }: WriteOffCommand) => ({
       reserve,
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
@@ -69,5 +69,5 @@ export const writeOff = {
 } as const satisfies LoggedDefinition;
 
 function outcomeText({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
-  return `${numbersText(freed)} back, ${numbersText(heldBack)} out of sale`;
+  return `${formatTicketNumbers(freed)} back, ${formatTicketNumbers(heldBack)} out of sale`;
 }

@@ -21,19 +21,19 @@ function formatterFor(timeZone: string): Intl.DateTimeFormat {
 }
 
 /** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
-export function wallClock(at: number, timeZone: string): number {
+export function toWallClock(at: number, timeZone: string): number {
   const parts = formatterFor(timeZone).formatToParts(at);
   const readPart = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
   return Date.UTC(readPart('year'), readPart('month') - 1, readPart('day'), readPart('hour'), readPart('minute'), readPart('second'));
 }
 
-/** The inverse of `wallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
+/** The inverse of `toWallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
 function wallTimeToEpoch(wallTime: number, timeZone: string): number {
-  const refineGuess = (at: number) => wallTime - (wallClock(at, timeZone) - at);
+  const refineGuess = (at: number) => wallTime - (toWallClock(at, timeZone) - at);
   // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.
   const firstGuess = refineGuess(wallTime);
   const secondGuess = refineGuess(firstGuess);
-  return wallClock(secondGuess, timeZone) === wallTime ? secondGuess : Math.max(firstGuess, secondGuess);
+  return toWallClock(secondGuess, timeZone) === wallTime ? secondGuess : Math.max(firstGuess, secondGuess);
 }
 
 /** A calendar day, from midnight (inclusive) to the next midnight (exclusive), in ms since 1970. */
@@ -42,14 +42,14 @@ export interface Day {
   readonly to: number;
 }
 
-/** Returns the day that begins at `midnight`, a wall-clock time as in `wallClock`. */
+/** Returns the day that begins at `midnight`, a wall-clock time as in `toWallClock`. */
 function dayFrom(midnight: number, timeZone: string): Day {
   return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
 }
 
 /** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
 export function dayRange(now: number, timeZone: string, daysAgo: number): Day {
-  return dayFrom(Math.floor(wallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
+  return dayFrom(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
 }
 
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */
@@ -60,12 +60,12 @@ export function parseDay(date: string, timeZone: string): Day | null {
 
 /** Formats a time, in ms since 1970, as the value of a date input. */
 export function toDateInput(at: number, timeZone: string): string {
-  return new Date(wallClock(at, timeZone)).toISOString().slice(0, 10);
+  return new Date(toWallClock(at, timeZone)).toISOString().slice(0, 10);
 }
 
 /** Converts an ISO 8601 time to the value of a `datetime-local` input, such as `2026-11-28T19:00`. */
 export function toDateTimeInput(iso: string, timeZone: string): string {
-  return new Date(wallClock(Date.parse(iso), timeZone)).toISOString().slice(0, 16);
+  return new Date(toWallClock(Date.parse(iso), timeZone)).toISOString().slice(0, 16);
 }
 
 /** Returns the next occurrence of a local time of day, such as `18:30`, as ISO 8601 with offset. */

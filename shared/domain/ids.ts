@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { REQUEST_ID } from '../constants';
+import { REQUEST_ID_PATTERN } from '../constants';
 
 export const CLERK_LENGTH_MAX = 64;
 
-export const requestIdSchema = z.string().regex(REQUEST_ID, 'must be 1 to 64 of A-Z a-z 0-9 . _ : -');
+export const requestIdSchema = z.string().regex(REQUEST_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ : -');
 export type RequestId = string;
 
 export const clerkSchema = z.string().min(1).max(CLERK_LENGTH_MAX);

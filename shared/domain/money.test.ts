@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseMoney, plainMoney } from './money';
+import { formatPlainAmount, parseMoney } from './money';
 
 it('an amount has the decimal places of its currency', () => {
   for (const [currency, text, cents] of [
@@ -8,10 +8,10 @@ it('an amount has the decimal places of its currency', () => {
     ['JPY', '1500', 1_500],
     ['KWD', '1.250', 1_250],
   ] as const) {
-    expect(plainMoney(cents, currency)).toBe(text);
+    expect(formatPlainAmount(cents, currency)).toBe(text);
     expect(parseMoney(text, currency)).toBe(cents);
   }
-  expect(plainMoney(-5, 'USD')).toBe('-0.05');
+  expect(formatPlainAmount(-5, 'USD')).toBe('-0.05');
   expect(['12', '12.5', ' 12,50 '].map((text) => parseMoney(text, 'EUR'))).toEqual([1_200, 1_250, 1_250]);
 });
 

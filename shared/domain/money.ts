@@ -52,13 +52,13 @@ export function roundToCoins(cents: number, currency: string): number {
 }
 
 /** Returns the options with which `Intl.NumberFormat` shows all decimal places of the currency. */
-export function moneyFormat(currency: string): Intl.NumberFormatOptions {
+export function currencyFormatOptions(currency: string): Intl.NumberFormatOptions {
   const places = decimalPlaces(currency);
   return { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places };
 }
 
 /** Formats an amount without a currency symbol. For example, 1250 becomes "12.50" in dollars and "1250" in yen. */
-export function plainMoney(cents: number, currency: string): string {
+export function formatPlainAmount(cents: number, currency: string): string {
   return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
 }
 

@@ -16,7 +16,7 @@ export const paymentSchema = z.discriminatedUnion('kind', [
 export type Payment = z.infer<typeof paymentSchema>;
 
 /** How a sale was paid. Amounts are in cents. */
-export interface Paid {
+export interface PaymentDetails {
   readonly kind: PaymentKind;
   /** The cash that the customer handed over. For a card payment, it is the amount charged. */
   readonly given: number;

@@ -7,7 +7,7 @@ import { centsSchema } from './payment';
 import { categorySchema, nameIdSchema } from './site';
 
 /** The maximum number of sales reported in one `settle` command. It keeps the log entry small enough for a slow network. */
-export const REPORTED_MAX = 25;
+export const MAX_SALES_PER_SETTLE = 25;
 
 const ticketNumberSchema = z.int().min(1).max(MAX_CAPACITY);
 
@@ -37,12 +37,12 @@ export const reserveSchema = z.strictObject({
 export type Reserve = z.infer<typeof reserveSchema>;
 
 /** The print claims and confirmations of a sale. The arrays have one element per ticket, in the order of the sale's items. */
-export const marksSchema = z.strictObject({
+export const printMarksSchema = z.strictObject({
   claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
   confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
   receipts: z.int().min(0),
 });
-export type PrintMarks = z.infer<typeof marksSchema>;
+export type PrintMarks = z.infer<typeof printMarksSchema>;
 
 /** A sale that a kiosk made offline, from its reserve. */
 export const reserveSaleSchema = z.strictObject({
@@ -69,7 +69,7 @@ export const reserveSaleSchema = z.strictObject({
     )
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
-  marks: marksSchema,
+  marks: printMarksSchema,
   /** Set if the request was already in flight when the kiosk went offline. If that attempt was committed too, this report cancels it. */
   gaveUp: z.literal(true).optional(),
   /** Set if the kiosk owns the sale and reports its print claims separately. It is absent before command version 3. */
@@ -78,7 +78,7 @@ export const reserveSaleSchema = z.strictObject({
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
 
 /** Reconstructs the items of the buy request from an offline sale. */
-export function askedItems({ items }: ReserveSale): { event: string; category: string; n: number }[] {
+export function toBuyItems({ items }: ReserveSale): { event: string; category: string; n: number }[] {
   return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
 }
 
@@ -113,7 +113,7 @@ export const reservesSchema = z.strictObject({
 export type ReservesState = z.infer<typeof reservesSchema>;
 
 /** Ascending ticket numbers of one event. */
-export interface Numbers {
+export interface TicketNumbers {
   readonly event: string;
   readonly tickets: readonly number[];
 }
@@ -126,11 +126,11 @@ export interface ReserveView {
   readonly since: number;
   /** A reserve is `lost` if its kiosk was removed or has lost its data. Its numbers stay lent until it is written off. */
   readonly state: Reserve['state'] | 'lost';
-  readonly items: readonly Numbers[];
+  readonly items: readonly TicketNumbers[];
 }
 
 /** What a kiosk knows of its own reserve and ledger. */
-export interface OwnReserve {
+export interface LocalReserveView {
   /** True if the kiosk can't reach a leader and sells from its reserve. */
   readonly alone: boolean;
   /** How many tickets of each event the kiosk can still sell offline. Events without a reserve are omitted. */

@@ -1,8 +1,8 @@
 import type { KioskId, Slot } from '../ballot';
 
 /** The payment kinds that have a row in a shift's report. The tickets of a split payment are counted under `cash`. */
-export const SHIFT_KINDS = ['cash', 'card', 'free'] as const;
-export type SumsByKind = Readonly<Record<(typeof SHIFT_KINDS)[number], Sums>>;
+export const SHIFT_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
+export type SumsByKind = Readonly<Record<(typeof SHIFT_PAYMENT_KINDS)[number], Sums>>;
 
 export interface Sums {
   readonly sales: number;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
-import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS, NAME_ID, PAGE_BYTES } from '../constants';
+import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT, NAME_ID_PATTERN, PAGE_BYTES } from '../constants';
 
-export const nameIdSchema = z.string().regex(NAME_ID, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
+export const nameIdSchema = z.string().regex(NAME_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
 
 export const siteIdSchema = nameIdSchema;
 
@@ -28,7 +28,7 @@ export const eventSchema = z.strictObject({
   /** Whether ticket holders may leave and re-enter. */
   reentry: z.boolean().optional(),
   /** How many tickets each kiosk keeps in reserve, to sell while it is offline. The default is 0. */
-  keep: z.int().min(0).max(MAX_KEEP).optional(),
+  keep: z.int().min(0).max(MAX_RESERVE_PER_EVENT).optional(),
   /** The total number of tickets, shared by all categories. */
   capacity: z.int().min(1).max(MAX_CAPACITY),
   categories: z.array(categorySchema).min(1).max(20),

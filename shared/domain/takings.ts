@@ -1,6 +1,6 @@
 // This file must not import schemas, because the page loads it at start-up.
 import { type PaymentKind, roundToCoins } from './money';
-import type { Paid } from './payment';
+import type { PaymentDetails } from './payment';
 
 /** Amounts taken in cash and by card, in cents. `cash` includes `rounding`. */
 export interface Takings {
@@ -9,7 +9,7 @@ export interface Takings {
   readonly rounding: number;
 }
 
-export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, total: number, currency: string): Takings {
+export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'given'>, total: number, currency: string): Takings {
   if (kind === 'card') return { cash: 0, card: total, rounding: 0 };
   if (kind === 'split' && total > given) return { cash: given, card: total - given, rounding: 0 };
   const cash = roundToCoins(total, currency);
@@ -20,13 +20,13 @@ export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, to
  * Computes the refund in cents when the total price of a sale's valid tickets falls from `before` to `after`. Subtracting the takings for
  * the two totals ensures that a sale's refunds add up to exactly what was paid, despite cash rounding.
  */
-export function computeRefund(paid: Pick<Paid, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
+export function computeRefund(paid: Pick<PaymentDetails, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
   const [original, remaining] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];
   return { cash: original.cash - remaining.cash, card: original.card - remaining.card, rounding: original.rounding - remaining.rounding };
 }
 
 /** Computes the change and rounding of a payment. `given` is the cash that the customer handed over; amounts are in cents. */
-export function computePaid(kind: PaymentKind, given: number, total: number, currency: string): Paid {
+export function computePaymentDetails(kind: PaymentKind, given: number, total: number, currency: string): PaymentDetails {
   const { cash, card, rounding } = computeTakings({ kind, given }, total, currency);
   return { kind, given: kind === 'card' ? card : given, change: kind === 'cash' ? given - cash : 0, rounding };
 }

@@ -1,6 +1,6 @@
-import type { Note, Numbers, ReserveView } from '../domain/reserves';
+import type { Note, ReserveView, TicketNumbers } from '../domain/reserves';
 import { type LocalizedMessage, localized } from './messages';
-import { ticketRanges } from './ticketText';
+import { formatTicketRanges } from './ticketText';
 
 // This file imports no schemas, because the page loads it at start-up.
 
@@ -49,8 +49,8 @@ export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
 }
 
 /** Formats ticket numbers by event, giving their count and ranges, for example "10 of match (11-20)". */
-export function numbersText(items: readonly Numbers[]): string {
-  return items.map(({ event, tickets }) => `${tickets.length} of ${event} (${ticketRanges(tickets)})`).join(', ') || 'nothing';
+export function formatTicketNumbers(items: readonly TicketNumbers[]): string {
+  return items.map(({ event, tickets }) => `${tickets.length} of ${event} (${formatTicketRanges(tickets)})`).join(', ') || 'nothing';
 }
 
 const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
@@ -61,6 +61,6 @@ const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
 };
 
 /** Formats a reserve as a line of `show` or `status`. */
-export function reserveLine({ id, kiosk, since, state, items }: ReserveView): string {
-  return `reserve ${id}: kiosk ${kiosk} holds ${numbersText(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
+export function formatReserve({ id, kiosk, since, state, items }: ReserveView): string {
+  return `reserve ${id}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
 }

@@ -1,7 +1,7 @@
 // This file imports no schemas, because the page loads it at start-up.
 
 /** Formats ticket numbers as ranges, for example "1, 3-4". */
-export function ticketRanges(tickets: readonly number[]): string {
+export function formatTicketRanges(tickets: readonly number[]): string {
   const sorted = [...tickets].sort((a, b) => a - b);
   const ranges: string[] = [];
   for (let index = 0; index < sorted.length; ) {
@@ -14,11 +14,11 @@ export function ticketRanges(tickets: readonly number[]): string {
 }
 
 export function formatTickets(tickets: readonly number[]): string {
-  return `${tickets.length === 1 ? 'ticket' : 'tickets'} ${ticketRanges(tickets)}`;
+  return `${tickets.length === 1 ? 'ticket' : 'tickets'} ${formatTicketRanges(tickets)}`;
 }
 
 /** Says how many of the claimed tickets are originals and how many are copies. */
-export function copiesText(copies: readonly number[]): string {
+export function formatCopies(copies: readonly number[]): string {
   const reprintCount = copies.filter((copy) => copy > 0).length;
   return reprintCount === 0 ? 'originals' : `${copies.length - reprintCount} originals, ${reprintCount} copies`;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Code } from '../findings';
+import type { ViolationCode } from '../findings';
 import type { HistoryLine } from '../history';
 import type { LoggedCommand } from '../logs';
-import { check, type ReserveCode } from './checker';
+import { checkReserveHistory, type ReserveCode } from './checker';
 
 const event = 'match';
 const EVENTS = [{ id: event, name: 'Match', capacity: 6, categories: [{ id: 'adult', name: 'Adult', price: 100 }] }];
@@ -94,10 +94,10 @@ function checkChanged({ atKiosk2, line, ...atAllKiosks }: Change) {
       commands: [logged],
     })),
   }));
-  return check(line === undefined ? HISTORY : [...HISTORY, line], dumps, EVENTS);
+  return checkReserveHistory(line === undefined ? HISTORY : [...HISTORY, line], dumps, EVENTS);
 }
 
-const BAD_HISTORIES: readonly (readonly [Code | ReserveCode, string, Change])[] = [
+const BAD_HISTORIES: readonly (readonly [ViolationCode | ReserveCode, string, Change])[] = [
   ['wrong-result', 'a number sold offline is sold again', { rest: buy(2, sale('5.1', 'b', 1, 2, 3, 4, 5)) }],
   ['wrong-result', 'the log sells a lent number', { givenUp: buy(1, sale('2.1', 'a', 3)) }],
   ['wrong-result', 'a sold number is lent', { last: lend(2, 6) }],

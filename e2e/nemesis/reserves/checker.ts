@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/commands';
 import type { EventSpec } from '../../../shared/domain/site';
 import { Findings } from '../findings';
 import { type BuyAttempt, type HistoryLine, listAttempts } from '../history';
-import { compareDumps, type Dump, type LoggedCommand } from '../logs';
+import { compareDumps, type LogDump, type LoggedCommand } from '../logs';
 import { Replay } from '../replay';
 import { checkPrints, checkShows } from '../responses';
 
@@ -14,7 +14,7 @@ export type ReserveCode = 'sold-offline-twice' | 'unsold' | 'idle-offline' | 'no
  * Checks a run with reserves that ended with the first event sold out. The log must agree with the reference model, and every response must
  * agree with the log, so no number is on two valid tickets. Offline sales enter the log late, so their order is not checked.
  */
-export function check(history: readonly HistoryLine[], dumps: readonly Dump[], events: readonly EventSpec[]) {
+export function checkReserveHistory(history: readonly HistoryLine[], dumps: readonly LogDump[], events: readonly EventSpec[]) {
   const findings = new Findings<ReserveCode>();
   const { id, capacity, categories } = events[0]!;
   const entries = compareDumps(dumps, findings);
@@ -40,7 +40,7 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], e
   const liveSales = [...model.sales.values()].filter(({ status }) => status === 'live');
   const figures = {
     sales: liveSales.length,
-    ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, soldOffline(history, kiosk, 0).length])),
+    ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, offlineSaleTimes(history, kiosk, 0).length])),
     replaced: model.sales.size - liveSales.length,
     soldElsewhereToo: liveSales.length - new Set(liveSales.map(({ requestId }) => requestId)).size,
     originals: originalCount,
@@ -71,7 +71,7 @@ function toCommand(logged: LoggedCommand, price: number): Command | null {
 }
 
 /** The times after `since` at which a kiosk answered with a new sale from its reserve. */
-export function soldOffline(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
+export function offlineSaleTimes(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
   const times = new Map<string, number>();
   for (const { kiosk, outcome, end } of listAttempts(history, 'buy'))
     if (kiosk === at && outcome.kind === 'ok' && outcome.answer.unreported && !times.has(outcome.answer.sale))
@@ -114,7 +114,7 @@ function checkCuts(history: readonly HistoryLine[], findings: Findings<ReserveCo
   const cuts = history.filter((line) => line.type === 'isolation');
   return cuts.flatMap(({ kiosks, start, end }) =>
     kiosks.map((kiosk) => {
-      const firstSaleAt = Math.min(end, ...soldOffline(history, kiosk, start));
+      const firstSaleAt = Math.min(end, ...offlineSaleTimes(history, kiosk, start));
       if (firstSaleAt === end) findings.add('idle-offline', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
       return firstSaleAt - start;
     }),

@@ -35,7 +35,7 @@ export class Client {
     private readonly random: Random,
   ) {}
 
-  async shop(stop: AbortSignal): Promise<void> {
+  async run(stop: AbortSignal): Promise<void> {
     const { random, sales } = this;
     while (!stop.aborted) {
       const { kiosk, outcome } = (await this.sendWithRetries(this.home, this.buyCall(random.int(1, TICKETS_MAX)))) as BuyAttempt;

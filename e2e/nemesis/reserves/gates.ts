@@ -1,6 +1,6 @@
-import { encodeTicket, saleSecret } from '../../../main/kiosk/testing/codes';
+import { encodeTicket, readSaleSecret } from '../../../main/kiosk/testing/codes';
 import type { KioskId } from '../../../shared/ballot';
-import { type TestSite, until } from '../scenario';
+import { type TestSite, waitUntil } from '../scenario';
 import { RESERVE_EVENT } from './clients';
 
 const TIMEOUT_MS = 30_000;
@@ -24,12 +24,12 @@ export class GateCheck {
     const { event, category } = RESERVE_EVENT;
     const codes: string[] = [];
     let sale = '';
-    await until(site, `kiosk ${gate} sells ${requestId}`, async () => {
+    await waitUntil(site, `kiosk ${gate} sells ${requestId}`, async () => {
       const items = [{ event, category, n: 2 }];
       const { outcome } = await site.requester.ask(requestId, gate, { op: 'buy', requestId, items }, TIMEOUT_MS);
       if (outcome.kind !== 'ok' || !('total' in outcome.answer)) return false;
       sale = outcome.answer.sale;
-      const secret = await saleSecret(site.kiosks.site, gate, requestId);
+      const secret = await readSaleSecret(site.kiosks.site, gate, requestId);
       for (const number of outcome.answer.tickets) codes.push(await encodeTicket(site.kiosks.site, { event, number, sale, secret }));
       return true;
     });
@@ -43,14 +43,14 @@ export class GateCheck {
   }
 
   /** Checks that the gate refuses a second scan of the first ticket while it is still cut off, even after a restart. */
-  refuseRepeat(): Promise<void> {
+  checkRescanRefused(): Promise<void> {
     return this.expect(this.gate, this.codes[0]!, 'already_used');
   }
 
   /** Checks that, once the network is back, the other gate also refuses the first ticket and lists the second as admitted twice. */
   async checkReported(): Promise<void> {
     const { site, gate, other, sale } = this;
-    await until(site, `the scans of sale ${sale} are reported, with one conflict`, async () => {
+    await waitUntil(site, `the scans of sale ${sale} are reported, with one conflict`, async () => {
       const [gateStatus, otherStatus] = await Promise.all([gate, other].map((kiosk) => site.operator.status(kiosk)));
       const conflicts = otherStatus?.warnings.filter((warning) => warning.includes(`(sale ${sale}) was admitted twice`));
       return gateStatus?.reserve?.scans === 0 && otherStatus?.applied === gateStatus.applied && conflicts?.length === 1;
@@ -62,7 +62,7 @@ export class GateCheck {
   private async expect(kiosk: KioskId, code: string, verdict: string): Promise<void> {
     this.scanCount += 1;
     const request = { op: 'admit', code, gate: RESERVE_EVENT.event, id: `scan-${this.sale}-${this.scanCount}` } as const;
-    await until(this.site, `kiosk ${kiosk} decides ${request.id}`, async () => {
+    await waitUntil(this.site, `kiosk ${kiosk} decides ${request.id}`, async () => {
       const response = await this.site.connections.ask(kiosk, request);
       const actual = response.ok ? 'admitted' : response.reason;
       if (actual !== verdict && !TRANSIENT_REASONS.includes(actual))

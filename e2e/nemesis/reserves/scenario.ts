@@ -5,10 +5,10 @@ import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
 import { collectFinalLogs } from '../finalLogs';
 import { formatViolations } from '../findings';
 import type { ShowAttempt } from '../history';
-import { type Capabilities, describePlannedFault, drawPlan, type PlannedFault } from '../plan';
+import { type Capabilities, describePlannedFault, generatePlan, type PlannedFault } from '../plan';
 import { now } from '../requester';
-import { type Scenario, type TestSite, until } from '../scenario';
-import { check, soldOffline } from './checker';
+import { type Scenario, type TestSite, waitUntil } from '../scenario';
+import { checkReserveHistory, offlineSaleTimes } from './checker';
 import { Client, RESERVE_EVENT } from './clients';
 import { GateCheck } from './gates';
 
@@ -44,7 +44,7 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
   const firstIndex = random.int(0, kiosks.length - 1);
   const singleCuts = [...kiosks.slice(firstIndex), ...kiosks.slice(0, firstIndex)].map((kiosk) => [kiosk]);
   // Random isolations are left out: the checker expects a sale during each, and they may be too short. Splits still cover short cuts.
-  const drawExtraFaults = () => drawPlan(random, kiosks, capabilities, EXTRA_FAULTS_MS).filter(({ fault }) => fault.kind !== 'isolate');
+  const drawExtraFaults = () => generatePlan(random, kiosks, capabilities, EXTRA_FAULTS_MS).filter(({ fault }) => fault.kind !== 'isolate');
   const rounds = [...singleCuts, kiosks].map((cut) => ({
     cut,
     killed: cut.filter(() => random.chance(KILL_CHANCE)),
@@ -66,7 +66,7 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
       await sellOut(site, clients);
       const dumps = await collectFinalLogs(site);
       await showAll(site);
-      const { violations, figures } = check(site.history, dumps, (await site.kiosks.site.readSite()).events);
+      const { violations, figures } = checkReserveHistory(site.history, dumps, (await site.kiosks.site.readSite()).events);
       return { problems: formatViolations(violations), figures };
     },
   };
@@ -74,7 +74,7 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
 
 async function runRounds(site: TestSite, clients: readonly Client[], rounds: readonly Round[]): Promise<void> {
   const stop = new AbortController();
-  const clientRuns = Promise.all(clients.map((client) => client.shop(stop.signal)));
+  const clientRuns = Promise.all(clients.map((client) => client.run(stop.signal)));
   try {
     for (const [index, round] of rounds.entries()) {
       await waitForReserves(site, round.cut, RESERVE_EVENT.keep);
@@ -82,7 +82,7 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
       await whileCutOff(site, round.cut, async () => {
         await gate.admit();
         await Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, round)));
-        await gate.refuseRepeat();
+        await gate.checkRescanRefused();
       });
       for (const upMs of round.drained ? [] : round.flaps) {
         await pause(upMs);
@@ -101,17 +101,17 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
 
 function whileCutOff(site: TestSite, [kiosk, ...others]: readonly KioskId[], action: () => Promise<unknown>): Promise<unknown> {
   if (kiosk === undefined) return action();
-  return site.nemesis.during({ kind: 'isolate', target: kiosk }, () => whileCutOff(site, others, action));
+  return site.nemesis.withFault({ kind: 'isolate', target: kiosk }, () => whileCutOff(site, others, action));
 }
 
 async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drained }: Round): Promise<void> {
   const waitForSales = (when: string) => {
     const since = now();
-    return until(site, `kiosk ${kiosk} sells offline ${when}`, () => soldOffline(site.history, kiosk, since).length >= sales);
+    return waitUntil(site, `kiosk ${kiosk} sells offline ${when}`, () => offlineSaleTimes(site.history, kiosk, since).length >= sales);
   };
   await waitForSales('after the cut');
   if (killed.includes(kiosk)) {
-    await site.nemesis.during({ kind: 'kill', target: kiosk }, async () => {});
+    await site.nemesis.withFault({ kind: 'kill', target: kiosk }, async () => {});
     await waitForSales('after its restart');
   }
   if (drained) await drain(site, kiosk);
@@ -119,7 +119,7 @@ async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drai
 
 /** Buys the rest of a reserve, and then asks for one more ticket. */
 function drain(site: TestSite, kiosk: KioskId): Promise<void> {
-  return until(site, `kiosk ${kiosk} has sold its whole reserve`, async () => {
+  return waitUntil(site, `kiosk ${kiosk} has sold its whole reserve`, async () => {
     const remaining = (await site.operator.status(kiosk))?.reserve?.left[0]?.n;
     const items = [{ event: RESERVE_EVENT.event, category: RESERVE_EVENT.category, n: Math.min(remaining || 1, MAX_TICKETS_PER_BUY) }];
     await site.requester.ask(`group-${kiosk}`, kiosk, { op: 'buy', requestId: `group-${kiosk}:${now()}`, items }, DRAIN_MS);
@@ -162,7 +162,7 @@ async function wasRecalled({ kiosks, connections }: TestSite): Promise<boolean> 
 
 /** Waits until these kiosks are connected, have reported all their sales, and hold at least n tickets each. */
 function waitForReserves(site: TestSite, kiosks: readonly KioskId[], n: number): Promise<void> {
-  return until(site, `kiosks ${kiosks.join(', ')} have reported and hold ${n} tickets`, async () => {
+  return waitUntil(site, `kiosks ${kiosks.join(', ')} have reported and hold ${n} tickets`, async () => {
     const statuses = await Promise.all(kiosks.map((kiosk) => site.operator.status(kiosk)));
     return statuses.every((status) => status?.majority && status.reserve?.unreported.length === 0 && (status.reserve.left[0]?.n ?? 0) >= n);
   });
@@ -171,7 +171,7 @@ function waitForReserves(site: TestSite, kiosks: readonly KioskId[], n: number):
 /** Records the state of all kiosks at the same slot, and returns the number of remaining tickets. */
 async function showAll(site: TestSite): Promise<number> {
   let remaining = 0;
-  await until(site, 'all kiosks show the same slot', async () => {
+  await waitUntil(site, 'all kiosks show the same slot', async () => {
     const attempts = site.kiosks.all.map((kiosk) => site.requester.ask(`site-${kiosk}`, kiosk, { op: 'show' }, 0));
     const states = ((await Promise.all(attempts)) as ShowAttempt[]).map(({ outcome }) => (outcome.kind === 'ok' ? outcome.answer : null));
     remaining = states[0]?.events.find(({ id }) => id === RESERVE_EVENT.event)?.remaining ?? 0;

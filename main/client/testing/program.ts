@@ -1,6 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { builtProgram } from '../../../scripts/setup/paths.mjs';
+import { builtProgramPath } from '../../../scripts/setup/paths.mjs';
 import type { Response } from '../../../shared/api/responses';
 
 export type NumberedResponse = Response & { readonly line: number };
@@ -12,14 +12,14 @@ export interface ProgramRun {
 }
 
 /** A process of the built client. The test writes its input and reads its output line by line. */
-export class ProgramClient {
+export class ClientProcess {
   private stdout = '';
   private stderr = '';
   private readonly child: ChildProcessWithoutNullStreams;
   private readonly closed: Promise<unknown[]>;
 
   constructor(args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
-    this.child = spawn(process.execPath, [builtProgram('cli'), 'client', ...args], {
+    this.child = spawn(process.execPath, [builtProgramPath('cli'), 'client', ...args], {
       env: { ...process.env, INIT_CWD: process.cwd(), ...environment },
     });
     this.closed = once(this.child, 'close');
@@ -36,7 +36,7 @@ export class ProgramClient {
   }
 
   /** Resolves with the first `count` lines of standard output once they have arrived. */
-  async lines(count: number): Promise<readonly string[]> {
+  async waitForLines(count: number): Promise<readonly string[]> {
     while (this.stdout.split('\n').length <= count) await Promise.race([once(this.child.stdout, 'data'), this.closed]);
     return this.stdout.split('\n').slice(0, count);
   }

@@ -5,7 +5,7 @@ import type { ProgressResponse, Response, ShowResponse } from '../../../shared/a
 import type { Actor, KioskService } from '../../../shared/api/service';
 import { SHOW_ENTRIES_MAX } from '../../../shared/commands/show';
 import type { StatusResponse } from '../../../shared/commands/status';
-import { soldResult } from '../../../shared/testing/sale';
+import { makeBuyResult } from '../../../shared/testing/sale';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
@@ -95,7 +95,7 @@ function logEntry(slot: number): LogEntryView {
   if (slot === 1)
     return { slot, ballot: '1.0.2', kind: 'founding', commands: [], members: [1, 2, 3], events: [{ id: 'match', capacity: 100_000 }] };
   const items = [{ event: 'match', category: 'adult', n: 1 }];
-  const result = soldResult(`${slot}.1`, [slot - 1]);
+  const result = makeBuyResult(`${slot}.1`, [slot - 1]);
   return {
     slot,
     ballot: '1.0.2',

@@ -1,20 +1,20 @@
 import { type Command, commandSchema } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { LedgerRecord } from '../../log/ledger';
-import { cancelledBy } from '../../tickets';
+import { cancelTarget } from '../../tickets';
 import { batch, buy } from '../../tickets/fixtures';
-import { Office } from '../../tickets/testing/office';
+import { TestBoxOffice } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
 import { Escrow } from '../escrow';
 import { ENGINE_RULES } from '../rules';
 
-export const BEGUN: LedgerRecord = { t: 'begun', uid: 'uid00000' };
+export const BEGUN_RECORD: LedgerRecord = { t: 'begun', uid: 'uid00000' };
 
 export function command(requestId: string, contents: object): Command {
   return commandSchema.parse({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...contents });
 }
 
-export function order(requestId: string, n = 1): Command {
+export function buyCommand(requestId: string, n = 1): Command {
   return { ...buy(requestId, `${n} match`), secret: 7 };
 }
 
@@ -22,8 +22,8 @@ export function order(requestId: string, n = 1): Command {
  * A test rig for the escrow of kiosk 1, which is offline and holds tickets 1-10 under certificate A. The test controls the fake replica,
  * disk and clock.
  */
-export class Rig {
-  readonly office = new Office();
+export class EscrowRig {
+  readonly office = new TestBoxOffice();
   readonly replica = {
     canPropose: false,
     electing: false,
@@ -53,7 +53,7 @@ export class Rig {
 
   /** @param pending the unanswered commands in the journal */
   constructor(
-    ledger: readonly LedgerRecord[] = [BEGUN],
+    ledger: readonly LedgerRecord[] = [BEGUN_RECORD],
     readonly pending: Command[] = [],
   ) {
     this.escrow = new Escrow(
@@ -71,7 +71,7 @@ export class Rig {
       {
         onInFlight: (id) => this.inFlight.push(id),
         onLedgerResult: (_command, result) => this.results.push(result),
-        isBeingCancelled: (id) => this.pending.some((candidate) => cancelledBy(candidate) === id),
+        isBeingCancelled: (id) => this.pending.some((candidate) => cancelTarget(candidate) === id),
       },
       this.guard,
       this.fences,
@@ -89,7 +89,7 @@ export class Rig {
 
   /** Passes an event to the escrow. Returns true if the escrow intercepts it. */
   step(event: Event): boolean {
-    const isIntercepted = this.escrow.intercepts(event);
+    const isIntercepted = this.escrow.intercept(event);
     this.escrow.tick();
     return isIntercepted;
   }
@@ -110,7 +110,7 @@ export class Rig {
 
   /** Asks for one ticket, and waits long enough for an offline sale and its write. */
   sell(requestId: string): void {
-    this.propose(order(requestId));
+    this.propose(buyCommand(requestId));
     this.wait(500);
     this.sync();
   }
@@ -128,7 +128,7 @@ export class Rig {
   }
 
   /** Simulates the removal of this kiosk from the members. */
-  remove(): void {
+  removeFromMembers(): void {
     this.office.tickets.isMember = () => false;
   }
 }

@@ -5,10 +5,10 @@ import { build } from 'vite';
 const ROOT = path.resolve(import.meta.dirname, '../../..');
 
 /** A source patch that replaces `from` with `to` in `file`. */
-export type Change = readonly [file: string, from: string, to: string];
+export type SourcePatch = readonly [file: string, from: string, to: string];
 
 /** Bundles the command-line program of the current sources into `folder`, as one minified file, cli.js, that needs nothing else. */
-export async function bundle(folder: string, changes: readonly Change[] = []): Promise<void> {
+export async function bundleCli(folder: string, changes: readonly SourcePatch[] = []): Promise<void> {
   const unappliedChanges = new Set(changes);
   await build({
     configFile: false,

@@ -2,12 +2,12 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Site } from '../../../e2e/harness/site';
 import type { TicketCode } from '../../../shared/domain/codes';
-import { ticketCode } from '../../signing/code';
+import { signTicketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
 
 /** Returns the secret that goes into a sale's ticket codes. Only the log has it, so this searches the kiosk's data files. */
-export async function saleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
-  const texts = await readAllFiles(site.data(kiosk));
+export async function readSaleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
+  const texts = await readAllFiles(site.dataFolder(kiosk));
   return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);
 }
 
@@ -26,5 +26,5 @@ export async function encodeTicket(site: Site, ticket: TicketCode): Promise<stri
   const { uid } = await site.readSite();
   const key = await loadTicketKey(site.siteFolder, 1, uid);
   if (!key.ok) throw new Error(key.message);
-  return ticketCode(ticket, key.value);
+  return signTicketCode(ticket, key.value);
 }

@@ -9,11 +9,11 @@ import { PERMISSIONS } from '../../../shared/constants';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import { commandsIn } from '../../log/values';
 import { readArchive } from '../../storage';
-import { bundle } from './bundle';
-import { encodeTicket, saleSecret } from './codes';
-import { keep, type RecordedResponses } from './keptRelease';
-import { officeDay } from './officeDay';
-import { fieldsIn, fieldsOf } from './schemaFields';
+import { bundleCli } from './bundle';
+import { encodeTicket, readSaleSecret } from './codes';
+import { type RecordedResponses, saveRelease } from './keptRelease';
+import { runOfficeDay } from './officeDay';
+import { schemaFieldPaths, valueFieldPaths } from './schemaFields';
 
 const MEMBERS = [1, 2, 3];
 const TEMPORARY_KIOSK = 4;
@@ -26,14 +26,14 @@ export async function keepRelease(): Promise<void> {
   const earlySnapshotBuild = path.join(buildsFolder, 'hasty');
   let site: Site | null = null;
   try {
-    await bundle(releaseBuild);
-    await bundle(earlySnapshotBuild, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
+    await bundleCli(releaseBuild);
+    await bundleCli(earlySnapshotBuild, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
     site = await new Site(undefined, releaseBuild).createFiles({
       events: ['match=100000:1200'],
       kiosks: TEMPORARY_KIOSK,
       members: MEMBERS.length,
     });
-    await keep(site, path.join(releaseBuild, 'cli.js'), await runWorkload(site, earlySnapshotBuild, releaseBuild));
+    await saveRelease(site, path.join(releaseBuild, 'cli.js'), await runWorkload(site, earlySnapshotBuild, releaseBuild));
   } finally {
     await site?.remove();
     await rm(buildsFolder, { recursive: true });
@@ -46,19 +46,19 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   await startMembers(site);
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
-  await officeDay(site, 1, 'first');
-  await officeDay(site, 2, 'second');
+  await runOfficeDay(site, 1, 'first');
+  await runOfficeDay(site, 2, 'second');
   await site.start(TEMPORARY_KIOSK);
   await site.askUntilOk(1, { op: 'add_kiosk', kiosk: TEMPORARY_KIOSK, id: 'add' });
   await site.askUntilOk(1, { op: 'add_kiosk', kiosk: TEMPORARY_KIOSK, id: 'again' });
   await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: TEMPORARY_KIOSK, id: 'remove' });
-  await site.end(TEMPORARY_KIOSK);
+  await site.kill(TEMPORARY_KIOSK);
   await stopMembers(site);
 
   // The remaining commands come after the last snapshot, so they are replayed from the journal.
   site.programs = releaseBuild;
   await startMembers(site);
-  await officeDay(site, 3, 'third');
+  await runOfficeDay(site, 3, 'third');
   await site.askUntilOk(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
   const { sale, requestId, event, tickets } = await site.askUntilOk<BuyResponse>(1, {
     op: 'buy',
@@ -67,12 +67,12 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   });
   const [number = 0] = tickets;
   await site.askUntilOk(1, { op: 'print', sale, tickets: [{ event, number }], id: 'print' });
-  const code = await encodeTicket(site, { sale, event, number, secret: await saleSecret(site, 1, requestId) });
+  const code = await encodeTicket(site, { sale, event, number, secret: await readSaleSecret(site, 1, requestId) });
 
-  const { state, log } = await site.converge(MEMBERS);
+  const { state, log } = await site.waitForConvergence(MEMBERS);
   const refunds = await site.askUntilOk<RefundsResponse>(1, { op: 'refunds' });
   await stopMembers(site);
-  await checkCommands(site.data(1));
+  await checkCommands(site.dataFolder(1));
   return { show: { state, log }, refunds, code };
 }
 
@@ -80,8 +80,8 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
 async function checkCommands(dataFolder: string): Promise<void> {
   const usedFields = new Set<string>();
   for await (const { value } of readArchive(dataFolder) as AsyncGenerator<AppliedEntry>)
-    for (const command of commandsIn(value)) for (const field of fieldsIn(command, command.op)) usedFields.add(field);
-  const fields = new Set(LOGGED_COMMANDS.flatMap(({ op, command }) => fieldsOf(command, op)));
+    for (const command of commandsIn(value)) for (const field of valueFieldPaths(command, command.op)) usedFields.add(field);
+  const fields = new Set(LOGGED_COMMANDS.flatMap(({ op, command }) => schemaFieldPaths(command, op)));
   const unusedFields = [...fields].filter((field) => !usedFields.has(field));
   process.stdout.write(`not in the kept release: ${unusedFields.join(', ')}\n`);
   const unusedCommands = unusedFields.filter((field) => field.includes('.op='));
@@ -93,5 +93,5 @@ async function startMembers(site: Site): Promise<void> {
 }
 
 async function stopMembers(site: Site): Promise<void> {
-  await site.endAll(MEMBERS, 'SIGTERM');
+  await site.killKiosks(MEMBERS, 'SIGTERM');
 }

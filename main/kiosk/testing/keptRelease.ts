@@ -52,10 +52,10 @@ interface ReleaseData {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export async function keep(site: Site, program: string, responses: RecordedResponses): Promise<void> {
+export async function saveRelease(site: Site, program: string, responses: RecordedResponses): Promise<void> {
   const files: Record<string, string> = {};
   for (const kiosk of KIOSKS) {
-    for (const entry of await readdir(site.data(kiosk), { recursive: true, withFileTypes: true })) {
+    for (const entry of await readdir(site.dataFolder(kiosk), { recursive: true, withFileTypes: true })) {
       const file = path.join(entry.parentPath, entry.name);
       if (entry.isFile()) files[path.relative(site.folder, file)] = await readFile(file, 'latin1');
     }
@@ -68,7 +68,7 @@ export async function keep(site: Site, program: string, responses: RecordedRespo
 }
 
 /** Unpacks the program of the last release into a folder, as cli.js. */
-export async function keptProgram(folder: string): Promise<string> {
+export async function unpackReleaseProgram(folder: string): Promise<string> {
   await mkdir(folder, { recursive: true });
   const isKioskOnly = existsSync(KIOSK_PROGRAM);
   const program = brotliDecompressSync(await readFile(isKioskOnly ? KIOSK_PROGRAM : PROGRAM));
@@ -77,7 +77,7 @@ export async function keptProgram(folder: string): Promise<string> {
   return folder;
 }
 
-export async function keptData(folder: string, version = RELEASES[0]!): Promise<Omit<ReleaseData, 'files'>> {
+export async function unpackReleaseData(folder: string, version = RELEASES[0]!): Promise<Omit<ReleaseData, 'files'>> {
   const { files, ...rest } = JSON.parse(brotliDecompressSync(await readFile(dataFile(version))).toString()) as ReleaseData;
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(folder, name);
@@ -96,9 +96,9 @@ async function rewriteMarker(file: string, owner: { readonly incarnation: string
 }
 
 /** Creates a site with the data of the last release. It gets new certificates, because the original ones would eventually expire. */
-export async function keptSite(): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
+export async function createSiteFromRelease(): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
   const site = await Site.create();
-  const { said, uid, key } = await keptData(site.folder);
+  const { said, uid, key } = await unpackReleaseData(site.folder);
   await site.editSite((file) => ({ ...file, uid }));
   await writeAuthority(site.siteFolder, await createAuthority('test', uid));
   await renewSite({ folder: site.siteFolder, kiosk: null, days: null });

@@ -6,7 +6,7 @@ import { changesState } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
-import { encodeTicket, saleSecret } from './codes';
+import { encodeTicket, readSaleSecret } from './codes';
 
 type HoldResponse = ResponseTo<HoldResult>;
 
@@ -14,7 +14,7 @@ type HoldResponse = ResponseTo<HoldResult>;
  * Simulates a day at the box office that uses every logged command except `change`. All of them must succeed.
  * @param dayName the name of the day. It is part of every id, so that one site can run several days
  */
-export async function officeDay(site: Site, kiosk: number, dayName: string): Promise<void> {
+export async function runOfficeDay(site: Site, kiosk: number, dayName: string): Promise<void> {
   const ann = `ann-${dayName}`;
   const gala = `gala-${dayName}`;
   const cancelledEvent = `rained-${dayName}`;
@@ -33,7 +33,7 @@ export async function officeDay(site: Site, kiosk: number, dayName: string): Pro
   const buy = (line: string) => run<BuyResponse>(`buy ${line}`);
   const ticketsOf = ({ items }: BuyResponse) => items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
   const ticketCodeAt = async ({ sale, requestId, event, tickets }: BuyResponse, ticketIndex: number) =>
-    encodeTicket(site, { sale, event, number: tickets[ticketIndex]!, secret: await saleSecret(site, kiosk, requestId) });
+    encodeTicket(site, { sale, event, number: tickets[ticketIndex]!, secret: await readSaleSecret(site, kiosk, requestId) });
 
   await run(`clerk add ${ann} --pin 4711 --name Ann`);
   await run(`clerk change ${ann} --pin 4712 --may sell,void,admit --name Ann K.`);

@@ -4,30 +4,30 @@ import path from 'node:path';
 import { EXPIRY_WARNING_MS } from '../../../shared/constants';
 import type { SiteFile } from '../../../shared/domain/site';
 import { BUNDLE_FILES, type Bundle, bundleFolder, readExpiry, readSerial } from '../../site/load';
-import { renewal } from '../../site/remedies';
+import { renewalInstructions } from '../../site/remedies';
 import { loadTicketPublicKeys, TICKET_KEY_FILE } from '../../site/ticketKeys';
 import { readOfflineSales } from '../offlineSales';
 import { readOwner } from '../source';
 
 export interface Check {
   readonly name: string;
-  /** `warning` means that the checked item works but needs attention. `bad` means that it does not work or will soon fail. */
+  /** `warningCheck` means that the checked item works but needs attention. `badCheck` means that it does not work or will soon fail. */
   readonly state: 'good' | 'warning' | 'bad';
   /** What the check found, as a message for the operator. */
   readonly what: string;
   readonly remedy: string | null;
 }
 
-export function good(name: string, what: string): Check {
+export function goodCheck(name: string, what: string): Check {
   return { name, state: 'good', what, remedy: null };
 }
 
-export function warning(name: string, what: string, remedy: string): Check {
+export function warningCheck(name: string, what: string, remedy: string): Check {
   return { name, state: 'warning', what, remedy };
 }
 
 /** Returns a failed check. `remedy` may be omitted if `what` already says what to do. */
-export function bad(name: string, what: string, remedy: string | null = null): Check {
+export function badCheck(name: string, what: string, remedy: string | null = null): Check {
   return { name, state: 'bad', what, remedy };
 }
 
@@ -47,8 +47,8 @@ export function checkRuntime(version: string): Check {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   const isRecent = major > NODE_MINIMUM[0] || (major === NODE_MINIMUM[0] && minor >= NODE_MINIMUM[1]);
   return isRecent
-    ? good('runtime', `Node ${version}`)
-    : bad('runtime', `Node ${version} is too old`, `install Node ${NODE_MINIMUM.join('.')} or later`);
+    ? goodCheck('runtime', `Node ${version}`)
+    : badCheck('runtime', `Node ${version} is too old`, `install Node ${NODE_MINIMUM.join('.')} or later`);
 }
 
 export async function checkCertificate(
@@ -58,82 +58,90 @@ export async function checkCertificate(
   bundle: Bundle,
   now: number,
 ): Promise<readonly Check[]> {
-  const renewalAdvice = renewal(kiosk);
+  const renewalAdvice = renewalInstructions(kiosk);
   const expiresAt = readExpiry(bundle);
   const date = new Date(expiresAt).toISOString().slice(0, 10);
   const checks: Check[] = [];
   if (site.revoked?.includes(readSerial(bundle.cert)) === true)
-    checks.push(bad('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renewalAdvice}`));
+    checks.push(badCheck('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renewalAdvice}`));
   else if (expiresAt - now < EXPIRY_WARNING_MS)
-    checks.push(warning('certificate', `it ends on ${date}, and no kiosk links with it after that`, renewalAdvice));
-  else checks.push(good('certificate', `good until ${date}`));
+    checks.push(warningCheck('certificate', `it ends on ${date}, and no kiosk links with it after that`, renewalAdvice));
+  else checks.push(goodCheck('certificate', `good until ${date}`));
   for (const name of [BUNDLE_FILES.key, TICKET_KEY_FILE]) {
     const file = path.join(bundleFolder(folder, kiosk), name);
     const stats = await stat(file).catch(() => null);
     if (stats === null)
       checks.push(
-        warning(
+        warningCheck(
           'keys',
           `there is no ${file}: this kiosk sells, and prints no tickets`,
           `copy certificates/kiosk-${kiosk} whole from where the site was made`,
         ),
       );
     else if (process.platform !== 'win32' && (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
-      checks.push(bad('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`));
+      checks.push(badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`));
   }
   const publicKeys = await loadTicketPublicKeys(folder);
-  if (!publicKeys.ok) checks.push(warning('keys', publicKeys.message, 'until then this kiosk knows no tickets of a changed key'));
+  if (!publicKeys.ok) checks.push(warningCheck('keys', publicKeys.message, 'until then this kiosk knows no tickets of a changed key'));
   return checks;
 }
 
-export async function checkData(data: string, uid: string, kiosk: number): Promise<Check> {
+export async function checkDataFolder(data: string, uid: string, kiosk: number): Promise<Check> {
   const stats = await lstat(data).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error) {
-    if (stats.code === 'ENOENT') return good('data folder', `${data} will be made at the first start`);
-    return bad('data folder', `${data} can't be looked at (${stats.code})`, 'run the kiosk and the doctor as the user whose folder it is');
+    if (stats.code === 'ENOENT') return goodCheck('data folder', `${data} will be made at the first start`);
+    return badCheck(
+      'data folder',
+      `${data} can't be looked at (${stats.code})`,
+      'run the kiosk and the doctor as the user whose folder it is',
+    );
   }
   const accessError = await access(data, constants.R_OK | constants.W_OK | constants.X_OK).then(
     () => null,
     ({ code }: NodeJS.ErrnoException) => code,
   );
   if (accessError === 'EROFS')
-    return bad(
+    return badCheck(
       'data folder',
       `${data} is on a disk that can only be read`,
       'the system makes a failing disk so: look at its log, and check the disk',
     );
   if (accessError !== null)
-    return bad('data folder', `${data} can't be written by this user`, 'run the kiosk and the doctor as the user whose folder it is');
+    return badCheck('data folder', `${data} can't be written by this user`, 'run the kiosk and the doctor as the user whose folder it is');
   if (process.platform !== 'win32' && (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
-    return warning('data folder', `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
+    return warningCheck(
+      'data folder',
+      `${data} can be opened by others on this machine`,
+      `chmod 700 ${data}; the kiosk does so when it starts`,
+    );
   const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))
-    return bad(
+    return badCheck(
       'data folder',
       `${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}`,
       'give this kiosk a folder of its own, with --data',
     );
-  return good('data folder', owner === null ? `${data} is empty` : `${data} is this kiosk's own`);
+  return goodCheck('data folder', owner === null ? `${data} is empty` : `${data} is this kiosk's own`);
 }
 
 /** Checks that the offline sales in a data folder can be read. Returns null if there are none. */
 export async function checkLedger(data: string, uid: string): Promise<Check | null> {
   const sales = await readOfflineSales(data, uid);
-  if (!sales.ok) return bad('ledger', sales.message);
-  return sales.value.length === 0 ? null : good('ledger', `it has ${sales.value.length} offline sales, reported or not`);
+  if (!sales.ok) return badCheck('ledger', sales.message);
+  return sales.value.length === 0 ? null : goodCheck('ledger', `it has ${sales.value.length} offline sales, reported or not`);
 }
 
-export async function checkSpace(data: string): Promise<Check> {
+export async function checkDiskSpace(data: string): Promise<Check> {
   const { bavail, bsize } = await statfs(await findExistingFolder(data));
   const freeBytes = bavail * bsize;
   const what = `${Math.round(freeBytes / MIB)} MiB free`;
   const remedy = 'free some space on the disk of the data folder, or move the folder to a larger one while the kiosk is stopped';
-  if (freeBytes < SPACE_BAD_BYTES) return bad('disk space', what, remedy);
-  return freeBytes < SPACE_WARNING_BYTES ? warning('disk space', what, remedy) : good('disk space', what);
+  if (freeBytes < SPACE_BAD_BYTES) return badCheck('disk space', what, remedy);
+  return freeBytes < SPACE_WARNING_BYTES ? warningCheck('disk space', what, remedy) : goodCheck('disk space', what);
 }
 
 /** Measures the latency of small synced writes, like those that store a Paxos vote, on the disk of the data folder. */
-export async function checkSpeed(data: string): Promise<Check> {
+export async function checkDiskSpeed(data: string): Promise<Check> {
   const folder = await findExistingFolder(data);
   const probeFile = path.join(folder, `.doctor-${process.pid}`);
   const durationsMs: number[] = [];
@@ -151,7 +159,7 @@ export async function checkSpeed(data: string): Promise<Check> {
       await handle.close();
     }
   } catch (error) {
-    return bad(
+    return badCheck(
       'disk speed',
       `nothing can be written in ${folder} (${(error as NodeJS.ErrnoException).code})`,
       'see to the disk: is it full, read-only or failing? Its errors are in the system log',
@@ -164,8 +172,8 @@ export async function checkSpeed(data: string): Promise<Check> {
   const what = `a durable write takes ${medianMs.toFixed(1)} ms, at worst ${durationsMs.at(-1)!.toFixed(0)} ms`;
   const remedy =
     'use an SSD for the data folder, and nothing else that writes a lot; a disk that has become slow may be failing: look at its SMART figures';
-  if (medianMs > SYNC_BAD_MS) return bad('disk speed', what, remedy);
-  return medianMs > SYNC_WARNING_MS ? warning('disk speed', what, remedy) : good('disk speed', what);
+  if (medianMs > SYNC_BAD_MS) return badCheck('disk speed', what, remedy);
+  return medianMs > SYNC_WARNING_MS ? warningCheck('disk speed', what, remedy) : goodCheck('disk speed', what);
 }
 
 async function findExistingFolder(folder: string): Promise<string> {

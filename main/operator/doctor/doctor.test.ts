@@ -6,7 +6,7 @@ import path from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Namespace } from '../../../e2e/harness/namespace';
-import { freePorts } from '../../../scripts/ports.mjs';
+import { findFreePorts } from '../../../scripts/ports.mjs';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
@@ -35,7 +35,7 @@ beforeEach(async () => {
   folder = path.join(root, 'site');
   data = path.join(root, 'data');
   expect(await cli('site', 'create', folder, '--site', 'test', '--kiosks', '3')).toMatchObject({ status: 0 });
-  const ports = await freePorts(3);
+  const ports = await findFreePorts(3);
   site = JSON.parse(await readFile(siteFileIn(folder), 'utf8')) as SiteFile;
   site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, port: ports[index]! })) };
   await writeFile(siteFileIn(folder), JSON.stringify(site));
@@ -219,7 +219,7 @@ describe('the doctor', () => {
     closers.push(() => mounts.close());
     await mkdir(data);
     await mounts.run('mount -t tmpfs -o ro,mode=0700 none $1', data);
-    data = mounts.fromOutside(data);
+    data = mounts.toHostPath(data);
     expect(await findCheck('data folder')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('can only be read'),

@@ -1,9 +1,19 @@
 import path from 'node:path';
 import { dataFolder } from '../../site/folders';
 import { findKiosk, loadBundle, loadSite } from '../../site/load';
-import { renewal } from '../../site/remedies';
+import { renewalInstructions } from '../../site/remedies';
 import { TimeoutError, withTimeout } from '../../timeout';
-import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime, checkSpace, checkSpeed, good } from './checks';
+import {
+  badCheck,
+  type Check,
+  checkCertificate,
+  checkDataFolder,
+  checkDiskSpace,
+  checkDiskSpeed,
+  checkLedger,
+  checkRuntime,
+  goodCheck,
+} from './checks';
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
 
@@ -11,14 +21,15 @@ import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchSta
 export async function runChecks(kiosk: number, siteFile: string, dataPath: string | null): Promise<readonly Check[]> {
   const checks: Check[] = [checkRuntime(process.versions.node)];
   const site = await loadSite(siteFile);
-  if (!site.ok) return [...checks, bad('site file', site.message)];
+  if (!site.ok) return [...checks, badCheck('site file', site.message)];
   const self = findKiosk(site.value, siteFile, kiosk);
-  if (!self.ok) return [...checks, bad('site file', self.message, 'name one of these')];
-  checks.push(good('site file', `site ${site.value.site}, ${site.value.kiosks.length} kiosks`));
+  if (!self.ok) return [...checks, badCheck('site file', self.message, 'name one of these')];
+  checks.push(goodCheck('site file', `site ${site.value.site}, ${site.value.kiosks.length} kiosks`));
   const folder = path.dirname(siteFile);
   const bundle = await loadBundle(folder, kiosk, site.value.uid);
   if (bundle.ok) checks.push(...(await checkCertificate(folder, site.value, kiosk, bundle.value, Date.now())));
-  else checks.push(bad('certificate', bundle.message, `if this machine's clock is right: a new bundle, ${renewal(kiosk)}`));
+  else
+    checks.push(badCheck('certificate', bundle.message, `if this machine's clock is right: a new bundle, ${renewalInstructions(kiosk)}`));
   const data = dataPath ?? dataFolder(site.value.site, kiosk);
   checks.push(...(await checkDisk(data, site.value.uid, kiosk)));
   const status = await fetchStatus(data);
@@ -35,7 +46,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
       const [linkCheck, ...otherChecks] = peerChecks[index]!;
       // A peer that can't be reached from here is fine if it is linked anyway: only one of the two kiosks has to reach the other.
       const isLinked = linkCheck!.state !== 'good' && linkedKiosks.includes(id);
-      checks.push(isLinked ? good(linkCheck!.name, 'linked, though it cannot be called from here') : linkCheck!, ...otherChecks);
+      checks.push(isLinked ? goodCheck(linkCheck!.name, 'linked, though it cannot be called from here') : linkCheck!, ...otherChecks);
     }
   }
   checks.push(...(await checkPrinter()), ...(await checkFonts(site.value)));
@@ -46,11 +57,11 @@ const DISK_TIMEOUT_MS = 20_000;
 
 function checkDisk(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
   const check = async () =>
-    [await checkData(data, uid, kiosk), await checkSpace(data), await checkSpeed(data), await checkLedger(data, uid)].filter(
+    [await checkDataFolder(data, uid, kiosk), await checkDiskSpace(data), await checkDiskSpeed(data), await checkLedger(data, uid)].filter(
       (result) => result !== null,
     );
   return withTimeout(check(), DISK_TIMEOUT_MS, `checking ${data}`).catch((error: unknown) => {
     if (!(error instanceof TimeoutError)) throw error;
-    return [bad('disk', error.message, 'check the disk, or replace it')];
+    return [badCheck('disk', error.message, 'check the disk, or replace it')];
   });
 }

@@ -1,6 +1,6 @@
 import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
-import { type Check, good, warning } from './checks';
+import { type Check, goodCheck, warningCheck } from './checks';
 
 /** At most this many characters are checked, because each check starts a process. That is enough to detect a missing writing system. */
 const LETTERS_MAX = 64;
@@ -34,10 +34,10 @@ export async function checkFonts(
   const availability = await Promise.all(letters.map(isAvailable));
   if (availability.includes(null)) return [];
   const missingLetters = letters.filter((_, index) => availability[index] === false);
-  if (missingLetters.length === 0) return [good('fonts', 'they have every letter of the site file')];
+  if (missingLetters.length === 0) return [goodCheck('fonts', 'they have every letter of the site file')];
   const examples = `${missingLetters.slice(0, EXAMPLES_MAX).join(' ')}${missingLetters.length > EXAMPLES_MAX ? ' ...' : ''}`;
   return [
-    warning(
+    warningCheck(
       'fonts',
       `no font on this machine has ${examples}: they are boxes on screens and tickets`,
       'install a font for this script and start the kiosk again; on Debian: apt install fonts-noto-cjk for Chinese, Japanese and Korean, fonts-noto-core for most others',

@@ -21,7 +21,7 @@ const TOOLS = [CUPSD, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbari
 export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half';
 
 /** Returns why the tests that need CUPS must be skipped on this machine, or null if they can run. */
-export function missingTools(): string | null {
+export function cupsSkipReason(): string | null {
   if (process.platform !== 'linux') return 'a private CUPS is only set up on Linux';
   const missingFiles = TOOLS.filter((file) => !existsSync(file));
   return missingFiles.length === 0
@@ -29,8 +29,8 @@ export function missingTools(): string | null {
     : `not installed here: ${missingFiles.join(', ')} (on Debian: cups-daemon, poppler-utils, zbar-tools)`;
 }
 
-/** A CUPS server for tests, with two printers. They write their pages to a folder, and fail as `mode` tells them to. */
-export class PrivateCups {
+/** A CUPS server for tests, with two printers. They write their pages to a folder, and fail as `setMode` tells them to. */
+export class TestCupsServer {
   private child: ChildProcess | null = null;
 
   private constructor(
@@ -39,9 +39,9 @@ export class PrivateCups {
     readonly socket: string,
   ) {}
 
-  static async start(printers: readonly string[] = ['front', 'back']): Promise<PrivateCups> {
+  static async start(printers: readonly string[] = ['front', 'back']): Promise<TestCupsServer> {
     const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-cups-'));
-    const cups = new PrivateCups(folder, path.join(folder, 'cups.sock'));
+    const cups = new TestCupsServer(folder, path.join(folder, 'cups.sock'));
     await cups.configure(printers);
     await cups.run();
     return cups;
@@ -75,7 +75,7 @@ export class PrivateCups {
   }
 
   /** Deletes all jobs. Call it only while the daemon is not running. */
-  async forget(): Promise<void> {
+  async clearJobs(): Promise<void> {
     for (const name of ['spool', 'cache']) {
       await rm(path.join(this.folder, name), { recursive: true, force: true });
       await mkdir(path.join(this.folder, name));
@@ -89,7 +89,7 @@ export class PrivateCups {
   }
 
   /** Sets what the simulated printers do with the next page. */
-  async mode(mode: PrinterMode): Promise<void> {
+  async setMode(mode: PrinterMode): Promise<void> {
     const file = path.join(this.folder, 'mode');
     await writeFile(`${file}.new`, mode);
     await chmod(`${file}.new`, 0o644);
@@ -97,17 +97,17 @@ export class PrivateCups {
   }
 
   /** Returns the paths of the fully printed pages, oldest first. Each file name ends with the name of its job. */
-  async pages(): Promise<readonly string[]> {
+  async printedPages(): Promise<readonly string[]> {
     const outputFolder = path.join(this.folder, 'out');
     const names = (await readdir(outputFolder)).filter((name) => name.endsWith('.pdf'));
     return names.sort().map((name) => path.join(outputFolder, name));
   }
 
-  async enable(printer: string): Promise<void> {
+  async enablePrinter(printer: string): Promise<void> {
     await execFileAsync('cupsenable', [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
 
-  async remove(printer: string): Promise<void> {
+  async removePrinter(printer: string): Promise<void> {
     await execFileAsync('lpadmin', ['-x', printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
 
@@ -127,7 +127,7 @@ export class PrivateCups {
     await writeFile(resolvePath('bin/backend/kiosktest'), backendScript(this.folder), { mode: 0o755 });
     await writeFile(resolvePath('etc/printers.conf'), printers.map((name, index) => printerConf(name, index === 0)).join(''));
     for (const name of printers) await writeFile(resolvePath('etc/ppd', `${name}.ppd`), PPD);
-    await this.mode('ok');
+    await this.setMode('ok');
     await this.chownFolders();
   }
 
@@ -198,7 +198,7 @@ OpPolicy default
 `;
 }
 
-/** Returns a CUPS backend script that saves each page in a file named after the time and the job, or fails as the `mode` file says. */
+/** Returns a CUPS backend script that saves each page in a file named after the time and the job, or fails as the `setMode` file says. */
 function backendScript(folder: string): string {
   return `#!/bin/sh
 # job-id user title copies options [file]

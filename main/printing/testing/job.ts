@@ -1,6 +1,6 @@
 import type { PrintJob } from '../records';
 
-export const job = (number: number): PrintJob => ({
+export const makeJob = (number: number): PrintJob => ({
   id: `qk-1-a-${number}`,
   kind: 'tickets',
   sale: '2.1',

@@ -8,17 +8,17 @@ import type { Gate } from '../../../shared/domain/eventTimes';
 import { localized, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
 import { reserveOfSale } from '../../tickets';
-import { hasOtherKey, readCode } from '../codes';
+import { failsCurrentKey, readCode } from '../codes';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
 /** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
-export async function admit(
+export async function handleAdmit(
   request: AdmitRequest,
   approver: string | undefined,
   submitter: Submitter,
   deps: HandlerDeps,
 ): Promise<Response> {
-  const base = submitter.base(request, approver);
+  const base = submitter.baseFields(request, approver);
   const code = readTicket(request.code, deps);
   if (!code.ok) return refusalFactory('admit', base.requestId)('bad_code', toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
@@ -33,7 +33,7 @@ export async function submitAdmit(command: AdmitCommand, submitter: Submitter, d
 }
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
-export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyResponse | Refusal {
+export function handleVerify(request: VerifyRequest, deps: HandlerDeps): VerifyResponse | Refusal {
   const code = readTicket(request.code, deps);
   if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...toMessageFields(code.why) };
   const { ok: _, ...ticket } = code;
@@ -45,7 +45,7 @@ export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyRespons
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
   const at = deps.engine.siteTime;
-  const verdict = deps.engine.escrow.ledger.check({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
+  const verdict = deps.engine.escrow.ledger.checkScan({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };
   const details =
     verdict.ok && isKnown ? { check: verdict.check, ...(verdict.unreported && { unreported: true as const }) } : { check: null };
@@ -60,8 +60,8 @@ function readTicket(text: string, { files, engine: { tickets, escrow } }: Handle
   if (files.isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
   // A thief could also use the old signing key to forge tickets from another kiosk's reserve. If that kiosk is reachable, refuse the
   // ticket: a real sale would have been reported to the log within seconds.
-  const mayBeForged = Boolean(files.site.revoked?.length) && hasOtherKey(text, files.ticketKey);
-  return mayBeForged && escrow.reaches(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
+  const mayBeForged = Boolean(files.site.revoked?.length) && failsCurrentKey(text, files.ticketKey);
+  return mayBeForged && escrow.reachesHolder(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
 }
 
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
 import { Inventory } from '../../tickets/pool';
-import { recover } from './recover';
-import { show } from './show';
+import { handleRecover } from './recover';
+import { handleShow } from './show';
 import type { HandlerDeps } from './submitter';
 
 function createIsolatedKiosk(fetching: { readonly have: number; readonly of: number } | null) {
@@ -32,7 +32,7 @@ it('a kiosk is not recovered while it installs a snapshot', () => {
     { have: 1, of: 1 },
   ]) {
     const { deps, recoveries } = createIsolatedKiosk(fetching);
-    expect(recover({ op: 'recover', site: 'test' }, deps)).toMatchObject({
+    expect(handleRecover({ op: 'recover', site: 'test' }, deps)).toMatchObject({
       ok: false,
       reason: 'not_allowed',
       said: { code: 'recover_while_fetching' },
@@ -40,14 +40,14 @@ it('a kiosk is not recovered while it installs a snapshot', () => {
     expect(recoveries).toEqual([]);
   }
   const { deps, recoveries } = createIsolatedKiosk(null);
-  const runRecover = (overrides: object) => recover({ op: 'recover', site: 'test', ...overrides }, deps);
+  const runRecover = (overrides: object) => handleRecover({ op: 'recover', site: 'test', ...overrides }, deps);
   expect(runRecover({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
   expect(recoveries).toEqual([undefined]);
 });
 
 it('recover needs the highest sold number of each event that has tickets left', () => {
   const { deps, recoveries } = createIsolatedKiosk(null);
-  const runRecover = (...heldBack: { event: string; upTo: number }[]) => recover({ op: 'recover', site: 'test', heldBack }, deps);
+  const runRecover = (...heldBack: { event: string; upTo: number }[]) => handleRecover({ op: 'recover', site: 'test', heldBack }, deps);
   expect(runRecover()).toMatchObject({
     reason: 'bad_request',
     message: expect.stringMatching(
@@ -88,7 +88,10 @@ it.each([
   const slots: number[] = [];
   let responseCount = 0;
   for (let from: number | undefined = 1; from !== undefined; responseCount += 1) {
-    const response = await show({ op: 'show', from, last: LAST_SLOT, confirm: false, ...(event === undefined ? {} : { event }) }, deps);
+    const response = await handleShow(
+      { op: 'show', from, last: LAST_SLOT, confirm: false, ...(event === undefined ? {} : { event }) },
+      deps,
+    );
     expect(response.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
     slots.push(...response.log.map(({ slot }) => slot));
     from = response.nextSlot;
@@ -103,10 +106,10 @@ it.each([
     [LAST_SLOT - 2, 2, LAST_SLOT],
     [LAST_SLOT + 5, 9, undefined],
   ] as const) {
-    expect(await show({ op: 'show', from, last, confirm: false }, deps)).toMatchObject({
+    expect(await handleShow({ op: 'show', from, last, confirm: false }, deps)).toMatchObject({
       ok: true,
       ...(nextSlot === undefined ? {} : { nextSlot }),
     });
-    expect('nextSlot' in (await show({ op: 'show', from, last, confirm: false }, deps))).toBe(nextSlot !== undefined);
+    expect('nextSlot' in (await handleShow({ op: 'show', from, last, confirm: false }, deps))).toBe(nextSlot !== undefined);
   }
 });

@@ -10,7 +10,7 @@ import { explainNotSent, explainOutcome, type HandlerDeps, type Outbox, refusalF
 const PROGRESS_INTERVAL_MS = 100;
 
 /** Executes membership requests (add, remove, readmit, move, change the leader) and reports their progress. */
-export class Membership {
+export class MembershipHandler {
   constructor(
     private readonly deps: HandlerDeps,
     private readonly outbox: Outbox,
@@ -108,7 +108,7 @@ export class Membership {
     const { kiosk } = command.change;
     const base = { ok: true as const, op, requestId: command.requestId, kiosk };
     const replica = this.deps.driver.view();
-    const chosenSlot = this.deps.engine.requests.chosenAt(command);
+    const chosenSlot = this.deps.engine.requests.findChosenSlot(command);
     if (chosenSlot !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenSlot, ALPHA) };
     if (command.change.kind === 'remove') return this.removalProgress(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };

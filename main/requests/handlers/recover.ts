@@ -3,11 +3,11 @@ import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { recoveryTime } from '../../engine';
-import { unknownEvent } from '../../tickets';
+import { unknownEventMessage } from '../../tickets';
 import type { HandlerDeps } from './submitter';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or has been removed. */
-export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
+export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
   const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'recover', reason, ...explanation });
   const problem = deps.engine.problem;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
@@ -22,7 +22,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
   const events = deps.engine.tickets.events();
   const eventIds = events.map(({ id }) => id);
   const unknownEntry = heldBack.find(({ event }) => !eventIds.includes(event));
-  if (unknownEntry !== undefined) return refuse('unknown_event', unknownEvent(unknownEntry.event, eventIds));
+  if (unknownEntry !== undefined) return refuse('unknown_event', unknownEventMessage(unknownEntry.event, eventIds));
   const unreachableKiosks = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.self.id);
   const missingEvents = events.filter(
     (event) => event.remaining + countHeld(event) > 0 && !heldBack.some((entry) => entry.event === event.id),
@@ -31,7 +31,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
     const eventsToAsk = missingEvents.map(({ id, downward = false }) => ({ id, downward }));
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
-  const withheldRanges = deps.engine.tickets.inventory.heldBack(heldBack);
+  const withheldRanges = deps.engine.tickets.inventory.computeHeldBack(heldBack);
   const at = recoveryTime(deps.engine.guard.soldAt, Date.now());
   deps.driver.input({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();

@@ -3,14 +3,14 @@ import type { Command } from '../../../shared/commands';
 import { formatResponse } from '../../client/format';
 import { Tickets } from '../../tickets';
 import { batch, bootstrap, buy, event } from '../../tickets/fixtures';
-import { refunds } from './refunds';
+import { handleRefunds } from './refunds';
 
 it('lists what is left to refund of cancelled events, with totals', async () => {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(event('match', 10), event('gala', 10)));
   const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
-  const list = (eventId?: string) => refunds({ op: 'refunds', event: eventId }, tickets);
+  const list = (eventId?: string) => handleRefunds({ op: 'refunds', event: eventId }, tickets);
   run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
   expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
@@ -34,7 +34,7 @@ it('counts the cash of a sale with two cancelled events once, and names used tic
   run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
   for (const eventId of ['gala', 'match']) run({ op: 'event', ...base(eventId), action: { kind: 'cancel', event: eventId } });
   expect(
-    formatResponse(await refunds({ op: 'refunds' }, tickets), 'USD')
+    formatResponse(await handleRefunds({ op: 'refunds' }, tickets), 'USD')
       .split('\n')
       .sort(),
   ).toEqual([

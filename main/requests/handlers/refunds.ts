@@ -1,23 +1,23 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Response } from '../../../shared/api/responses';
 import type { DueRefund, RefundsRequest } from '../../../shared/commands/refunds';
-import type { Paid } from '../../../shared/domain/payment';
+import type { PaymentDetails } from '../../../shared/domain/payment';
 import { computeRefund } from '../../../shared/domain/takings';
-import { LastResult } from '../../reports/lastResult';
-import { SaleMatcher, type Tickets, unknownEvent } from '../../tickets';
+import { LastResultCache } from '../../reports/lastResult';
+import { SaleMatcher, type Tickets, unknownEventMessage } from '../../tickets';
 
 const LISTED_SALES_MAX = 100;
 /** The number of rows scanned before yielding to the event loop. */
 const ROWS_PER_TURN = 2_000;
 
-const lastResponse = new LastResult<Promise<Response>>();
+const lastResponse = new LastResultCache<Promise<Response>>();
 
 /** Lists the refunds still due for cancelled events: their paid tickets that are not void yet in this kiosk's copy of the log. */
-export async function refunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
+export async function handleRefunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
   const events = tickets.events();
   const eventIds = events.map(({ id }) => id);
   if (event !== undefined && !eventIds.includes(event))
-    return { ok: false, op: 'refunds', reason: 'unknown_event', ...unknownEvent(event, eventIds) };
+    return { ok: false, op: 'refunds', reason: 'unknown_event', ...unknownEventMessage(event, eventIds) };
   const cancelledEvents = events.filter((candidate) => candidate.cancelled === true && (event === undefined || candidate.id === event));
   // The cache key. Sales for other events don't change it.
   const cacheKey = [cancelledEvents, tickets.reversals.count, tickets.sales.corrections];
@@ -26,7 +26,7 @@ export async function refunds({ event }: RefundsRequest, tickets: Tickets): Prom
 
 async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[], tickets: Tickets): Promise<Response> {
   const due: DueRefund[] = [];
-  const balances = new Map<string, { readonly payment: Paid; readonly saleValue: number; due: number }>();
+  const balances = new Map<string, { readonly payment: PaymentDetails; readonly saleValue: number; due: number }>();
   for (const { id } of cancelledEvents) {
     const matcher = new SaleMatcher({ status: 'live', event: tickets.eventIndex(id) });
     for (let next: number | null = tickets.sales.count; next !== null; await setImmediate()) {

@@ -7,12 +7,12 @@ import { type HandlerDeps, refusalFactory } from './submitter';
 const CACHED_RESPONSES_MAX = 1_000;
 
 /** Adds tickets to the window's print queue. Rejects with an AppError if the queue refuses them. */
-export type Reprint = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
+export type EnqueueReprint = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
 
 /** Handles `reprint` requests by adding the tickets to the window's print queue. The queue claims them in the log, which counts copies. */
 export class Reprinter {
   /** Adds tickets to the print queue. It is null if the kiosk runs without a window. */
-  printer: Reprint | null = null;
+  printer: EnqueueReprint | null = null;
   /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse>();
 

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Response } from '../../../shared/api/responses';
 import type { ImportRequest } from '../../../shared/commands/import';
-import type { Report } from '../../../shared/commands/settle';
+import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import type { WriteOffRequest } from '../../../shared/commands/writeOff';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
@@ -11,16 +11,16 @@ import { Ledger, reserveOfSale } from '../../tickets';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
 /** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */
-export async function writeOff(
+export async function handleWriteOff(
   request: WriteOffRequest,
   approver: string | undefined,
   submitter: Submitter,
   deps: HandlerDeps,
 ): Promise<Response> {
   const { op, reserve: id, soldUpTo, timeoutMs } = request;
-  const base = submitter.base(request, approver);
+  const base = submitter.baseFields(request, approver);
   const reserve = deps.engine.tickets.reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.reaches(reserve))
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.reachesHolder(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return submitter.submit({ op, ...base, reserve: id, soldUpTo }, timeoutMs);
 }
@@ -29,30 +29,31 @@ export async function writeOff(
  * Imports a kiosk's offline ledger file by submitting the records that the log lacks, one at a time. After a failure, repeating the request
  * imports the rest.
  */
-export async function importLedger(
+export async function handleImport(
   request: ImportRequest,
   approver: string | undefined,
   submitter: Submitter,
   deps: HandlerDeps,
 ): Promise<Response> {
-  const { op, file, clerk, timeoutMs, id: requestId = submitter.newId() } = request;
+  const { op, file, clerk, timeoutMs, id: requestId = submitter.newRequestId() } = request;
   const { engine, files } = deps;
   const refuse = refusalFactory(op, requestId);
-  const contents = await readIfFile(file).catch(() => null);
+  const contents = await readLedgerIfRegularFile(file).catch(() => null);
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
   const header = contents?.records.find((record) => record.t === 'begun');
   // The ledger must come from this site. If its header, which names the site, is damaged, a sale from a known reserve counts as proof.
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(reserveOfSale(sale))?.kiosk === kiosk;
-  if (contents === null || !(header === undefined ? ledger.unreported().some(isFromKnownReserve) : header.uid === files.site.uid))
+  if (contents === null || !(header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
 
   const unreportedCommands = (ops: readonly string[]) => ledger.unreportedCommands().filter((command) => ops.includes(command.op));
   const steps = [
     () => unreportedCommands(['shift']),
-    () => ledger.unreported().map((sale) => ({ op, ...submitter.base({ clerk }, approver), sale: ledger.standalone(sale) })),
+    () =>
+      ledger.unreportedSales().map((sale) => ({ op, ...submitter.baseFields({ clerk }, approver), sale: ledger.toStandaloneSale(sale) })),
     () => unreportedCommands(['print', 'confirm', 'admit']),
   ];
-  const reports: Report[] = [];
+  const reports: OfflineSalesReport[] = [];
   for (const step of steps) {
     for (const command of step()) {
       const response = await submitter.submit(command, timeoutMs);
@@ -71,6 +72,6 @@ export async function importLedger(
 }
 
 /** Reads a ledger only from a regular file, because reading a pipe or a device might never end. */
-async function readIfFile(file: string) {
+async function readLedgerIfRegularFile(file: string) {
   return path.isAbsolute(file) && (await stat(file)).isFile() ? readLedger(file) : null;
 }

@@ -6,12 +6,12 @@ import { toEnglish } from '../../../shared/i18n/messages';
 import { currentReserves, reserveAlarms } from '../../status/reserveViews';
 import type { HandlerDeps } from './submitter';
 
-/** A `show` page ends once it has this many commands, because a larger page would block the kiosk for too long. */
+/** A `handleShow` page ends once it has this many commands, because a larger page would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;
 const SLOTS_PER_READ = 64;
 
 /** Returns the state and one page of the log. */
-export async function show(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
+export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
   const { history, engine, driver } = deps;
   const shouldConfirm = request.confirm !== false && deps.engine.problem === null;
   const confirmed = shouldConfirm && (await driver.confirm());

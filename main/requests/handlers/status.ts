@@ -6,7 +6,7 @@ import { RUNTIME } from '../../status/view';
 import { APP_VERSION } from '../../version';
 import type { HandlerDeps } from './submitter';
 
-export function status(deps: HandlerDeps): StatusResponse {
+export function handleStatus(deps: HandlerDeps): StatusResponse {
   const replica = deps.driver.view();
   const problem = deps.engine.problem;
   const { role, reason, kiosks, warnings, site } = deps.feed.view;

@@ -47,19 +47,19 @@ export class Submitter {
     private readonly outbox: Outbox,
   ) {}
 
-  newId(): string {
+  newRequestId(): string {
     this.requestCount += 1;
     return `k${this.deps.self.id}-${this.processId}:${this.requestCount}`;
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
-  base(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver: string | undefined) {
-    const requestId = request.id ?? this.newId();
+  baseFields(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver: string | undefined) {
+    const requestId = request.id ?? this.newRequestId();
     return {
       requestId,
       kiosk: this.deps.self.id,
       clerk: request.clerk ?? OPERATOR,
-      issued: this.deps.engine.requests.issued(requestId) ?? this.deps.engine.tickets.applied,
+      issued: this.deps.engine.requests.findIssuedSlot(requestId) ?? this.deps.engine.tickets.applied,
       at: this.deps.engine.siteTime,
       ...(approver === undefined ? {} : { approver }),
     };
@@ -73,8 +73,8 @@ export class Submitter {
 
   async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
     const { op, requestId } = command;
-    const outcome = (await this.checkReady(op, requestId)) ?? (await this.outcome(command, timeoutMs));
-    return 'ok' in outcome ? outcome : resultResponse(op, requestId, outcome.result);
+    const outcome = (await this.checkReady(op, requestId)) ?? (await this.submitForOutcome(command, timeoutMs));
+    return 'ok' in outcome ? outcome : resultToResponse(op, requestId, outcome.result);
   }
 
   /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */
@@ -85,11 +85,13 @@ export class Submitter {
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const deadline = performance.now() + NO_MAJORITY_MS;
     while (deps.engine.tickets.applied === 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    return deps.engine.tickets.applied > 0 && !deps.files.credentials.early ? null : refuse('no_majority', explainNotSent(notDone, deps));
+    return deps.engine.tickets.applied > 0 && !deps.files.credentials.isNotYetValid
+      ? null
+      : refuse('no_majority', explainNotSent(notDone, deps));
   }
 
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
-  async outcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
+  async submitForOutcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
     // Refuse with `no_majority`, which is not final, because this kiosk may be lagging behind a log that already has the request.
     if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
@@ -107,7 +109,7 @@ export function refusalFactory(op: string, requestId: string) {
 }
 
 /** Turns the log's result into a response. Membership changes have responses of their own. */
-export function resultResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
+export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
   if (result.ok && (result.op === 'change' || result.op === 'lend' || result.op === 'settle'))
     return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   if (result.ok && result.op === 'buy') {

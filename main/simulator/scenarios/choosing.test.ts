@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ALPHA } from '../../paxos';
-import { CALM } from '../faults';
+import { NO_FAULTS } from '../faults';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('choosing values, seed %i', (seed) => {
@@ -16,16 +16,16 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(awaitResult(site, request)).toMatchObject({ ok: true });
     awaitConvergence(site);
     expect(site.checker.length).toBeGreaterThan(lengthBefore);
-    expect(site.sold(3)).toBe(11);
+    expect(site.soldCount(3)).toBe(11);
   });
 
   it('S3: from its first slot on, a majority of the new configuration decides', () => {
     const site = openSite(seed, { kiosks: 5 });
-    awaitResult(site, site.change(1, 'add', 4));
+    awaitResult(site, site.changeMembership(1, 'add', 4));
     awaitConvergence(site);
-    const addRequest = site.change(1, 'add', 5);
+    const addRequest = site.changeMembership(1, 'add', 5);
     // The change is chosen but not yet in force when kiosks 3 and 5 fail.
-    expect(site.until(() => site.checker.members.length === 5, 10_000)).toBe(true);
+    expect(site.runUntil(() => site.checker.members.length === 5, 10_000)).toBe(true);
     site.isolate(3);
     site.isolate(5);
     const sale = site.buy(1, 1);
@@ -41,20 +41,20 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     awaitResult(site, addRequest);
     awaitResult(site, blockedSale);
     awaitConvergence(site);
-    expect(site.sold(5)).toBe(2);
+    expect(site.soldCount(5)).toBe(2);
   });
 
   it('S4: each slot is decided by its own configuration, with a thousand sales queued around a change', () => {
     const site = openSite(seed, { kiosks: 5, capacity: 5_000 });
     const sales = Array.from({ length: 1_000 }, (_, index) => {
-      if (index === 300) site.change(2, 'add', 4);
-      if (index === 600) site.change(3, 'add', 5);
+      if (index === 300) site.changeMembership(2, 'add', 4);
+      if (index === 600) site.changeMembership(3, 'add', 5);
       return site.buy((index % 3) + 1, 1);
     });
     for (const sale of sales) awaitResult(site, sale, 30_000);
-    expect(site.until(() => site.checker.members.length === 5, 20_000)).toBe(true);
+    expect(site.runUntil(() => site.checker.members.length === 5, 20_000)).toBe(true);
     awaitConvergence(site, 20_000);
-    expect(site.sold(5)).toBe(1_000);
+    expect(site.soldCount(5)).toBe(1_000);
   });
 
   it('S4: a change comes into force without traffic, ALPHA slots later', () => {
@@ -109,7 +109,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     const site = openSite(seed, {
       kiosks: 3,
       faults: {
-        ...CALM,
+        ...NO_FAULTS,
         loss: 0.05,
         duplication: 0.3,
         delayMin: 0,
@@ -137,7 +137,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     awaitResult(site, site.buy(1, 1));
     awaitConvergence(site);
     const acknowledgedCount = sales.filter(({ result }) => result?.ok).length;
-    expect(site.sold(1)).toBeGreaterThan(acknowledgedCount);
+    expect(site.soldCount(1)).toBeGreaterThan(acknowledgedCount);
     expect(acknowledgedCount).toBeGreaterThan(30);
   });
 });
@@ -152,7 +152,7 @@ describe('choosing values, much later', () => {
       for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1));
       const leader = site.leader()!;
       if (round === 1) addKiosks(site, leader, [4]);
-      if (round === 2) awaitResult(site, site.change(leader, 'leader', (leader % 3) + 1));
+      if (round === 2) awaitResult(site, site.changeMembership(leader, 'leader', (leader % 3) + 1));
       else {
         site.crash(leader);
         site.awaitLeader();

@@ -19,7 +19,7 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     site.run(2_000);
     expect(awaitResult(site, site.retry(leader, sale))).toEqual(firstResult);
     awaitConvergence(site);
-    expect(site.sold(follower)).toBe(3);
+    expect(site.soldCount(follower)).toBe(3);
   });
 
   it('S18: a used id with other contents is refused', () => {
@@ -27,7 +27,7 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     awaitResult(site, site.buy(1, 2, 'same'));
     awaitConvergence(site);
     expect(awaitResult(site, site.buy(2, 3, 'same'))).toMatchObject({ ok: false, reason: 'id_reused' });
-    expect(site.sold(1)).toBe(2);
+    expect(site.soldCount(1)).toBe(2);
   });
 
   it('S20: if two kiosks ask for the last ticket, one gets it', () => {
@@ -52,14 +52,14 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     const leader = site.leader()!;
     awaitResult(site, site.buy(leader, 1));
     const read = site.read(leader);
-    expect(site.until(() => read.confirmed, 1_000)).toBe(true);
+    expect(site.runUntil(() => read.confirmed, 1_000)).toBe(true);
     site.pause(leader, 10_000);
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
     awaitResult(site, site.buy(other, 1));
     const staleRead = site.read(leader);
     site.run(10_000);
     // The old leader runs again. The checker has compared every confirmed read with all sales answered before it.
-    expect(site.until(() => staleRead.confirmed, 5_000)).toBe(true);
+    expect(site.runUntil(() => staleRead.confirmed, 5_000)).toBe(true);
     awaitConvergence(site);
   });
 });

@@ -15,7 +15,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
       ok: true,
     });
     site.kiosk(skewedKiosk).clockOff = hours * HOUR_MS;
-    expect(site.until(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
+    expect(site.runUntil(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
     const result = awaitResult(site, site.buy(skewedKiosk, 1));
     expect(result).toMatchObject({ ok: true });
     awaitConvergence(site);
@@ -33,7 +33,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     site.run(10_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
     const isClosed = (kiosk: number) => !site.kiosk(kiosk).tickets.events()[0]!.open;
-    expect(site.until(() => [1, 2, 3].every(isClosed), 20_000)).toBe(true);
+    expect(site.runUntil(() => [1, 2, 3].every(isClosed), 20_000)).toBe(true);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: false, reason: 'closed' });
   });
 });

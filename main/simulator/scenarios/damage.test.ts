@@ -16,15 +16,15 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     // Wait for the peers to journal the votes that they have seen, which they do once a second.
     site.run(2_500);
     site.crash(follower);
-    site.lose(follower, 14);
+    site.loseRecords(follower, 14);
     site.start(follower);
-    expect(site.until(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
+    expect(site.runUntil(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
     expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
     site.wipe(follower, true);
     site.start(follower);
     awaitResult(site, site.buy(leader, 1));
-    expect(awaitResult(site, site.change(leader, 'readmit', follower))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(follower).role !== 'learner', 5_000)).toBe(true);
+    expect(awaitResult(site, site.changeMembership(leader, 'readmit', follower))).toMatchObject({ ok: true });
+    expect(site.runUntil(() => site.view(follower).role !== 'learner', 5_000)).toBe(true);
     awaitConvergence(site);
   });
 
@@ -34,10 +34,10 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
     site.run(2_500);
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
-    site.lose(follower, 14);
+    site.loseRecords(follower, 14);
     for (const kiosk of [1, 2, 3]) if (kiosk !== follower) site.start(kiosk);
     site.start(follower);
-    expect(site.until(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
+    expect(site.runUntil(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
     expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
   });
 
@@ -50,11 +50,11 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     site.crash(victim);
     site.wipe(victim, true);
     site.start(victim);
-    expect(site.until(() => site.view(victim).lostData, 5_000)).toBe(true);
+    expect(site.runUntil(() => site.view(victim).lostData, 5_000)).toBe(true);
     // The wiped kiosk can't be added as a new member. It has to be readmitted.
-    expect(awaitResult(site, site.change(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(awaitResult(site, site.change(victim, 'readmit', victim))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(leader).inForce && !site.view(victim).lostData, 10_000)).toBe(true);
+    expect(awaitResult(site, site.changeMembership(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(awaitResult(site, site.changeMembership(victim, 'readmit', victim))).toMatchObject({ ok: true });
+    expect(site.runUntil(() => site.view(leader).inForce && !site.view(victim).lostData, 10_000)).toBe(true);
     expect(site.checker.members).toHaveLength(3);
     // The readmitted kiosk's vote counts, so the site sells without the other kiosk.
     site.crash(other);
@@ -82,10 +82,10 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       site.run(2 * moment);
       site.failDisk(victim);
       for (let sale = 0; sale < 8; sale += 1) awaitResult(site, site.buy(others[sale % 2]!, 1));
-      expect(site.kiosk(victim).alive).toBe(false);
+      expect(site.kiosk(victim).isAlive).toBe(false);
       site.start(victim);
       expect(
-        site.until(() => !site.kiosk(victim).alive, 2_000),
+        site.runUntil(() => !site.kiosk(victim).isAlive, 2_000),
         'a disk that keeps failing',
       ).toBe(true);
       site.repairDisk(victim);
@@ -102,7 +102,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       awaitResult(site, site.buy(1, 2));
       awaitConvergence(site);
       if (hasPendingChange) {
-        site.change(3, 'add', 4);
+        site.changeMembership(3, 'add', 4);
         site.run(4 + seed);
         awaitConvergence(site);
       }

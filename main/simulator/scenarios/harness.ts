@@ -13,7 +13,7 @@ export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site
 
 export function awaitResult(site: Site, request: ClientRequest, withinMs = 10_000) {
   expect(
-    site.until(() => request.result !== null, withinMs),
+    site.runUntil(() => request.result !== null, withinMs),
     `${request.command.requestId} has no answer within ${withinMs} ms`,
   ).toBe(true);
   return request.result!;
@@ -21,16 +21,16 @@ export function awaitResult(site: Site, request: ClientRequest, withinMs = 10_00
 
 export function awaitConvergence(site: Site, withinMs = 10_000): void {
   expect(
-    site.until(() => site.converged(), withinMs),
+    site.runUntil(() => site.hasConverged(), withinMs),
     'the kiosks have not converged',
   ).toBe(true);
 }
 
 export function addKiosks(site: Site, viaKiosk: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
-    expect(awaitResult(site, site.change(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.changeMembership(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });
     expect(
-      site.until(() => site.view(viaKiosk).inForce && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk), 10_000),
+      site.runUntil(() => site.view(viaKiosk).inForce && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk), 10_000),
     ).toBe(true);
   }
 }

@@ -40,7 +40,7 @@ describe('an idle site writes nothing', () => {
 
   it('when no side has a majority, and a sale is not reported', () => {
     const site = openSiteWithEvents(4, 3, 100, 10);
-    site.split([1, 2], [3, 4]);
+    site.partition([1, 2], [3, 4]);
     expect(awaitResult(site, site.buy(1))).toMatchObject({ unreported: true });
     checkIdle(site, 20_000);
   });

@@ -8,7 +8,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
       const leader = site.leader()!;
       const successor = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
       const sales: { at: number; done: () => boolean }[] = [];
-      const change = site.change(leader, 'leader', successor);
+      const change = site.changeMembership(leader, 'leader', successor);
       for (let tick = 0; tick < 30; tick += 1) {
         for (const kiosk of [1, 2, 3]) {
           const request = site.buy(kiosk, 1);
@@ -21,10 +21,10 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
           expect(sale.done() || site.now - sale.at < 100, `a sale has waited for ${site.now - sale.at} ms`).toBe(true);
       }
       expect(awaitResult(site, change)).toMatchObject({ ok: true });
-      expect(site.until(() => site.leader() === successor, 1_000)).toBe(true);
+      expect(site.runUntil(() => site.leader() === successor, 1_000)).toBe(true);
     }
     awaitConvergence(site);
-    expect(awaitResult(site, site.change(1, 'leader', 9))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(awaitResult(site, site.changeMembership(1, 'leader', 9))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('a hand-over to a dead kiosk or one far behind is refused; if the successor dies on the way, another kiosk leads', () => {
@@ -33,11 +33,11 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const successor = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
     site.crash(successor);
     site.run(1_000);
-    expect(awaitResult(site, site.change(leader, 'leader', successor))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(awaitResult(site, site.changeMembership(leader, 'leader', successor))).toMatchObject({ ok: false, reason: 'not_allowed' });
     site.start(successor);
     awaitConvergence(site);
     site.run(500);
-    site.change(leader, 'leader', successor);
+    site.changeMembership(leader, 'leader', successor);
     site.run(3);
     site.crash(successor);
     expect(awaitResult(site, site.buy(leader, 1), 2_000)).toMatchObject({ ok: true });
@@ -61,7 +61,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
       site.buy([1, 2, 3].find((kiosk) => kiosk !== slowKiosk) ?? 1, 1);
       site.run(100);
     }
-    expect(site.until(() => site.leader() !== null && site.leader() !== slowKiosk, 5_000)).toBe(true);
+    expect(site.runUntil(() => site.leader() !== null && site.leader() !== slowKiosk, 5_000)).toBe(true);
     const newLeader = site.leader()!;
     for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy(newLeader, 1), 1_000)).toMatchObject({ ok: true });
     site.run(3_000);
@@ -73,7 +73,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     addKiosks(site, 1, [4]);
     const leader = site.leader()!;
     const follower = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
-    const removal = site.change(follower, 'remove', leader);
+    const removal = site.changeMembership(follower, 'remove', leader);
     let longestWaitMs = 0;
     for (let sale = 0; sale < 40; sale += 1) {
       const startedAt = site.now;
@@ -82,14 +82,14 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     }
     expect(awaitResult(site, removal)).toMatchObject({ ok: true });
     expect(longestWaitMs).toBeLessThan(400);
-    expect(site.until(() => site.view(leader).role === 'removed', 5_000)).toBe(true);
+    expect(site.runUntil(() => site.view(leader).role === 'removed', 5_000)).toBe(true);
     expect(site.view(leader).removedFrom).toBe(site.view(follower).inForceFrom);
   });
 
   it('change address moves a member, and its vote still counts', () => {
     const site = openSite(seed);
     expect(awaitResult(site, site.move(1, 2, 7_555))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(1).inForce, 10_000)).toBe(true);
+    expect(site.runUntil(() => site.view(1).inForce, 10_000)).toBe(true);
     expect(site.view(3).members.find(({ kiosk }) => kiosk === 2)?.port).toBe(7_555);
     site.crash(site.leader() === 1 ? 3 : 1);
     expect(awaitResult(site, site.buy(2, 1))).toMatchObject({ ok: true });
@@ -99,17 +99,17 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const site = openSite(seed, { kiosks: 5 });
     for (const kiosk of [4, 5]) site.crash(kiosk);
     site.run(2_000);
-    const addFour = site.change(1, 'add', 4);
-    const addFive = site.change(2, 'add', 5, 'add-five');
+    const addFour = site.changeMembership(1, 'add', 4);
+    const addFive = site.changeMembership(2, 'add', 5, 'add-five');
     site.run(1_500);
-    expect(awaitResult(site, site.change(3, 'remove', 4))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.changeMembership(3, 'remove', 4))).toMatchObject({ ok: true });
     expect(awaitResult(site, addFour)).toMatchObject({ ok: false, reason: 'withdrawn' });
     expect(awaitResult(site, site.cancel(3, 'add-five'))).toMatchObject({ ok: true });
     expect(awaitResult(site, addFive)).toMatchObject({ ok: false, reason: 'withdrawn' });
     for (const kiosk of [4, 5]) site.start(kiosk);
     site.run(5_000);
     expect(site.checker.members.map(({ kiosk }) => kiosk)).toEqual([1, 2, 3]);
-    expect(awaitResult(site, site.change(1, 'remove', 5))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(awaitResult(site, site.changeMembership(1, 'remove', 5))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('priority decides between kiosks that could take over, and never replaces a leader that serves', () => {
@@ -120,7 +120,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(site.leader()).toBe(firstLeader);
     if (firstLeader !== 4) {
       site.crash(firstLeader);
-      expect(site.until(() => site.leader() !== null && site.leader() !== firstLeader, 5_000)).toBe(true);
+      expect(site.runUntil(() => site.leader() !== null && site.leader() !== firstLeader, 5_000)).toBe(true);
       expect(site.leader()).toBe(4);
     }
   });
@@ -131,8 +131,8 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(1);
     const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, 2])) });
     awaitResult(site, site.buy(1, 1));
-    expect(site.until(() => site.kiosk(1).tickets.commandsVersion === 2, 5_000)).toBe(true);
-    expect(site.until(() => site.kiosk(4).stopped !== null, 5_000)).toBe(true);
+    expect(site.runUntil(() => site.kiosk(1).tickets.commandsVersion === 2, 5_000)).toBe(true);
+    expect(site.runUntil(() => site.kiosk(4).stopped !== null, 5_000)).toBe(true);
     expect(site.kiosk(4).stopped).toBe('update this kiosk');
     awaitResult(site, site.buy(2, 1));
   });

@@ -13,7 +13,7 @@ function writeOff(site: Site, upTo: number): void {
 describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) => {
   it('votes, reports its sales, and sells offline again after the write-off and a restart', () => {
     const { site, highest } = loseCounter(seed, 'intact');
-    expect(site.sold(1)).toBe(3);
+    expect(site.soldCount(1)).toBe(3);
     writeOff(site, highest);
     site.crash(3);
     site.isolate(3, true);
@@ -23,7 +23,7 @@ describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) =
 
   it('never frees a number whose sale it has forgotten, and stays idle', () => {
     const { site, highest } = loseCounter(seed, 'old');
-    expect(site.sold(1)).toBe(2);
+    expect(site.soldCount(1)).toBe(2);
     writeOff(site, highest);
     const { applied } = site.kiosk(1).tickets;
     site.run(10_000);

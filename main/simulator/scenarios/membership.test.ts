@@ -56,7 +56,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     expect(awaitResult(site, blockedSale)).toMatchObject({ ok: true });
     awaitConvergence(site);
     expect(site.view(2).role).toBe('learner');
-    expect(site.sold(2)).toBe(5);
+    expect(site.soldCount(2)).toBe(5);
   });
 });
 
@@ -67,25 +67,25 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     addKiosks(site, 1, [2, 3, 4, 5]);
     awaitResult(site, site.buy(4, 1));
     for (const kiosk of [1, 2, 4]) {
-      expect(awaitResult(site, site.change(3, 'remove', kiosk))).toMatchObject({ ok: true });
-      expect(site.until(() => site.view(3).inForce && site.view(3).canPropose, 10_000)).toBe(true);
+      expect(awaitResult(site, site.changeMembership(3, 'remove', kiosk))).toMatchObject({ ok: true });
+      expect(site.runUntil(() => site.view(3).inForce && site.view(3).canPropose, 10_000)).toBe(true);
       awaitResult(site, site.buy(3, 1));
     }
-    expect(awaitResult(site, site.change(3, 'remove', 5))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(3).inForce, 10_000)).toBe(true);
+    expect(awaitResult(site, site.changeMembership(3, 'remove', 5))).toMatchObject({ ok: true });
+    expect(site.runUntil(() => site.view(3).inForce, 10_000)).toBe(true);
     for (const kiosk of [1, 2, 4, 5]) site.crash(kiosk);
     site.crash(3);
     site.start(3);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
-    expect(site.sold(3)).toBe(6);
-    expect(awaitResult(site, site.change(3, 'remove', 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(site.soldCount(3)).toBe(6);
+    expect(awaitResult(site, site.changeMembership(3, 'remove', 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
   });
 
   it('S33: a new kiosk that does not answer never delays sales, and becomes a member once it does', () => {
     const site = openSite(seed, { kiosks: 4 });
     site.crash(4);
     site.run(1_000);
-    const addRequest = site.change(2, 'add', 4);
+    const addRequest = site.changeMembership(2, 'add', 4);
     for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1), 2_000);
     expect(addRequest.result).toBeNull();
     site.start(4);
@@ -98,7 +98,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
       site.isolate(4);
       for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));
       site.heal();
-      const addRequest = site.change(2, 'add', 4);
+      const addRequest = site.changeMembership(2, 'add', 4);
       site.run(3 + 9 * moment);
       site.crash(4);
       for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy((sale % 3) + 1, 1), 1_500)).toMatchObject({ ok: true });
@@ -114,7 +114,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const sellDuring = (change: ClientRequest) => {
       const sell = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
       expect(
-        site.until(() => {
+        site.runUntil(() => {
           sell();
           return change.result !== null && site.view(3).inForce;
         }, 30_000),
@@ -122,13 +122,13 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
       expect(change.result).toMatchObject({ ok: true });
     };
     awaitResult(site, site.buy(1, 1));
-    for (const kiosk of [2, 3, 4, 5]) sellDuring(site.change(1, 'add', kiosk));
-    for (const kiosk of [1, 2]) sellDuring(site.change(4, 'remove', kiosk));
+    for (const kiosk of [2, 3, 4, 5]) sellDuring(site.changeMembership(1, 'add', kiosk));
+    for (const kiosk of [1, 2]) sellDuring(site.changeMembership(4, 'remove', kiosk));
     for (const kiosk of [1, 2]) site.crash(kiosk);
     for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     awaitConvergence(site);
     expect(site.view(4).members.map(({ kiosk }) => kiosk)).toEqual([3, 4, 5]);
-    expect(site.sold(5)).toBe(sales.length + 1);
+    expect(site.soldCount(5)).toBe(sales.length + 1);
     site.crash(3);
     expect(awaitResult(site, site.buy(5, 1))).toMatchObject({ ok: true });
   });
@@ -140,28 +140,28 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const offlineKiosk = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
     const follower = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== offlineKiosk)!;
     site.crash(offlineKiosk);
-    awaitResult(site, site.change(follower, 'remove', offlineKiosk));
-    expect(site.until(() => site.view(follower).inForce, 10_000)).toBe(true);
+    awaitResult(site, site.changeMembership(follower, 'remove', offlineKiosk));
+    expect(site.runUntil(() => site.view(follower).inForce, 10_000)).toBe(true);
     site.start(offlineKiosk);
-    expect(site.until(() => site.view(offlineKiosk).role === 'removed', 5_000)).toBe(true);
+    expect(site.runUntil(() => site.view(offlineKiosk).role === 'removed', 5_000)).toBe(true);
     expect(site.leader()).toBe(leader);
   });
 
   it('a repeated or impossible change is answered', () => {
     const site = openSite(seed, { kiosks: 4 });
-    expect(awaitResult(site, site.change(1, 'add', 2))).toMatchObject({ ok: true });
-    expect(awaitResult(site, site.change(1, 'remove', 4))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(awaitResult(site, site.changeMembership(1, 'add', 2))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.changeMembership(1, 'remove', 4))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('S18: a repeated change whose id was refused changes nothing', () => {
     const site = openSite(seed, { kiosks: 4 });
-    const refusal = awaitResult(site, site.change(1, 'remove', 4, 'once'));
+    const refusal = awaitResult(site, site.changeMembership(1, 'remove', 4, 'once'));
     expect(refusal).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
     addKiosks(site, 1, [4]);
     awaitConvergence(site);
-    expect(awaitResult(site, site.change(2, 'remove', 4, 'once'))).toEqual(refusal);
+    expect(awaitResult(site, site.changeMembership(2, 'remove', 4, 'once'))).toEqual(refusal);
     awaitResult(site, site.buy(1, 1, 'bought'));
-    awaitResult(site, site.change(3, 'remove', 4, 'bought'));
+    awaitResult(site, site.changeMembership(3, 'remove', 4, 'bought'));
     awaitConvergence(site);
     expect(site.checker.members).toHaveLength(4);
   });

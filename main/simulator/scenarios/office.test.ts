@@ -38,7 +38,7 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     for (const result of results) if (!result.ok) expect(result.reason).toBe('no_shift');
     expect(awaitResult(site, closeRequest)).toMatchObject({ ok: true, closed: { z: 1, expected: 1_000 + saleCount * 2_405 } });
     awaitConvergence(site);
-    expect(site.sold(1)).toBe(2 * saleCount);
+    expect(site.soldCount(1)).toBe(2 * saleCount);
   });
 
   it('is complete in the snapshot for a kiosk that was away', () => {

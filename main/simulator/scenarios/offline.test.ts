@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS_VERSION } from '../../../shared/constants';
-import { checkFlapping, PATTERNS } from '../flapping';
+import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
 import type { Site, SiteOptions } from '../site';
 import { awaitResult, openSite, SEEDS } from './harness';
@@ -32,7 +32,7 @@ function reconnect(site: Site): void {
   site.run(2_000);
 }
 
-it.each(PATTERNS)('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
+it.each(FLAP_PATTERNS)('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
   expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
 });
 

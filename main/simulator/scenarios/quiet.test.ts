@@ -42,7 +42,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
       if (hasActivity) site.kiosk(other).input({ type: 'activity' });
       site.run(100);
       site.pause(leader, 30_000);
-      expect(site.until(() => ![null, leader].includes(site.view(other).leader), hasActivity ? 700 : 3_000)).toBe(true);
+      expect(site.runUntil(() => ![null, leader].includes(site.view(other).leader), hasActivity ? 700 : 3_000)).toBe(true);
     }
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../faults';
+import { NO_FAULTS } from '../faults';
 import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, openSite } from './harness';
@@ -8,13 +8,13 @@ const reserves = (site: Site, id = 1) => site.kiosk(id).tickets.reserves;
 const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
 
 function waitUntil(site: Site, condition: () => boolean): void {
-  expect(site.until(condition, 15_000), String(condition)).toBe(true);
+  expect(site.runUntil(condition, 15_000), String(condition)).toBe(true);
 }
 
 /** Opens a site with 100 tickets, and waits until each of its three kiosks has a reserve, by default of ten tickets. */
 function openSiteWithReserves(seed: number, options: Partial<SiteOptions> = {}): Site {
   const site = openSite(seed, { keep: 10, capacity: 100, ...options });
-  waitUntil(site, () => reserves(site).open.length === 3 && site.converged());
+  waitUntil(site, () => reserves(site).open.length === 3 && site.hasConverged());
   return site;
 }
 
@@ -25,7 +25,7 @@ function cutOff(site: Site, id: number): void {
 
 function reconnect(site: Site, id: number): void {
   site.heal();
-  waitUntil(site, () => escrowView(site, id).unreported.length === 0 && escrowView(site, id).left.length > 0 && site.converged());
+  waitUntil(site, () => escrowView(site, id).unreported.length === 0 && escrowView(site, id).left.length > 0 && site.hasConverged());
 }
 
 function sell(site: Site, id: number, n = 1, requestId?: string) {
@@ -61,7 +61,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     }
     for (const id of [1, 2, 3]) reconnect(site, id);
     expect(escrowView(site, 2)).toMatchObject({ reported: { sales: 60, notes: [] }, left: [{ n: 60 }] });
-    expect(site.sold(1)).toBe(180);
+    expect(site.soldCount(1)).toBe(180);
   });
 
   it('replace a try that was chosen while its answer was cut off', () => {
@@ -69,10 +69,10 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const id = (site.leader()! % 3) + 1;
     for (const other of [1, 2, 3]) site.cutOneWay(other, id);
     const { sale } = sell(site, id, 2, 'x');
-    expect(site.sold(site.leader()!)).toBe(2);
+    expect(site.soldCount(site.leader()!)).toBe(2);
     reconnect(site, id);
     expect(escrowView(site, id).reported?.notes).toMatchObject([{ kind: 'replaced', sale }]);
-    expect(site.sold(1)).toBe(2);
+    expect(site.soldCount(1)).toBe(2);
     for (const other of [1, 2, 3]) expect(sell(site, other, 2, 'x').sale).toBe(sale);
   });
 
@@ -87,7 +87,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     sell(site, 3);
     reconnect(site, 3);
     expect(awaitResult(site, retry)).toMatchObject({ sale });
-    expect(site.sold(1)).toBe(3);
+    expect(site.soldCount(1)).toBe(3);
   });
 
   it("do not cancel the other kiosk's sale of a request that was sold twice", () => {
@@ -102,7 +102,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const site = openSiteWithReserves(seed);
     site.run(100);
     site.crash(3);
-    site.lose(3, 0);
+    site.loseRecords(3, 0);
     site.kiosk(3).disk.ledger = [];
     site.kiosk(3).moveFolder();
     site.start(3);
@@ -116,7 +116,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
       [5, 'begun'],
     ] as const) {
       site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', keep } });
-      waitUntil(site, () => site.kiosk(3).recorded.at(-1)?.t === lastRecordType && (escrowView(site, 3).left[0]?.n ?? 0) === keep);
+      waitUntil(site, () => site.kiosk(3).durableLedger.at(-1)?.t === lastRecordType && (escrowView(site, 3).left[0]?.n ?? 0) === keep);
     }
   });
 
@@ -162,7 +162,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const fastSite = openSiteWithReserves(seed);
     expect(awaitResult(fastSite, fastSite.buy(2, 100), 150)).toMatchObject({ ok: true });
     const slowSite = openSiteWithReserves(seed);
-    slowSite.faults = { ...CALM, delayMin: 300, delayMax: 350 };
+    slowSite.faults = { ...NO_FAULTS, delayMin: 300, delayMax: 350 };
     slowSite.run(20_000);
     expect(sell(slowSite, 2, 100).remaining).toBe(0);
   });
@@ -182,11 +182,11 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
 
   it('let both kiosks of a minority sell while they still reach each other', () => {
     const site = openSite(seed, { initialMembers: 5, keep: 10 });
-    waitUntil(site, () => reserves(site).open.length === 5 && site.converged());
-    site.split([1, 2], [3, 4, 5]);
+    waitUntil(site, () => reserves(site).open.length === 5 && site.hasConverged());
+    site.partition([1, 2], [3, 4, 5]);
     expect([1, 2, 3].map((id) => sell(site, id, 10).unreported)).toEqual([true, true, undefined]);
     for (const id of [1, 2]) reconnect(site, id);
-    expect(site.sold(5)).toBe(30);
+    expect(site.soldCount(5)).toBe(30);
   });
 
   it('shrink with the pool', () => {
@@ -200,7 +200,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   it.each([true, false])('come back before their kiosk is removed if it is linked: %s', (linked) => {
     const site = openSiteWithReserves(seed);
     if (!linked) cutOff(site, 3);
-    expect(awaitResult(site, site.change(1, 'remove', 3))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.changeMembership(1, 'remove', 3))).toMatchObject({ ok: true });
     expect(reserves(site).open.some(({ kiosk }) => kiosk === 3)).toBe(!linked);
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../faults';
+import { NO_FAULTS } from '../faults';
 import { Site } from '../site';
 import { awaitResult, openSite, SEEDS } from './harness';
 
@@ -15,7 +15,7 @@ const NETWORKS = [
 describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
   it.each(SEEDS)('a leader is elected, sells, and is replaced when it dies, seed %i', (seed) => {
     const roundTripMs = 2 * delayMax;
-    const site = new Site({ seed, initialMembers: 3, faults: { ...CALM, delayMin, delayMax } });
+    const site = new Site({ seed, initialMembers: 3, faults: { ...NO_FAULTS, delayMin, delayMax } });
     site.awaitLeader(10 * roundTripMs + 2_000);
     for (const kiosk of [1, 2, 3]) expect(awaitResult(site, site.buy(kiosk), 4 * roundTripMs + 500)).toMatchObject({ ok: true });
     // Two kiosks may have campaigned at once, so let the election settle. After that, the leader and its ballot must not change.
@@ -53,7 +53,7 @@ describe.each(SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) =>
       if (sale % 20 === 0) site.run(10);
     }
     site.run(1_000);
-    site.faults = { ...CALM, delayMin: 140, delayMax: 160, bandwidth: 125 };
+    site.faults = { ...NO_FAULTS, delayMin: 140, delayMax: 160, bandwidth: 125 };
     site.run(3_000);
     site.start(3);
     for (let sale = 0; sale < 10; sale += 1) expect(awaitResult(site, site.buy(1), 3_000)).toMatchObject({ ok: true });

@@ -13,7 +13,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     site.heal();
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
     awaitConvergence(site);
-    expect(site.sold(3)).toBe(41);
+    expect(site.soldCount(3)).toBe(41);
     expect(site.messageCounts.get('snapshot-page')).toBeGreaterThan(0);
   });
 
@@ -44,7 +44,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     site.start(3);
     site.crash(1);
     expect(awaitResult(site, site.retry(3, sale))).toEqual(firstResult);
-    expect(site.sold(3)).toBe(32);
+    expect(site.soldCount(3)).toBe(32);
   });
 
   it('S17: kiosks that were killed while applying have the same state at the same slot', () => {
@@ -69,7 +69,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     site.heal();
     addKiosks(site, 2, [4, 5]);
     awaitConvergence(site);
-    expect(site.sold(5)).toBe(40);
+    expect(site.soldCount(5)).toBe(40);
     for (const kiosk of [1, 2]) site.crash(kiosk);
     expect(awaitResult(site, site.buy(5, 1))).toMatchObject({ ok: true });
   });
@@ -83,8 +83,8 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     for (const kiosk of [4, 5]) site.start(kiosk);
     addKiosks(site, 1, [4, 5]);
     for (const kiosk of [1, 2]) {
-      expect(awaitResult(site, site.change(3, 'remove', kiosk), 30_000)).toMatchObject({ ok: true });
-      expect(site.until(() => site.view(3).inForce, 10_000)).toBe(true);
+      expect(awaitResult(site, site.changeMembership(3, 'remove', kiosk), 30_000)).toMatchObject({ ok: true });
+      expect(site.runUntil(() => site.view(3).inForce, 10_000)).toBe(true);
     }
     expect([3, 4, 5].filter((kiosk) => site.kiosk(kiosk).disk.firstSlot === 1).length).toBeGreaterThanOrEqual(2);
     awaitResult(site, site.buy(4, 1));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../faults';
+import { NO_FAULTS } from '../faults';
 import { type ClientRequest, Site } from '../site';
 import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
@@ -24,7 +24,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
   it('in both directions: a majority sells, a minority does not, and nothing is lost when it heals', () => {
     for (const [index, { left, right }] of listSplits(n).entries()) {
       const site = openSite(index + 1, { initialMembers: n });
-      site.split(left, right, index % 2 === 0);
+      site.partition(left, right, index % 2 === 0);
       site.run(1_000);
       const requests = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
       site.run(1_500);
@@ -35,7 +35,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       site.heal();
       for (const sale of requests) awaitResult(site, sale);
       awaitConvergence(site);
-      expect(site.sold(1)).toBe(n);
+      expect(site.soldCount(1)).toBe(n);
     }
   });
 
@@ -52,7 +52,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       site.heal();
       for (const sale of requests) awaitResult(site, sale);
       awaitConvergence(site);
-      expect(site.sold(1)).toBe(n);
+      expect(site.soldCount(1)).toBe(n);
     }
   });
 });
@@ -66,12 +66,12 @@ describe('S24: a duel', () => {
       const site = new Site({
         seed,
         initialMembers: n,
-        faults: { ...CALM, loss: 0.05, duplication: 0.05, delayMin: 0, delayMax: 30, syncMin: 0, syncMax: 10 },
+        faults: { ...NO_FAULTS, loss: 0.05, duplication: 0.05, delayMin: 0, delayMax: 30, syncMin: 0, syncMax: 10 },
       });
       const leader = site.awaitLeader(6_000);
       site.crash(leader);
       expect(
-        site.until(() => site.leader() !== null && site.leader() !== leader, 4_000),
+        site.runUntil(() => site.leader() !== null && site.leader() !== leader, 4_000),
         `seed ${seed}: no leader`,
       ).toBe(true);
     }
@@ -87,7 +87,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
       site.cut(a, leader);
       for (const b of rest) if (a < b) site.cut(a, b);
     }
-    expect(site.until(() => site.view(hub).role === 'leader', 6_000)).toBe(true);
+    expect(site.runUntil(() => site.view(hub).role === 'leader', 6_000)).toBe(true);
     for (const kiosk of [hub, leader, ...rest]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
   });
 
@@ -100,9 +100,9 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     site.heal();
     site.isolate(leader);
     for (const a of rest) for (const b of rest) if (a < b) site.cut(a, b);
-    expect(site.until(() => site.view(hub).role === 'leader', 8_000)).toBe(true);
+    expect(site.runUntil(() => site.view(hub).role === 'leader', 8_000)).toBe(true);
     expect(awaitResult(site, site.buy(rest[0]!, 1))).toMatchObject({ ok: true });
-    expect(site.sold(hub)).toBe(6);
+    expect(site.soldCount(hub)).toBe(6);
   });
 
   it('S28: in a chain there is at most one change of leader, and each kiosk sells', () => {
@@ -115,7 +115,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     expect(site.view(middle).ballot.round - round).toBeLessThanOrEqual(1);
     for (const kiosk of [leader, middle, far]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
     const read = site.read(far);
-    expect(site.until(() => read.confirmed, 3_000)).toBe(true);
+    expect(site.runUntil(() => read.confirmed, 3_000)).toBe(true);
   });
 
   it('S28: in a chain of five there is at most one change of leader, and every kiosk near a majority sells', () => {
@@ -138,13 +138,13 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     const left = [leader, others[0]!];
     const right = others.slice(1);
     const round = site.view(bridge).ballot.round;
-    site.split(left, right);
+    site.partition(left, right);
     site.run(6_000);
     expect(site.view(bridge).ballot.round - round).toBeLessThanOrEqual(1);
     for (const kiosk of [1, 2, 3, 4, 5]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
     for (const kiosk of [1, 2, 3, 4, 5]) {
       const read = site.read(kiosk);
-      expect(site.until(() => read.confirmed, 3_000)).toBe(true);
+      expect(site.runUntil(() => read.confirmed, 3_000)).toBe(true);
     }
   });
 });

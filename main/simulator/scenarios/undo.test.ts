@@ -37,10 +37,10 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     site.start(kiosk);
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toContain('given-up');
     site.heal();
-    expect(site.until(() => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000)).toBe(true);
+    expect(site.runUntil(() => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000)).toBe(true);
     expect(awaitResult(site, site.retry(otherFollower, unknownSale))).toMatchObject({ ok: false, reason: 'cancelled' });
     awaitConvergence(site);
-    expect(site.sold(otherFollower)).toBe(0);
+    expect(site.soldCount(otherFollower)).toBe(0);
   });
 
   it('S19: a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
@@ -59,7 +59,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     expect(awaitResult(site, site.retry(kiosk, sale))).toMatchObject({ ok: true });
     expect(site.view(kiosk).pending).toEqual([]);
     awaitConvergence(site);
-    expect(site.sold(kiosk)).toBe(2);
+    expect(site.soldCount(kiosk)).toBe(2);
   });
 
   it('S23: the first claim at any kiosk prints the original, later ones print copies; then only void undoes the sale', () => {

@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import type { Random } from '../../simulator/random';
 
 /** All paths below this folder are on the simulated disk. */
-export const MOUNT = '/simulated-disk';
+export const MOUNT_POINT = '/simulated-disk';
 const SECTOR_BYTES = 512;
 const FIRST_DESCRIPTOR = 1_000_000;
 const EMPTY = Buffer.alloc(0);
@@ -144,7 +144,7 @@ export class Disk {
   private mayModify(...parts: readonly unknown[]): boolean {
     const { fault } = this;
     const call = parts.join(' ');
-    this.calls.push(call.replaceAll(`${MOUNT}/`, ''));
+    this.calls.push(call.replaceAll(`${MOUNT_POINT}/`, ''));
     if (fault === null || this.isKilled) return !this.isKilled;
     fault.calls -= 1;
     if (fault.calls >= 0 || !call.includes(fault.pattern)) return true;
@@ -158,7 +158,7 @@ export class Disk {
 
   private find(file: string): File | Folder | undefined {
     let node: File | Folder | undefined = this.root;
-    for (const name of path.relative(MOUNT, file).split(path.sep)) {
+    for (const name of path.relative(MOUNT_POINT, file).split(path.sep)) {
       if (name !== '') node = node instanceof Folder ? node.names.get(name) : undefined;
     }
     return node;
@@ -199,11 +199,11 @@ export class Disk {
     return { ino: node.inode, size, birthtimeNs: BigInt(node.inode), isDirectory: () => node instanceof Folder } as unknown as fs.Stats;
   }
 
-  make(folder: string, { recursive = false } = {}): void {
+  mkdir(folder: string, { recursive = false } = {}): void {
     const exists = this.find(folder) !== undefined;
     if (exists && !recursive) throw systemError('EEXIST');
     if (exists) return;
-    if (recursive) this.make(path.dirname(folder), { recursive });
+    if (recursive) this.mkdir(path.dirname(folder), { recursive });
     this.link([folder, new Folder(this.nextNumber())]);
   }
 
@@ -365,7 +365,7 @@ function redirect(target: object, calls: Readonly<Record<string, (...args: never
     const real = Reflect.get(target, name) as (...args: unknown[]) => unknown;
     Reflect.set(target, name, (...args: unknown[]) => {
       const [file] = args;
-      const isSimulated = typeof file === 'number' ? file >= FIRST_DESCRIPTOR : String(file).startsWith(MOUNT);
+      const isSimulated = typeof file === 'number' ? file >= FIRST_DESCRIPTOR : String(file).startsWith(MOUNT_POINT);
       return isSimulated ? simulated(...(args as never[])) : real.apply(target, args);
     });
   }
@@ -387,7 +387,7 @@ redirect(fs.promises, {
   access: (file: string) => disk.call(() => void disk.stat(file)),
   appendFile: writeFile.bind(null, 'a'),
   chmod: () => disk.call(() => {}),
-  mkdir: (folder: string, options?: { recursive?: boolean }) => disk.call(() => disk.make(folder, options)),
+  mkdir: (folder: string, options?: { recursive?: boolean }) => disk.call(() => disk.mkdir(folder, options)),
   open: (file: string, flags: string | number) => disk.call(() => createHandle(disk.openFile(file, flags))),
   readdir: (folder: string) => disk.call(() => disk.list(folder)),
   readFile: (file: string, encoding?: BufferEncoding) =>

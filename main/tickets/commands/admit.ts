@@ -1,11 +1,11 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
-import { MAX_CAPACITY, UNDO_MS } from '../../../shared/constants';
+import { MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import { isOnDay } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
-import { notLive, type Refused, refunded, refused, unknownSale } from '../refusals';
+import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { numbersIn, parseSaleSlot, reserveOfSale } from '../reserves';
 import type { SaleItem } from '../sales';
 import { findTicketIndex } from '../sales';
@@ -41,7 +41,7 @@ export const admit: CommandHandler<AdmitCommand> = {
     const wasAdmittedHere = lookup.ok && lookup.last?.admission.kiosk === kiosk;
     // Undoing a scan that the log refused only withdraws its alarm. The admission at the other gate remains.
     if (isReport && action === 'undo' && !wasAdmittedHere && withdrawAlarm(state, command))
-      return refused('admit', 'not_inside', messageFields('not_inside', number, event));
+      return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
     const ticket = checkScan(state, lookup, command);
     if (!ticket.ok) {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
@@ -86,14 +86,15 @@ function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L
   const { action, event, number, clerk, at, manager } = scan;
   const { pool, reversalRefusal, last } = ticket;
   if (action === 'in') return refusalAtGate(state, ticket, scan) ?? ticket;
-  if (action === 'out' && pool.spec.reentry !== true) return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
+  if (action === 'out' && pool.spec.reentry !== true)
+    return createRefusal('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
   // A refunded ticket's admission can't be undone, because the refund kept its number off sale as used. Its holder can still leave.
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
-  if (last?.presence !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
+  if (last?.presence !== 'in') return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
   if (action === 'out' || manager === true) return ticket;
-  if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', messageFields('undo_late'));
+  if (at - last.admission.at > UNDO_WINDOW_MS) return createRefusal('admit', 'too_late', messageFields('undo_late'));
   // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
-  return last.admission.clerk === clerk ? ticket : refused('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
+  return last.admission.clerk === clerk ? ticket : createRefusal('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
 }
 
 /** Raises an alarm for the manager, because an offline gate has admitted somebody whose scan the log refuses. */
@@ -121,12 +122,13 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
   // The code has a valid signature, but whoever made it did not know the sale's secret.
-  if (sale.secret !== secret) return refused('admit', 'bad_code', messageFields('ticket_forged', id));
+  if (sale.secret !== secret) return createRefusal('admit', 'bad_code', messageFields('ticket_forged', id));
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
-  if (item === undefined) return refused('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
+  if (item === undefined) return createRefusal('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
   const ticketIndex = findTicketIndex(sale, event, number);
   const key = { sale: sale.row, ticketIndex };
-  const reversalRefusal = sale.status !== 'live' ? notLive('admit', sale) : sale.returned[ticketIndex] ? refunded('admit', sale) : null;
+  const reversalRefusal =
+    sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
   return { ok: true, pool: item.pool, key, reversalRefusal, details: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
 }
 
@@ -136,8 +138,8 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
  */
 function findUnreportedTicket(state: State, { sale, event, number }: Scan): FoundTicket | Refused {
   const reserve = state.reserves.get(reserveOfSale(sale));
-  if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
-  if (reserve.state === 'stolen') return refused('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
+  if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return refuseUnknownSale('admit', sale);
+  if (reserve.state === 'stolen') return createRefusal('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
   return unreportedTicket(state, event, number);
 }
 
@@ -166,13 +168,16 @@ function refusalAtGate(state: State, ticket: FoundTicket<KnownAdmission>, { even
   const { pool, reversalRefusal, last } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
-  if (cancelled) return refused('admit', 'cancelled', messageFields('event_cancelled', spec.name));
+  if (cancelled) return createRefusal('admit', 'cancelled', messageFields('event_cancelled', spec.name));
   const isRightGate = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
-  if (!isRightGate) return { ...refused('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
+  if (!isRightGate) return { ...createRefusal('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
   if (last?.presence === 'out' && spec.reentry === true) return null;
   const firstAdmission = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (firstAdmission === undefined) return null;
-  return { ...refused('admit', 'already_used', messageFields('used_before', number, event, firstAdmission.kiosk)), first: firstAdmission };
+  return {
+    ...createRefusal('admit', 'already_used', messageFields('used_before', number, event, firstAdmission.kiosk)),
+    first: firstAdmission,
+  };
 }
 
 /** If a number was sold twice, returns the admission of whichever valid ticket with that number was used. Only one person may enter. */

@@ -1,15 +1,15 @@
 import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import { roundToCoins } from '../../../shared/domain/money';
-import type { Paid, Payment } from '../../../shared/domain/payment';
-import { computePaid, computeTakings } from '../../../shared/domain/takings';
+import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
+import { computePaymentDetails, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
-import { notOnSale, type Refused, refused, unknownCategory, unknownEvent, unknownHold } from '../refusals';
+import { checkOnSale, createRefusal, type Refused, refuseUnknownHold, unknownCategoryMessage, unknownEventMessage } from '../refusals';
 import { countTickets, type NewSale, type SaleItem, saleResult } from '../sales';
-import { notOpen } from '../shifts';
+import { refuseShiftNotOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
-import { checkAvailability, recall } from './recall';
+import { checkAvailability, recallIfNeeded } from './recall';
 
 /** Sells all of the items or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
 export const buy: CommandHandler<BuyCommand> = {
@@ -21,8 +21,9 @@ export const buy: CommandHandler<BuyCommand> = {
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
     const { quantities, lines, total } = order;
-    const heldTickets = command.hold === undefined ? null : inventory.hold(command.hold);
-    if (command.hold !== undefined && (heldTickets === null || !quantities.has(heldTickets.pool))) return unknownHold('buy', command.hold);
+    const heldTickets = command.hold === undefined ? null : inventory.findHold(command.hold);
+    if (command.hold !== undefined && (heldTickets === null || !quantities.has(heldTickets.pool)))
+      return refuseUnknownHold('buy', command.hold);
     const demands = [...quantities].map(([pool, n]) => ({
       pool,
       n,
@@ -40,16 +41,16 @@ export const buy: CommandHandler<BuyCommand> = {
         const line = lines[position]!;
         return line.pool === pool && line.categoryIndex === categoryIndex ? sum + item.n : sum;
       }, 0);
-      if (quotaRemaining === 0) return refused('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
+      if (quotaRemaining === 0) return createRefusal('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
       if (n > quotaRemaining)
-        return refused('buy', 'not_enough', messageFields('category_not_enough', name, pool.spec.name, quotaRemaining, n));
+        return createRefusal('buy', 'not_enough', messageFields('category_not_enough', name, pool.spec.name, quotaRemaining, n));
     }
     const { currency } = locality!;
-    const payment = paymentFor(command, total, currency);
+    const payment = resolveBuyPayment(command, total, currency);
     if ('ok' in payment) return payment;
     const { requestId, kiosk, clerk, at, shift = null, secret = 0, own } = command;
-    if (shift !== null && !shifts.isOpen(shift)) return notOpen('buy', shift, shifts.view(shift));
-    const recallResult = recall(state, command, demands);
+    if (shift !== null && !shifts.isOpen(shift)) return refuseShiftNotOpen('buy', shift, shifts.view(shift));
+    const recallResult = recallIfNeeded(state, command, demands);
     if (recallResult !== null) return recallResult;
     if (heldTickets !== null) {
       heldTickets.pool.holds.take(heldTickets.hold, quantities.get(heldTickets.pool));
@@ -60,7 +61,11 @@ export const buy: CommandHandler<BuyCommand> = {
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items };
     sales.add(sale);
     if (shift !== null)
-      shifts.count(shift, 'sold', { kind: payment.kind, tickets: countTickets(sale), takings: computeTakings(payment, total, currency) });
+      shifts.addTransaction(shift, 'sold', {
+        kind: payment.kind,
+        tickets: countTickets(sale),
+        takings: computeTakings(payment, total, currency),
+      });
     return saleResult(sale);
   },
 };
@@ -81,11 +86,11 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
   let total = 0;
   for (const { event, category, n } of command.items) {
     const pool = inventory.get(event);
-    if (pool === undefined) return refused('buy', 'unknown_event', unknownEvent(event, inventory.ids));
-    const closedRefusal = notOnSale('buy', pool);
+    if (pool === undefined) return createRefusal('buy', 'unknown_event', unknownEventMessage(event, inventory.ids));
+    const closedRefusal = checkOnSale('buy', pool);
     if (closedRefusal !== null) return closedRefusal;
     const categoryIndex = pool.indexOf(category);
-    if (categoryIndex === -1) return refused('buy', 'unknown_category', unknownCategory(pool, category));
+    if (categoryIndex === -1) return createRefusal('buy', 'unknown_category', unknownCategoryMessage(pool, category));
     const { price } = pool.spec.categories[categoryIndex]!;
     quantities.set(pool, (quantities.get(pool) ?? 0) + n);
     lines.push({ pool, categoryIndex, price });
@@ -95,24 +100,24 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
 }
 
 /** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */
-export function paymentFor({ expects, payment }: BuyCommand, total: number, currency: string): Paid | Refused {
+export function resolveBuyPayment({ expects, payment }: BuyCommand, total: number, currency: string): PaymentDetails | Refused {
   if (expects !== undefined && expects !== total)
-    return refused('buy', 'price_changed', messageFields('price_changed', total, expects, currency));
-  return pay('buy', payment, total, currency);
+    return createRefusal('buy', 'price_changed', messageFields('price_changed', total, expects, currency));
+  return resolvePayment('buy', payment, total, currency);
 }
 
 /** Computes the change and rounding for a total in cents, and refuses a payment that does not cover it. */
-export function pay(op: Command['op'], payment: Payment | undefined, total: number, currency: string): Paid | Refused {
+export function resolvePayment(op: Command['op'], payment: Payment | undefined, total: number, currency: string): PaymentDetails | Refused {
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
-  if (kind === 'free' && total > 0) return refused(op, 'not_paid', messageFields('not_free', total, currency));
+  if (kind === 'free' && total > 0) return createRefusal(op, 'not_paid', messageFields('not_free', total, currency));
   if (payment?.kind === 'split') {
     const isValidSplit = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
     return isValidSplit
-      ? computePaid(kind, payment.cash, total, currency)
-      : refused(op, 'not_paid', messageFields('part_unfit', total, payment.cash, currency));
+      ? computePaymentDetails(kind, payment.cash, total, currency)
+      : createRefusal(op, 'not_paid', messageFields('part_unfit', total, payment.cash, currency));
   }
   const due = roundToCoins(total, currency);
   const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
-  if (given < due) return refused(op, 'not_paid', messageFields('not_paid', due, given, currency));
-  return computePaid(kind, given, total, currency);
+  if (given < due) return createRefusal(op, 'not_paid', messageFields('not_paid', due, given, currency));
+  return computePaymentDetails(kind, given, total, currency);
 }

@@ -1,6 +1,6 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
 import { messageFields } from '../../../shared/i18n/messages';
-import { refused, withdrawn } from '../refusals';
+import { createRefusal, refuseWithdrawn } from '../refusals';
 import type { CommandHandler } from './handler';
 import { lentResult } from './recall';
 
@@ -15,9 +15,9 @@ export const change: CommandHandler<ChangeCommand> = {
       case 'done':
         return { ok: true, op: 'change', slot };
       case 'change_pending':
-        return refused('change', 'change_pending', messageFields('change_pending'));
+        return createRefusal('change', 'change_pending', messageFields('change_pending'));
       case 'unknown_kiosk':
-        return refused('change', 'unknown_kiosk', messageFields('no_member', kiosk));
+        return createRefusal('change', 'unknown_kiosk', messageFields('no_member', kiosk));
       case 'lent':
         reserves.recallFrom(kiosk, now);
         return lentResult(
@@ -25,11 +25,11 @@ export const change: CommandHandler<ChangeCommand> = {
           reserves.open.filter((reserve) => reserve.kiosk === kiosk),
         );
       case 'withdrawn':
-        return withdrawn();
+        return refuseWithdrawn();
       case 'not_allowed':
-        return refused('change', 'not_allowed', messageFields('change_not_allowed', kind, kiosk));
+        return createRefusal('change', 'not_allowed', messageFields('change_not_allowed', kind, kiosk));
       case undefined:
-        return refused('change', 'not_allowed', messageFields('change_alone'));
+        return createRefusal('change', 'not_allowed', messageFields('change_alone'));
     }
   },
 };

@@ -5,9 +5,9 @@ import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { messageFields } from '../../../shared/i18n/messages';
 import { Pool } from '../pool';
-import { refused, unknownCategory, unknownEvent } from '../refusals';
+import { createRefusal, unknownCategoryMessage, unknownEventMessage } from '../refusals';
 import type { CommandHandler, State } from './handler';
-import { checkAvailability, recall } from './recall';
+import { checkAvailability, recallIfNeeded } from './recall';
 
 /** The maximum number of events at a site, including past ones. */
 const MAX_EVENTS = 1_000;
@@ -22,22 +22,22 @@ export const event: CommandHandler<EventCommand> = {
     const { action } = command;
     if (action.kind === 'create') {
       const { event } = action;
-      if (inventory.get(event.id) !== undefined) return refused('event', 'not_allowed', messageFields('event_exists', event.id));
-      if (inventory.pools.length >= MAX_EVENTS) return refused('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
+      if (inventory.get(event.id) !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_exists', event.id));
+      if (inventory.pools.length >= MAX_EVENTS) return createRefusal('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
       const duplicate = findDuplicateId(event.categories);
-      if (duplicate !== null) return refused('event', 'not_allowed', messageFields('category_twice', duplicate));
-      if (endsBeforeStart(event)) return refused('event', 'not_allowed', messageFields('ends_first'));
+      if (duplicate !== null) return createRefusal('event', 'not_allowed', messageFields('category_twice', duplicate));
+      if (endsBeforeStart(event)) return createRefusal('event', 'not_allowed', messageFields('ends_first'));
       inventory.add(new Pool(event));
       return { ok: true, op: 'event', event: event.id, slot };
     }
     const pool = inventory.get(action.event);
-    if (pool === undefined) return refused('event', 'unknown_event', unknownEvent(action.event, inventory.ids));
+    if (pool === undefined) return createRefusal('event', 'unknown_event', unknownEventMessage(action.event, inventory.ids));
     switch (action.kind) {
       case 'cancel':
         pool.cancel();
         break;
       case 'open':
-        if (pool.cancelled) return refused('event', 'not_allowed', messageFields('event_cancelled', pool.spec.name));
+        if (pool.cancelled) return createRefusal('event', 'not_allowed', messageFields('event_cancelled', pool.spec.name));
         pool.reopen(now);
         break;
       case 'close':
@@ -63,14 +63,14 @@ type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
   const refuse = (minCapacity: number, code: 'below_lent' | 'below_sold') =>
-    refused('event', 'not_allowed', messageFields(code, minCapacity, pool.spec.name));
+    createRefusal('event', 'not_allowed', messageFields(code, minCapacity, pool.spec.name));
   if (state.commandsVersion < OFFLINE_VERSION) {
     // Before version 3, the capacity was also the highest ticket number.
     const minCapacity = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
     return capacity < minCapacity ? refuse(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
   }
   const remaining = checkAvailability(state, command, demand)?.remaining;
-  if (remaining === undefined) return recall(state, command, [demand]);
+  if (remaining === undefined) return recallIfNeeded(state, command, [demand]);
   return refuse(pool.spec.capacity - remaining, remaining < pool.remaining ? 'below_lent' : 'below_sold');
 }
 
@@ -78,28 +78,28 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
 function change(pool: Pool, action: EventChange, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices, quotas } = action;
   const duplicate = findDuplicateId(categories ?? []);
-  if (duplicate !== null) return refused('event', 'not_allowed', messageFields('category_twice', duplicate));
+  if (duplicate !== null) return createRefusal('event', 'not_allowed', messageFields('category_twice', duplicate));
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
   if (times.length > 0 && endsBeforeStart({ ...pool.spec, ...Object.fromEntries(times) }))
-    return refused('event', 'not_allowed', messageFields('ends_first'));
+    return createRefusal('event', 'not_allowed', messageFields('ends_first'));
   const categoryIds = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
   if (categoryIds.size > MAX_CATEGORIES)
-    return refused('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
+    return createRefusal('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
   const categoriesById = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
   for (const { category: id, price } of prices ?? []) {
     const category = categoriesById.get(id);
-    if (category === undefined) return refused('event', 'unknown_category', unknownCategory(pool, id));
+    if (category === undefined) return createRefusal('event', 'unknown_category', unknownCategoryMessage(pool, id));
     categoriesById.set(id, { ...category, price });
   }
   for (const { category: id, quota } of quotas ?? []) {
     const category = categoriesById.get(id);
-    if (category === undefined) return refused('event', 'unknown_category', unknownCategory(pool, id));
+    if (category === undefined) return createRefusal('event', 'unknown_category', unknownCategoryMessage(pool, id));
     const { quota: _, ...rest } = category;
     categoriesById.set(id, quota === null ? rest : { ...rest, quota });
   }
   if (name !== undefined) pool.rename(name);
-  if (times.length > 0) pool.schedule(Object.fromEntries(times), now);
-  if (action.reentry !== undefined) pool.allowReentry(action.reentry);
+  if (times.length > 0) pool.setTimes(Object.fromEntries(times), now);
+  if (action.reentry !== undefined) pool.setReentry(action.reentry);
   if (action.keep !== undefined) pool.setKeep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
   if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.setCategories([...categoriesById.values()]);

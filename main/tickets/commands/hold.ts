@@ -1,9 +1,9 @@
 import type { HoldCommand } from '../../../shared/commands/hold';
 import { parseTime } from '../../../shared/domain/eventTimes';
 import { messageFields } from '../../../shared/i18n/messages';
-import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
+import { checkOnSale, createRefusal, refuseUnknownHold, unknownEventMessage } from '../refusals';
 import type { CommandHandler } from './handler';
-import { checkAvailability, recall } from './recall';
+import { checkAvailability, recallIfNeeded } from './recall';
 
 const MAX_HOLDS = 200;
 
@@ -15,8 +15,8 @@ export const hold: CommandHandler<HoldCommand> = {
     const { inventory, now } = state;
     const { action } = command;
     if (action.kind === 'release') {
-      const match = inventory.hold(action.hold);
-      if (match === null) return unknownHold('hold', action.hold);
+      const match = inventory.findHold(action.hold);
+      if (match === null) return refuseUnknownHold('hold', action.hold);
       const { pool, hold: releasedHold } = match;
       pool.holds.take(releasedHold);
       inventory.updateDeadline();
@@ -25,15 +25,16 @@ export const hold: CommandHandler<HoldCommand> = {
     }
     const { event, n, until } = action;
     const pool = inventory.get(event);
-    if (pool === undefined) return refused('hold', 'unknown_event', unknownEvent(event, inventory.ids));
+    if (pool === undefined) return createRefusal('hold', 'unknown_event', unknownEventMessage(event, inventory.ids));
     const demand = { pool, n, available: pool.available };
-    const refusal = notOnSale('hold', pool) ?? checkAvailability(state, command, demand);
+    const refusal = checkOnSale('hold', pool) ?? checkAvailability(state, command, demand);
     if (refusal !== null) return refusal;
-    if (now >= parseTime(until)) return refused('hold', 'too_late', messageFields('hold_past'));
+    if (now >= parseTime(until)) return createRefusal('hold', 'too_late', messageFields('hold_past'));
     if (parseTime(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
-      return refused('hold', 'too_late', messageFields('hold_after_sales', pool.spec.name));
-    if (pool.holds.all.length >= MAX_HOLDS) return refused('hold', 'not_allowed', messageFields('holds_full', pool.spec.name, MAX_HOLDS));
-    const recallResult = recall(state, command, [demand]);
+      return createRefusal('hold', 'too_late', messageFields('hold_after_sales', pool.spec.name));
+    if (pool.holds.all.length >= MAX_HOLDS)
+      return createRefusal('hold', 'not_allowed', messageFields('holds_full', pool.spec.name, MAX_HOLDS));
+    const recallResult = recallIfNeeded(state, command, [demand]);
     if (recallResult !== null) return recallResult;
     const id = `${slot}.${index}`;
     pool.holds.add({ id, n, for: action.for, until });

@@ -2,7 +2,7 @@ import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
 import { messageFields } from '../../../shared/i18n/messages';
-import { notLive, refunded, refused, unknownSale } from '../refusals';
+import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import type { PrintTable } from '../sales';
 import { findTicketIndex } from '../sales';
 import type { CommandHandler, State } from './handler';
@@ -20,12 +20,12 @@ export const print = {
   apply(state: PrintState, { sale: id, receipt, tickets, incarnation }, slot): CommandResult {
     const { sales } = state;
     const sale = sales.find(id);
-    if (sale === null) return unknownSale('print', id);
+    if (sale === null) return refuseUnknownSale('print', id);
     if (receipt === true) return { ok: true, op: 'print', sale: id, copies: [sales.claimReceipt(sale)], slot };
-    if (sale.status !== 'live') return notLive('print', sale);
+    if (sale.status !== 'live') return refuseNotLive('print', sale);
     const ticketIndexes = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
-    if (ticketIndexes.includes(-1)) return unknownSale('print', id);
-    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refunded('print', sale);
+    if (ticketIndexes.includes(-1)) return refuseUnknownSale('print', id);
+    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refuseRefunded('print', sale);
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== incarnation)
       for (const ticketIndex of ticketIndexes) if (sale.claims[ticketIndex] === 0) sales.claim(sale, ticketIndex);
@@ -42,11 +42,11 @@ export const confirm = {
   apply({ sales }: Pick<PrintState, 'sales'>, { sale: id, receipt, tickets, missing }, slot): CommandResult {
     const sale = sales.find(id);
     const ticketIndexes = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
-    if (sale === null || ticketIndexes.includes(-1)) return unknownSale('confirm', id);
+    if (sale === null || ticketIndexes.includes(-1)) return refuseUnknownSale('confirm', id);
     if (receipt === true && missing?.[0] === sale.receipts - 1) sales.unclaimReceipt(sale);
     // A ticket without a claim can't have been sent to a printer.
     if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0))
-      return refused('confirm', 'not_allowed', messageFields('not_claimed', id));
+      return createRefusal('confirm', 'not_allowed', messageFields('not_claimed', id));
     for (const [index, ticketIndex] of ticketIndexes.entries()) {
       if (missing === undefined) sales.confirm(sale, ticketIndex);
       else if (sale.claims[ticketIndex] === (missing[index] ?? -1) + 1) sales.unclaim(sale, ticketIndex);

@@ -3,12 +3,12 @@ import { OFFLINE_VERSION } from '../../../shared/constants';
 import type { Reserve } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import { type Pool, RECALL_MS } from '../pool';
-import { type Refused, refused } from '../refusals';
+import { createRefusal, type Refused } from '../refusals';
 import { numbersIn } from '../reserves';
 import type { State } from './handler';
 
 /** A command that may have to recall reserves. */
-export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' | 'event' }>;
+export type RecallingCommand = Extract<Command, { op: 'buy' | 'hold' | 'change' | 'event' }>;
 
 /** A command's demand for `n` tickets of an event. `available` is how many the pool can supply without recalling reserves. */
 export interface Demand {
@@ -18,7 +18,7 @@ export interface Demand {
 }
 
 /** Returns a refusal if there are too few tickets even after recalling all reachable reserves, or null if there are enough. */
-export function checkAvailability(state: State, { op, without = [] }: Recalling, { pool, n, available }: Demand): Refused | null {
+export function checkAvailability(state: State, { op, without = [] }: RecallingCommand, { pool, n, available }: Demand): Refused | null {
   if (n <= available) return null;
   const { id, name } = pool.spec;
   const unreachable = findReservesWith(state, [pool]).filter((reserve) => without.includes(reserve.id));
@@ -28,17 +28,17 @@ export function checkAvailability(state: State, { op, without = [] }: Recalling,
   const kiosks = [...new Set(unreachable.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   if (remaining === 0) {
     const message = blockedCount === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, blockedCount);
-    return { ...refused(op, 'sold_out', message), remaining };
+    return { ...createRefusal(op, 'sold_out', message), remaining };
   }
   const message =
     blockedCount === 0
       ? messageFields('not_enough', name, remaining, n)
       : messageFields('not_enough_but_lent', name, remaining, kiosks, blockedCount);
-  return { ...refused(op, 'not_enough', message), remaining };
+  return { ...createRefusal(op, 'not_enough', message), remaining };
 }
 
 /** Recalls the reserves that are needed to meet the demands, and returns the result `lent`. Returns null if no recall is needed. */
-export function recall(state: State, { op }: Recalling, demands: readonly Demand[]): Refused | null {
+export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: readonly Demand[]): Refused | null {
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;
   for (const pool of pools) pool.recall(state.now, state.commandsVersion >= OFFLINE_VERSION ? RECALL_MS : undefined);
@@ -46,8 +46,8 @@ export function recall(state: State, { op }: Recalling, demands: readonly Demand
   return lentResult(op, findReservesWith(state, pools));
 }
 
-export function lentResult(op: Recalling['op'], reserves: readonly Reserve[]): Refused {
-  return { ...refused(op, 'lent', messageFields('lent')), reserves: reserves.map(({ id }) => id) };
+export function lentResult(op: RecallingCommand['op'], reserves: readonly Reserve[]): Refused {
+  return { ...createRefusal(op, 'lent', messageFields('lent')), reserves: reserves.map(({ id }) => id) };
 }
 
 function findReservesWith({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {

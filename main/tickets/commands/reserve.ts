@@ -1,15 +1,15 @@
 import type { Slot } from '../../../shared/ballot';
 import type { ImportCommand } from '../../../shared/commands/import';
 import type { LendCommand } from '../../../shared/commands/lend';
-import type { Report, SettleCommand } from '../../../shared/commands/settle';
+import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands/settle';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { OFFLINE_VERSION } from '../../../shared/constants';
 import { salesEndTime } from '../../../shared/domain/eventTimes';
-import { askedItems, type Note, type ReserveSale } from '../../../shared/domain/reserves';
+import { type Note, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import { computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
-import { refused } from '../refusals';
+import { createRefusal } from '../refusals';
 import { asPrinted, numbersOfReserve, reserveOfSale } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { countTickets, findTicketIndex, type Sale, saleId, sameItems, soldItems, totalPrice } from '../sales';
@@ -23,7 +23,7 @@ export const lend: CommandHandler<LendCommand> = {
   apply(state, command, slot, index) {
     const { reserves, now } = state;
     const { kiosk, incarnation, certificate } = command;
-    const shares = reserves.grant(command, now);
+    const shares = reserves.computeGrant(command, now);
     if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isNext(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
     const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, certificate, since: now }, shares);
@@ -41,7 +41,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
     const reserve = state.reserves.get(id);
     const isStolen = soldUpTo === 'stolen';
     if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
-      return refused('write-off', 'not_allowed', messageFields('unknown_reserve', id));
+      return createRefusal('write-off', 'not_allowed', messageFields('unknown_reserve', id));
     const lastSold = new Map<string, number>();
     for (const { event, first, tickets } of reserve.items) {
       if (isStolen || tickets.length === 0) continue;
@@ -49,7 +49,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
       const upTo = limits.length === 1 ? limits[0]!.upTo : undefined;
       // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
       if (upTo === undefined || (upTo > 0 && upTo < first))
-        return refused('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
+        return createRefusal('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
       // A number that a gate has admitted was sold, whatever the operator says.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }
@@ -91,7 +91,7 @@ export const importSale: CommandHandler<ImportCommand> = {
 };
 
 /** Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded. */
-function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): Report {
+function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): OfflineSalesReport {
   const { sales, inventory, shifts, reserves } = state;
   if (sales.reported(offlineSale) !== null) return { sales: [], notes: [] };
   const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
@@ -112,7 +112,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = inventory.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
-    pool.tally(categoryIndex, tickets.length);
+    pool.addSoldCount(categoryIndex, tickets.length);
     for (const number of tickets) {
       const other = claimNumber(state, pool, number);
       if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: saleId(other), event, number });
@@ -128,7 +128,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
   if (shift !== null) {
     const takings = computeTakings(sale.payment, total, state.locality!.currency);
-    shifts.countReported(shift, { kind: sale.payment.kind, tickets: countTickets(sale), takings });
+    shifts.addReportedSale(shift, { kind: sale.payment.kind, tickets: countTickets(sale), takings });
   }
   notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
@@ -153,7 +153,7 @@ function claimRequest(
   // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If that first attempt was applied
   // too, it is cancelled here, because a separate `cancel` command could expire.
   const wasGivenUp =
-    offlineSale.gaveUp && earlierSale.kiosk === kiosk && earlierSale.name === undefined && sameItems(earlierSale, askedItems(offlineSale));
+    offlineSale.gaveUp && earlierSale.kiosk === kiosk && earlierSale.name === undefined && sameItems(earlierSale, toBuyItems(offlineSale));
   const incarnation = state.findOwner(earlierSale) ?? undefined;
   const command = { op: 'cancel', target: requestId, requestId: altId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
   if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };

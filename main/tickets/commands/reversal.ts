@@ -3,14 +3,14 @@ import type { Command } from '../../../shared/commands';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { VoidCommand } from '../../../shared/commands/void';
-import { UNDO_MS } from '../../../shared/constants';
+import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
-import { notLive, refunded, refused, unknownSale } from '../refusals';
+import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { reserveOfSale } from '../reserves';
 import { countTickets, findTicketIndex, type Sale, saleId, selectTickets, soldItems, totalPrice, validTicketIndexes } from '../sales';
-import { notOpen } from '../shifts';
+import { refuseShiftNotOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
 /**
@@ -40,17 +40,17 @@ export const cancel: CommandHandler<CancelCommand> = {
       return succeed(null);
     }
     if (sale.status === 'cancelled' || sale.status === 'never') return succeed(null);
-    if (sale.status === 'void') return notLive('cancel', sale);
-    if (sale.returned.includes(true)) return refused('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
+    if (sale.status === 'void') return refuseNotLive('cancel', sale);
+    if (sale.returned.includes(true)) return createRefusal('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
     const ticketIndexes = validTicketIndexes(sale);
     const isUnissued = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
-    if (!isUnissued) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
+    if (!isUnissued) return createRefusal('cancel', 'printed', messageFields('printed', saleId(sale)));
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
-      return refused('cancel', 'printed', messageFields('may_be_printed', saleId(sale), sale.kiosk));
+      return createRefusal('cancel', 'printed', messageFields('may_be_printed', saleId(sale), sale.kiosk));
     const { cash } = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
     if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash))
-      return refused('cancel', 'not_allowed', messageFields('refund_short'));
+      return createRefusal('cancel', 'not_allowed', messageFields('refund_short'));
     reverseTickets(state, slot, sale, ticketIndexes, command);
     removeFromShift(state, sale);
     return succeed(sale);
@@ -58,12 +58,12 @@ export const cancel: CommandHandler<CancelCommand> = {
 };
 
 /** Returns the id of the request that a command cancels, or null if it is not a `cancel`. */
-export function cancelledBy(command: Command): RequestId | null {
+export function cancelTarget(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
 }
 
 function notCancellable(target: string): CommandResult {
-  return refused('cancel', 'not_allowed', messageFields('not_cancellable', target));
+  return createRefusal('cancel', 'not_allowed', messageFields('not_cancellable', target));
 }
 
 /** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, whichever drawer received it. */
@@ -74,29 +74,31 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const { sales, shifts, locality } = state;
     const sale = sales.find(command.sale);
     const reserve = sale === null ? state.reserves.get(reserveOfSale(command.sale)) : undefined;
-    if (reserve !== undefined) return refused('void', 'unknown_sale', messageFields('sale_unreported', command.sale, reserve.kiosk));
-    if (sale === null) return unknownSale('void', command.sale);
-    if (sale.status !== 'live') return notLive('void', sale);
+    if (reserve !== undefined) return createRefusal('void', 'unknown_sale', messageFields('sale_unreported', command.sale, reserve.kiosk));
+    if (sale === null) return refuseUnknownSale('void', command.sale);
+    if (sale.status !== 'live') return refuseNotLive('void', sale);
     const { clerk, kiosk, at } = command;
-    if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_MS))
-      return refused('void', 'too_late', messageFields('void_late'));
+    if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_WINDOW_MS))
+      return createRefusal('void', 'too_late', messageFields('void_late'));
     const requestedIndexes = command.tickets?.map(({ event, number }) => findTicketIndex(sale, event, number));
     const ticketIndexes = requestedIndexes === undefined ? validTicketIndexes(sale) : [...new Set(requestedIndexes)];
-    if (ticketIndexes.includes(-1)) return refused('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
-    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refunded('void', sale);
+    if (ticketIndexes.includes(-1)) return createRefusal('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
+    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refuseRefunded('void', sale);
     const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
     if (usedIndexes.length > 0 && command.manager !== true)
-      return refused('void', 'already_used', messageFields('used_refund', command.sale));
+      return createRefusal('void', 'already_used', messageFields('used_refund', command.sale));
     const part = selectTickets(sale, ticketIndexes);
     const [validTotal, total] = [totalPrice(selectTickets(sale, validTicketIndexes(sale))), totalPrice(part)];
     const refund = computeRefund(sale.payment, validTotal, validTotal - total, locality!.currency);
     const { expects, shift } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
-      return refused('void', 'price_changed', messageFields('refund_changed', command.sale));
-    if (shift !== undefined && !shifts.isOpen(shift)) return notOpen('void', shift, shifts.view(shift));
-    if (shift !== undefined && !shifts.hasCash(shift, refund.cash)) return refused('void', 'not_allowed', messageFields('refund_short'));
+      return createRefusal('void', 'price_changed', messageFields('refund_changed', command.sale));
+    if (shift !== undefined && !shifts.isOpen(shift)) return refuseShiftNotOpen('void', shift, shifts.view(shift));
+    if (shift !== undefined && !shifts.hasCash(shift, refund.cash))
+      return createRefusal('void', 'not_allowed', messageFields('refund_short'));
     reverseTickets(state, slot, sale, ticketIndexes, command);
-    if (shift !== undefined) shifts.count(shift, 'back', { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
+    if (shift !== undefined)
+      shifts.addTransaction(shift, 'back', { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
     return {
       ok: true,
       op: 'void',
@@ -138,5 +140,5 @@ function reverseTickets(
 export function removeFromShift({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
   const { kind } = sale.payment;
   const takings = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
-  if (sale.shift !== null) shifts.subtract(sale.shift, { kind, tickets: countTickets(sale), takings });
+  if (sale.shift !== null) shifts.subtractSale(sale.shift, { kind, tickets: countTickets(sale), takings });
 }

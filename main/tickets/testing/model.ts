@@ -1,22 +1,23 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../shared/commands';
 import type { AppliedReason, CommandResult } from '../../../shared/commands/results';
-import type { Report } from '../../../shared/commands/settle';
-import { OFFLINE_VERSION, UNDO_MS } from '../../../shared/constants';
-import type { Paid, Payment } from '../../../shared/domain/payment';
-import type { Numbers, ReserveSale } from '../../../shared/domain/reserves';
+import type { OfflineSalesReport } from '../../../shared/commands/settle';
+import { OFFLINE_VERSION, UNDO_WINDOW_MS } from '../../../shared/constants';
+import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
+import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
 import type { EventSpec } from '../../../shared/domain/site';
 import { canonicalJson } from '../../hash';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
-import { demand } from '../../simulator/violation';
+import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
 
 type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
 
 /** The fields that a result must have. The real result has more, such as the text of a refusal. */
-export type Expected = ({ readonly ok: true } | { readonly ok: false; readonly reason: AppliedReason }) & Readonly<Record<string, unknown>>;
+export type ExpectedResult = ({ readonly ok: true } | { readonly ok: false; readonly reason: AppliedReason }) &
+  Readonly<Record<string, unknown>>;
 
 /** Where a command is in the log: its slot, and its index in the batch, counting from 1. */
 export interface Position {
@@ -26,7 +27,7 @@ export interface Position {
 
 /** The result that a request has from a position in the log onwards. */
 export interface ResultVersion extends Position {
-  readonly result: Expected;
+  readonly result: ExpectedResult;
 }
 
 interface Ticket {
@@ -51,7 +52,7 @@ export interface ModelSale {
   readonly tickets: readonly Ticket[];
   readonly shift: number | null;
   status: 'live' | 'cancelled' | 'void';
-  payment: Paid;
+  payment: PaymentDetails;
   readonly receipt: { claims: number };
   /** The result of its request: first the original one, then one for each later change to the sale. */
   readonly results: ResultVersion[];
@@ -130,7 +131,7 @@ export class Model {
       if (matches(actual, expected)) continue;
       const verdict = expected.duplicate ? 'be a duplicate' : expected.ok ? 'succeed' : `be refused as ${expected.reason}`;
       const details = `expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`;
-      demand(false, 'model', `${command.op} should ${verdict} (${command.requestId} in slot ${slot}): ${details}`);
+      assertRule(false, 'model', `${command.op} should ${verdict} (${command.requestId} in slot ${slot}): ${details}`);
     }
   }
 
@@ -139,7 +140,7 @@ export class Model {
    * @param actual the product's result, which is only read for the commands that manage reserves
    * @throws Violation if such a command lends, sells or frees a number that it doesn't have
    */
-  execute(command: Command, position: Position, actual: CommandResult): Expected {
+  execute(command: Command, position: Position, actual: CommandResult): ExpectedResult {
     this.position = position;
     // `lend` and `settle` are idempotent, so their request ids are not recorded.
     if (command.op === 'lend' || command.op === 'settle') return this.run(command, actual);
@@ -169,7 +170,7 @@ export class Model {
     return [...event.lent.values()].filter((id) => this.reserves.get(id)!.open && !without.includes(id)).length;
   }
 
-  private run(command: Command, actual: CommandResult): Expected {
+  private run(command: Command, actual: CommandResult): ExpectedResult {
     switch (command.op) {
       case 'buy':
         return this.buy(command);
@@ -202,7 +203,7 @@ export class Model {
     }
   }
 
-  private buy(command: CommandOf<'buy'>): Expected {
+  private buy(command: CommandOf<'buy'>): ExpectedResult {
     const { requestId, kiosk, items, hold: holdId = '', shift = null, without } = command;
     const quantities = new Map<ModelEvent, number>();
     for (const item of items) {
@@ -265,7 +266,7 @@ export class Model {
     return sale;
   }
 
-  private hold({ action, without }: CommandOf<'hold'>): Expected {
+  private hold({ action, without }: CommandOf<'hold'>): ExpectedResult {
     if (action.kind === 'release') {
       const event = [...this.events.values()].find(({ holds }) => holds.has(action.hold));
       if (event === undefined) return refuse('unknown_hold');
@@ -285,7 +286,7 @@ export class Model {
     return this.succeed({ hold: this.newId(), n: action.n, until: action.until, remaining: this.remaining(event) });
   }
 
-  private cancel({ requestId, target, incarnation }: Pick<CommandOf<'cancel'>, 'requestId' | 'target' | 'incarnation'>): Expected {
+  private cancel({ requestId, target, incarnation }: Pick<CommandOf<'cancel'>, 'requestId' | 'target' | 'incarnation'>): ExpectedResult {
     if (target === requestId) return refuse('not_allowed');
     const request = this.requests.get(target) ?? { fingerprint: null, results: [{ ...this.position, result: refuse('cancelled') }] };
     this.requests.set(target, request);
@@ -303,7 +304,7 @@ export class Model {
     return this.succeed({ target, sale: id, items: toItems(tickets) });
   }
 
-  private refund({ sale: id, tickets: requestedTickets, manager, shift }: CommandOf<'void'>): Expected {
+  private refund({ sale: id, tickets: requestedTickets, manager, shift }: CommandOf<'void'>): ExpectedResult {
     const sale = this.sales.get(id);
     if (sale?.status !== 'live') return refuseNotLive(sale);
     if (requestedTickets?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
@@ -336,7 +337,7 @@ export class Model {
     }
   }
 
-  private correctPayment(command: CommandOf<'payment'>): Expected {
+  private correctPayment(command: CommandOf<'payment'>): ExpectedResult {
     const sale = this.sales.get(command.sale);
     if (sale?.status !== 'live') return refuseNotLive(sale);
     if (sale.tickets.some(({ returned }) => returned)) return refuse('already_void');
@@ -350,7 +351,7 @@ export class Model {
     return this.succeed({ sale: sale.id, total, payment });
   }
 
-  private print(command: CommandOf<'print' | 'confirm'>): Expected {
+  private print(command: CommandOf<'print' | 'confirm'>): ExpectedResult {
     const sale = this.sales.get(command.sale);
     // A receipt can still be printed after a refund.
     if (sale === undefined || (command.op === 'print' && !command.receipt && sale.status !== 'live')) return refuseNotLive(sale);
@@ -370,7 +371,7 @@ export class Model {
   }
 
   /** Applies a scan that a gate has decided offline. If the log refuses the admission, it is a conflict until that gate undoes it. */
-  private reportScan(command: CommandOf<'admit'>): Expected {
+  private reportScan(command: CommandOf<'admit'>): ExpectedResult {
     const { action, kiosk, sale, event, number, at } = command;
     const ticket = `${sale} ${event} ${number}`;
     const conflictIndex = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
@@ -383,7 +384,7 @@ export class Model {
     return result;
   }
 
-  private admit(command: CommandOf<'admit'>, at: number): Expected {
+  private admit(command: CommandOf<'admit'>, at: number): ExpectedResult {
     const { action, sale: id, event, number, gate, kiosk, clerk, manager } = command;
     const sale = this.sales.get(id);
     const ticket = sale && findTicket(sale, command);
@@ -402,7 +403,7 @@ export class Model {
     } else {
       if (action === 'out' && !reentry) return refuse('not_allowed');
       if (!last?.inside) return refuse('not_inside');
-      if (action === 'undo' && !manager && (at - last.at > UNDO_MS || last.clerk !== clerk)) return refuse('too_late');
+      if (action === 'undo' && !manager && (at - last.at > UNDO_WINDOW_MS || last.clerk !== clerk)) return refuse('too_late');
       if (action === 'out' || last.isReentry) last.inside = false;
       else this.admissions.delete(key);
     }
@@ -410,7 +411,7 @@ export class Model {
     return this.succeed({ action, sale: id, event, number, inside, unreported: isUnreported || undefined });
   }
 
-  private manageEvent({ action, without }: CommandOf<'event'>): Expected {
+  private manageEvent({ action, without }: CommandOf<'event'>): ExpectedResult {
     if (action.kind === 'create') {
       if (this.events.has(action.event.id)) return refuse('not_allowed');
       this.events.set(action.event.id, new ModelEvent(action.event));
@@ -429,7 +430,7 @@ export class Model {
   }
 
   /** Adds or changes a clerk. At least one active manager must remain. */
-  private manageClerk({ action }: CommandOf<'clerk'>): Expected {
+  private manageClerk({ action }: CommandOf<'clerk'>): ExpectedResult {
     const before = this.clerks.get(action.target);
     if (action.kind === 'add' && before !== undefined) return refuse('not_allowed');
     if (action.kind === 'change' && before === undefined) return refuse('unknown_clerk');
@@ -443,7 +444,7 @@ export class Model {
     return this.succeed({ clerk: action.target });
   }
 
-  private manageShift({ action, kiosk, clerk }: CommandOf<'shift'>): Expected {
+  private manageShift({ action, kiosk, clerk }: CommandOf<'shift'>): ExpectedResult {
     const shifts = [...this.shifts.values()];
     if (action.kind === 'open') {
       const owner = `${kiosk} ${clerk}`;
@@ -460,12 +461,12 @@ export class Model {
   }
 
   /** Validates the actual result of a reserve command, and applies it to the model. */
-  private followReserve(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): Expected {
+  private followReserve(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): ExpectedResult {
     if (!actual.ok) return command.op === 'write-off' ? refuse('not_allowed') : { ok: true };
     if (actual.op === 'lend' && actual.reserve !== null) {
       this.reserves.set(actual.reserve, { kiosk: command.kiosk, open: true });
       for (const { event, number } of listTickets(actual.lent)) {
-        demand(this.event({ event }).isFree(number), 'no ticket twice', `ticket ${event} ${number} is lent, but is not free`);
+        assertRule(this.event({ event }).isFree(number), 'no ticket twice', `ticket ${event} ${number} is lent, but is not free`);
         this.event({ event }).lent.set(number, actual.reserve);
       }
     }
@@ -474,7 +475,7 @@ export class Model {
     if ('reserve' in command && 'freed' in actual) {
       for (const ticket of listTickets(actual.freed)) {
         const isOwn = this.event(ticket).lent.get(ticket.number) === command.reserve;
-        demand(isOwn, 'no ticket twice', `ticket ${ticket.event} ${ticket.number} is freed, but is not in reserve ${command.reserve}`);
+        assertRule(isOwn, 'no ticket twice', `ticket ${ticket.event} ${ticket.number} is freed, but is not in reserve ${command.reserve}`);
         this.event(ticket).free(ticket.number);
       }
       const reserve = this.reserves.get(command.reserve);
@@ -487,14 +488,14 @@ export class Model {
    * Records offline sales, whatever has happened to their events, quotas and shifts since.
    * @param incarnation the kiosk incarnation that reports the sales; null for an import
    */
-  private report(submitted: readonly ReserveSale[], { sales, notes }: Report, incarnation: string | null): void {
+  private report(submitted: readonly ReserveSale[], { sales, notes }: OfflineSalesReport, incarnation: string | null): void {
     for (const loggedSale of sales) {
       const { sale: id, requestId, kiosk, clerk, items, payment, marks, ...rest } = submitted.find(({ sale }) => sale === loggedSale.sale)!;
-      demand(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
+      assertRule(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
       for (const ticket of listTickets(items)) {
         const { lent, sold } = this.event(ticket);
         const isOwn = this.reserves.get(lent.get(ticket.number) ?? '')?.kiosk === kiosk;
-        demand(isOwn, 'no ticket twice', `sale ${id} has ticket ${ticket.event} ${ticket.number}, which is not lent to kiosk ${kiosk}`);
+        assertRule(isOwn, 'no ticket twice', `sale ${id} has ticket ${ticket.event} ${ticket.number}, which is not lent to kiosk ${kiosk}`);
         lent.delete(ticket.number);
         sold.set(ticket.number, id);
       }
@@ -503,7 +504,7 @@ export class Model {
       const note = notes.find(({ kind, sale }) => kind === 'replaced' && sale === id);
       if (note?.kind === 'replaced') {
         const isOwn = earlierRequest?.sale?.id === note.other && earlierRequest.sale.kiosk === kiosk && !earlierRequest.sale.offline;
-        demand(
+        assertRule(
           isOwn && this.cancel({ requestId: '', target: requestId, incarnation: earlierRequest.sale?.owner }).ok,
           'replaced',
           `sale ${id} must not replace sale ${note.other}`,
@@ -514,7 +515,7 @@ export class Model {
       // The tickets count as printed if their print claims will not be reported.
       const minClaims = incarnation === null || (rest.own && owner === undefined) ? 1 : 0;
       const sale = this.addSale({ id, requestId, kiosk, offline: true, owner, shift, payment }, items, rest.remaining);
-      demand(
+      assertRule(
         matches(loggedSale, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }),
         'reported once',
         `sale ${id} has changed`,
@@ -528,7 +529,7 @@ export class Model {
   }
 
   /** Returns how a total in cents was paid, or null if the payment does not fit it. The default is exact cash. */
-  private pay(payment: Payment | undefined, total: number): Paid | null {
+  private pay(payment: Payment | undefined, total: number): PaymentDetails | null {
     const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
     if (kind === 'free' && total > 0) return null;
     if (kind === 'card') return { kind, given: total, change: 0, rounding: 0 };
@@ -540,7 +541,7 @@ export class Model {
   }
 
   /** Returns how many cents of a payment stay in the drawer as cash, given that the sale's valid tickets cost `total`. */
-  private cashPart({ kind, given }: Paid, total: number): number {
+  private cashPart({ kind, given }: PaymentDetails, total: number): number {
     if (kind === 'card') return 0;
     return kind === 'split' && given < total ? given : this.round(total);
   }
@@ -583,7 +584,7 @@ export class Model {
     return `${this.position.slot}.${this.position.index}`;
   }
 
-  private succeed(fields: object): Expected {
+  private succeed(fields: object): ExpectedResult {
     return { ok: true, ...fields, slot: this.position.slot };
   }
 }
@@ -604,7 +605,7 @@ export function fingerprint(command: Command): string {
   return canonicalJson(keys.map((key) => fields[key] ?? null));
 }
 
-export function listTickets(items: readonly Numbers[]): { event: string; number: number }[] {
+export function listTickets(items: readonly TicketNumbers[]): { event: string; number: number }[] {
   return items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
 }
 
@@ -632,15 +633,15 @@ function sum<T>(list: readonly T[], amountOf: (element: T) => number): number {
   return list.reduce((total, element) => total + amountOf(element), 0);
 }
 
-function refuse(reason: AppliedReason): Expected {
+function refuse(reason: AppliedReason): ExpectedResult {
   return { ok: false, reason };
 }
 
-function refuseShortage(remaining: number): Expected {
+function refuseShortage(remaining: number): ExpectedResult {
   return refuse(remaining > 0 ? 'not_enough' : 'sold_out');
 }
 
 /** Refuses a command because its sale does not exist, was cancelled, or was refunded. */
-function refuseNotLive(sale: ModelSale | undefined): Expected {
+function refuseNotLive(sale: ModelSale | undefined): ExpectedResult {
   return refuse(sale === undefined ? 'unknown_sale' : sale.status === 'cancelled' ? 'cancelled' : 'already_void');
 }

@@ -7,11 +7,11 @@ import { batch, bootstrap, buy, event } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';
 
-export const RESERVE = '3.1';
+export const RESERVE_ID = '3.1';
 const HOLDER = { incarnation: 'incarnation1' };
 
 /** A test site with 100 tickets, of which 1-10 are in kiosk 1's reserve. The state is restored from a snapshot after every entry. */
-export class Office {
+export class TestBoxOffice {
   tickets = new Tickets();
   readonly ledger = new Ledger(() => this.tickets, []);
   /** A copy of the reserve as it was when kiosk 1 went offline. */
@@ -19,13 +19,13 @@ export class Office {
 
   constructor() {
     this.apply({ ...bootstrap(event('match', 100)), version: COMMANDS_VERSION });
-    this.change({ keep: 10 });
+    this.changeEvent({ keep: 10 });
     this.lend(null);
-    this.reserve = structuredClone(this.tickets.reserves.get(RESERVE)!);
+    this.reserve = structuredClone(this.tickets.reserves.get(RESERVE_ID)!);
   }
 
-  /** The current state of the only event, whose id is `match`. */
-  get match() {
+  /** The current state of the only event, whose id is `matchEvent`. */
+  get matchEvent() {
     return this.tickets.events()[0]!;
   }
 
@@ -41,7 +41,7 @@ export class Office {
     );
   }
 
-  change(settings: object) {
+  changeEvent(settings: object) {
     return this.execute({ op: 'event', action: { kind: 'change', event: 'match', ...settings } });
   }
 
@@ -49,23 +49,23 @@ export class Office {
     return this.execute({ op: 'lend', ...HOLDER, certificate: 'A', after });
   }
 
-  plan(id: string, items: string, overrides: Partial<BuyCommand> = {}) {
+  planSale(id: string, items: string, overrides: Partial<BuyCommand> = {}) {
     return this.ledger.planSale({ ...buy(id, items), secret: 7, ...overrides }, this.reserve, 5_000);
   }
 
   sellOffline(id: string, items: string, overrides: Partial<BuyCommand> = {}): ReserveSale {
-    const record = this.plan(id, items, overrides);
+    const record = this.planSale(id, items, overrides);
     if ('ok' in record) throw new Error(record.message);
     this.ledger.add(record);
     return record.sale;
   }
 
-  settle(sales = this.ledger.unreported()) {
-    return this.execute({ op: 'settle', ...HOLDER, reserve: RESERVE, sales, last: true });
+  settle(sales = this.ledger.unreportedSales()) {
+    return this.execute({ op: 'settle', ...HOLDER, reserve: RESERVE_ID, sales, last: true });
   }
 
   writeOff(upTo: number) {
-    return this.execute({ op: 'write-off', reserve: RESERVE, soldUpTo: [{ event: 'match', upTo }] });
+    return this.execute({ op: 'write-off', reserve: RESERVE_ID, soldUpTo: [{ event: 'match', upTo }] });
   }
 
   admit(sale: string, number: number, secret = 7) {

@@ -2,7 +2,7 @@ import type { BrowserWindow, WebFrameMain } from 'electron';
 import { CALL_CHANNEL, type IpcReply, UPDATE_CHANNEL, type Update } from '../../../shared/api/ipc';
 import type { Router } from '../../requests/routes';
 import { ipcMain } from '../electron';
-import { isOwnPage } from '../pages';
+import { isAppUrl } from '../pages';
 
 /** Connects the page of one window with a router. A window opens before its kiosk runs, so calls wait until their route is served. */
 export class IpcServer {
@@ -40,6 +40,6 @@ export class IpcServer {
 
   /** Whether a call comes from the page of this window itself, not from a frame inside it or from another window. */
   private isOwnFrame(frame: WebFrameMain | null): boolean {
-    return frame !== null && !this.window.isDestroyed() && frame === this.window.webContents.mainFrame && isOwnPage(frame.url);
+    return frame !== null && !this.window.isDestroyed() && frame === this.window.webContents.mainFrame && isAppUrl(frame.url);
   }
 }

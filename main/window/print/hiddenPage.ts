@@ -32,7 +32,7 @@ export class HiddenPage {
   }
 
   /** Starts the page's process in advance, to speed up the next task. If that fails, the task starts the process itself. */
-  warm(): void {
+  warmUp(): void {
     this.use(loadBlank, WARM_UP_TIMEOUT_MS).catch(() => undefined);
   }
 

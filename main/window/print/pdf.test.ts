@@ -48,7 +48,7 @@ vi.mock('../electron', () => ({
 it('prints a job that comes while the page is still starting', async () => {
   const page = new HiddenPage();
   const print = createPdfPrinter(page);
-  page.warm();
+  page.warmUp();
   expect(await print(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
 });
 
@@ -56,7 +56,7 @@ it.each(['crashes', 'does not load'] as const)('prints in a new page at once if 
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   faults.push(fault);
   const page = new HiddenPage();
-  page.warm();
+  page.warmUp();
   expect(await createPdfPrinter(page)(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
 });
 

@@ -24,6 +24,6 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
     for (const [listener] of subscribe.mock.calls) listener({ ...onlineView, reserve: { alone: true } as never });
     await expect.poll(() => queue.view().jobs.map(({ reason }) => reason)).toEqual(tickets.map(() => 'no_majority'));
   } finally {
-    await queue.end();
+    await queue.stop();
   }
 });

@@ -20,7 +20,7 @@ export interface PrintingDeps {
   readonly log: (line: string) => void;
 }
 
-export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'language'>): PageDeps {
+export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'language'>): PageDeps {
   const { id } = kiosk.service.view().site;
   return {
     site: { ...kiosk.site, id },
@@ -36,7 +36,7 @@ export interface SystemPrinting {
 }
 
 /** Returns this platform's spooler and a renderer for its document format: CUPS with PDF or, on Windows, Electron's printing with HTML. */
-export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): SystemPrinting {
+export function createSystemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): SystemPrinting {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
   return {
     spooler: windowsSpooler,
@@ -62,7 +62,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     owns: (sale) => deps.kiosk.owns(sale),
     // A claim names the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
-    render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),
+    render: (job, sale) => renderJob(job, sale, createPageDeps(deps), job.printer === null ? deps.pdf : document),
     log: deps.log,
     firstPollMs: FIRST_POLL_MS,
   });

@@ -2,13 +2,13 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { renderSVG } from 'uqr';
 import { z } from 'zod';
-import { type AssistantState, installChoicesSchema, type OpenedFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
+import { type AssistantState, type DecryptedFileInfo, installChoicesSchema, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
 import type { KioskId } from '../../../shared/ballot';
 import type { SiteFile } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { createRouter, route } from '../../requests/routes';
 import { homeFolder } from '../../site/folders';
-import { type Installation, install, openOwn, packedSite } from '../../site/installation';
+import { type Installation, install, loadPackagedSite, openProvisioningForApp } from '../../site/installation';
 import { PROVISIONING_EXTENSION, type Provisioning } from '../../site/provisioning';
 import { withTimeout } from '../../timeout';
 import { app, BrowserWindow, dialog } from '../electron';
@@ -17,17 +17,17 @@ import { ASSISTANT_URL } from '../pages';
 import { keepPageLoaded } from '../pageWatchdog';
 import { HiddenPage } from '../print/hiddenPage';
 import { createPdfPrinter } from '../print/pdf';
-import { systemPrinting } from '../print/printing';
+import { createSystemPrinting } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
 import { claimProfile } from '../profile';
-import { buildPath, setupSession } from '../protocol';
+import { buildOutputPath, setupSession } from '../protocol';
 import { PAGE_PREFERENCES } from '../security';
 import { findProvisioningFiles, MEDIA_TIMEOUT_MS, parseFoundFile } from './media';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
 const TEST_PAGE_SIZE = { widthMm: 80, heightMm: 127 };
 
-export interface FirstStart {
+export interface AssistantResult {
   readonly installation: Installation;
   readonly printer: string | null;
 }
@@ -35,7 +35,7 @@ export interface FirstStart {
 export type AssistantRoutes = ReturnType<typeof assistantRoutes>;
 
 /** Runs the setup assistant in its own window. Resolves with null if the user closes it before finishing. */
-export async function runAssistant(log: (line: string) => void): Promise<FirstStart | null> {
+export async function runAssistant(log: (line: string) => void): Promise<AssistantResult | null> {
   if (!claimProfile(path.join(homeFolder(), 'assistant'))) return null;
   await app.whenReady();
   setupSession();
@@ -47,11 +47,11 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: buildPath('preload', 'index.cjs') },
+    webPreferences: { ...PAGE_PREFERENCES, preload: buildOutputPath('preload', 'index.cjs') },
   });
   window.setMenu(null);
   window.once('ready-to-show', () => window.show());
-  const site = await packedSite();
+  const site = await loadPackagedSite();
   return new Promise((resolve) => {
     new IpcServer(window).serve(createRouter(assistantRoutes(window, site, resolve), () => ({ state: 'signed_out', clerk: null }), log));
     // If the assistant has finished, the promise is already resolved and this has no effect.
@@ -64,9 +64,9 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
  * The routes of the assistant's window. Anyone may call them, because this machine has no clerks yet. The only protection is the code that
  * unlocks the provisioning file.
  */
-function assistantRoutes(window: BrowserWindow, site: SiteFile | null, onFinish: (result: FirstStart) => void) {
+function assistantRoutes(window: BrowserWindow, site: SiteFile | null, onFinish: (result: AssistantResult) => void) {
   const fileTextSchema = z.string().max(PROVISIONING_MAX_LENGTH);
-  const { spooler, document } = systemPrinting(createPdfPrinter(), new SystemSpooler(new HiddenPage(), new HiddenPage()));
+  const { spooler, document } = createSystemPrinting(createPdfPrinter(), new SystemSpooler(new HiddenPage(), new HiddenPage()));
   let openedFile: Provisioning | null = null;
   return {
     state: route(
@@ -90,9 +90,9 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, onFinish:
     open: route(
       'anyone',
       z.strictObject({ text: fileTextSchema, code: z.string().max(200) }),
-      async ({ text, code }): Promise<OpenedFile> => {
+      async ({ text, code }): Promise<DecryptedFileInfo> => {
         openedFile = null;
-        const provisioning = await openOwn(text, code, site);
+        const provisioning = await openProvisioningForApp(text, code, site);
         if (!provisioning.ok) throw new AppError(provisioning.said);
         const { site: openedSite, kiosk } = provisioning.value;
         openedFile = provisioning.value;

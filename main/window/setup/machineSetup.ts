@@ -1,10 +1,10 @@
 import path from 'node:path';
 import type { KioskArguments } from '../../cli/kioskArguments';
 import { flushLog, log } from '../../kiosk/failStop';
-import { printFolder, Records } from '../../printing/records';
+import { PrintQueueStore, printFolder } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';
 import {
-  findUnattended,
+  findUnattendedSetup,
   type Installation,
   installUnattended,
   locateKiosk,
@@ -42,7 +42,7 @@ async function setUpMachine(argv: readonly string[], dataPath: string | null): P
   if (result.ok) return result.value ?? askForInstallation(dataPath);
   // With `--provision` the user is at a terminal, so the error goes to stderr.
   if (argv.some(isProvisionOption)) exitWithError(result.message);
-  else await waitForSetUp(argv, result);
+  else await waitForRepair(argv, result);
   return null;
 }
 
@@ -55,7 +55,7 @@ async function askForInstallation(dataPath: string | null): Promise<Installation
   }
   const { installation, printer } = setup;
   const kioskFolder = dataPath ?? dataFolder(installation.site, installation.kiosk);
-  await new Records(printFolder(kioskFolder), log)
+  await new PrintQueueStore(printFolder(kioskFolder), log)
     .saveChoice({ printer, paper: 'ticket' })
     .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
   return installation;
@@ -66,7 +66,7 @@ function isProvisionOption(argument: string): boolean {
 }
 
 /** Shows what is wrong with the files of the installation, and restarts the program once they are repaired. */
-async function waitForSetUp(argv: readonly string[], firstResult: Result<Installation | null>): Promise<void> {
+async function waitForRepair(argv: readonly string[], firstResult: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (kioskWindow === null) return;
@@ -84,7 +84,7 @@ async function findInstallation(argv: readonly string[]): Promise<Result<Install
   if (!existing.ok) return existing;
   // `unattended.json` only sets up a new machine, but `--provision` also replaces an installation.
   if (existing.value !== null && !argv.some(isProvisionOption)) return existing;
-  const unattended = await findUnattended(argv);
+  const unattended = await findUnattendedSetup(argv);
   if (!unattended.ok) return unattended;
   if (unattended.value === null) return { ok: true, value: null };
   return installUnattended(unattended.value);

@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { type FoundFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
+import { PROVISIONING_MAX_LENGTH, type ProvisioningFileInfo } from '../../../shared/api/assistant';
 import { AppError } from '../../../shared/i18n/messages';
 import { PROVISIONING_EXTENSION, readProvisioningHeader } from '../../site/provisioning';
 import { withTimeout } from '../../timeout';
@@ -22,7 +22,7 @@ function driveRoots(platform: NodeJS.Platform = process.platform): readonly stri
 }
 
 /** Finds the provisioning files on each USB stick, at the top or in a folder `provisioning`. Unreadable files are skipped. */
-export async function findProvisioningFiles(folders: readonly string[] = mediaFolders()): Promise<readonly FoundFile[]> {
+export async function findProvisioningFiles(folders: readonly string[] = mediaFolders()): Promise<readonly ProvisioningFileInfo[]> {
   const mountPoints = await Promise.all(folders.map(async (folder) => (await listFolder(folder)).map((name) => path.join(folder, name))));
   const roots = [...folders, ...mountPoints.flat(), ...driveRoots()];
   const files = await Promise.all(roots.flatMap((root) => [filesIn(root), filesIn(path.join(root, 'provisioning'))]));
@@ -31,14 +31,14 @@ export async function findProvisioningFiles(folders: readonly string[] = mediaFo
 }
 
 /** Parses the header of a provisioning file, which names its kiosk. Throws an AppError if the header is invalid. */
-export function parseFoundFile(text: string): FoundFile {
+export function parseFoundFile(text: string): ProvisioningFileInfo {
   const header = readProvisioningHeader(text);
   if (!header.ok) throw new AppError(header.said);
   const { site, kiosk, name } = header.value;
   return { site, kiosk, name, text };
 }
 
-async function filesIn(folder: string): Promise<FoundFile[]> {
+async function filesIn(folder: string): Promise<ProvisioningFileInfo[]> {
   const files = (await listFolder(folder)).filter((name) => name.endsWith(PROVISIONING_EXTENSION)).slice(0, FILES_MAX);
   const results = await Promise.all(
     files.map(async (name) => {

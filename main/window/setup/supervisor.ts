@@ -5,7 +5,7 @@ import { FATAL_STATUS } from '../../kiosk/failStop';
 import { writeDurably } from '../../storage/files';
 
 /** The name of the kiosk's systemd user unit. */
-export const UNIT = 'quorum-kiosk.service';
+export const SYSTEMD_UNIT = 'quorum-kiosk.service';
 const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
 /** This file exists if the last run ended with an internal error. systemd expands %t to the runtime folder and %N to the unit's name. */
 const FATAL_MARKER = '%t/%N.wrong';
@@ -32,7 +32,7 @@ function quote(text: string): string {
 }
 
 /** Returns the systemd unit that runs this command and restarts it after a crash. */
-export function unitText(command: readonly string[], folder: string, environment: NodeJS.ProcessEnv): string {
+export function buildUnitFile(command: readonly string[], folder: string, environment: NodeJS.ProcessEnv): string {
   const variables = Object.entries({ ...environment, [SUPERVISED_VARIABLE]: '1' }).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
   return `[Unit]
 Description=Quorum Kiosk
@@ -76,14 +76,14 @@ export async function handOverToSystemd(): Promise<string | null> {
   const argv = withoutSetupArguments(process.argv.slice(1));
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
   const writeUnit = async (args: readonly string[]) => {
-    const text = unitText([APPIMAGE ?? process.execPath, ...args], process.cwd(), process.env);
-    await writeDurably(path.join(folder, UNIT), text);
+    const text = buildUnitFile([APPIMAGE ?? process.execPath, ...args], process.cwd(), process.env);
+    await writeDurably(path.join(folder, SYSTEMD_UNIT), text);
     await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
   };
   try {
     await mkdir(folder, { recursive: true });
     await writeUnit(argv);
-    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
+    await runCommand('systemctl', ['--user', 'start', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
     if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument)))
       await writeUnit(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
     return null;

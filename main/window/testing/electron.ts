@@ -55,7 +55,7 @@ export const electronState = {
   power: new EventEmitter(),
 };
 
-export function reset(): void {
+export function resetElectronState(): void {
   electronState.windows.length = 0;
   electronState.handlers.clear();
   electronState.lockAvailable = true;

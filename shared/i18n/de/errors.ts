@@ -1,6 +1,6 @@
 // The messages that a kiosk sends to people: refusals, errors and warnings.
 
-import { plainMoney } from '../../domain/money';
+import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
 import type { FileWork, LocalizedMessage, NotDone, NotSelling } from '../messages';
 
@@ -53,7 +53,7 @@ const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_per
 };
 
 function amount(cents: number, currency: string): string {
-  return plainMoney(cents, currency).replace('.', ',');
+  return formatPlainAmount(cents, currency).replace('.', ',');
 }
 
 export function systemMessage(text: string): string {

@@ -1,6 +1,6 @@
 // Texts for managing events.
 
-import { MAX_KEEP } from '../../constants';
+import { MAX_RESERVE_PER_EVENT } from '../../constants';
 import type { Catalogue } from '../catalogue';
 import { ticketCount } from './plurals';
 
@@ -56,7 +56,7 @@ export const events: Catalogue['events'] = {
     categories: 'Eine Veranstaltung braucht 1 bis 20 Kategorien.',
     category_name: 'Jede Kategorie braucht einen Namen.',
     category_twice: 'Zwei Kategorien heißen gleich.',
-    keep: `Der Vorrat muss eine ganze Zahl von 0 bis ${MAX_KEEP} sein.`,
+    keep: `Der Vorrat muss eine ganze Zahl von 0 bis ${MAX_RESERVE_PER_EVENT} sein.`,
     quota: 'Das Kontingent muss eine ganze Zahl sein oder leer bleiben.',
     price: 'Bitte einen Preis wie 12,50 eingeben, für Gratistickets 0.',
   },

@@ -1,7 +1,7 @@
 // The messages that a kiosk sends to people: refusals, errors and warnings. `../messages.ts` has the functions that create them.
 // Their types are declared here because they are recursive: the codes are the keys of `errors`, and one message can quote another.
 
-import { plainMoney } from '../../domain/money';
+import { formatPlainAmount } from '../../domain/money';
 
 export type MessageCode = keyof typeof errors;
 
@@ -217,13 +217,14 @@ export const errors = {
   unknown_clerk: (clerk: string) => `there is no clerk ${clerk}; add it with: clerk add ${clerk}`,
   last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
   price_changed: (total: number, expected: number, currency: string) =>
-    `prices have changed: the total is ${plainMoney(total, currency)} now, not ${plainMoney(expected, currency)}; tell the customer and sell again`,
+    `prices have changed: the total is ${formatPlainAmount(total, currency)} now, not ${formatPlainAmount(expected, currency)}; tell the customer and sell again`,
   refund_changed: (sale: string) => `sale ${sale} was changed meanwhile, and so was its refund; check the amount and refund it again`,
   not_paid: (total: number, given: number, currency: string) =>
-    `the total is ${plainMoney(total, currency)}, but only ${plainMoney(given, currency)} was given: ${plainMoney(total - given, currency)} is missing`,
-  not_free: (total: number, currency: string) => `the total is ${plainMoney(total, currency)}, so it is not free; choose cash or card`,
+    `the total is ${formatPlainAmount(total, currency)}, but only ${formatPlainAmount(given, currency)} was given: ${formatPlainAmount(total - given, currency)} is missing`,
+  not_free: (total: number, currency: string) =>
+    `the total is ${formatPlainAmount(total, currency)}, so it is not free; choose cash or card`,
   part_unfit: (total: number, cash: number, currency: string) =>
-    `the total is ${plainMoney(total, currency)}, so ${plainMoney(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
+    `the total is ${formatPlainAmount(total, currency)}, so ${formatPlainAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
   shift_elsewhere: (clerk: string, shift: number, kiosk: number) => `${clerk} has shift ${shift} open at kiosk ${kiosk}; close it first`,

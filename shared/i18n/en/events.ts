@@ -1,6 +1,6 @@
 // Texts for managing events.
 
-import { MAX_KEEP } from '../../constants';
+import { MAX_RESERVE_PER_EVENT } from '../../constants';
 import { ticketCount } from './plurals';
 
 export const events = {
@@ -55,7 +55,7 @@ export const events = {
     categories: 'An event needs 1 to 20 categories.',
     category_name: 'Give each category a name.',
     category_twice: 'Two categories have the same name.',
-    keep: `The number to keep must be a whole number from 0 to ${MAX_KEEP}.`,
+    keep: `The number to keep must be a whole number from 0 to ${MAX_RESERVE_PER_EVENT}.`,
     quota: 'A quota must be a whole number. Leave it empty for none.',
     price: 'Enter a price such as 12.50, or 0 for free.',
   },
