@@ -21,7 +21,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
     await expect.poll(() => printers.mock.calls.length).toBeGreaterThan(1);
     expect(view).not.toHaveBeenCalled();
 
-    for (const [listener] of subscribe.mock.calls) listener({ ...onlineView, reserve: { alone: true } as never });
+    for (const [listener] of subscribe.mock.calls) listener({ ...onlineView, connection: 'cut_off' });
     await expect.poll(() => queue.view().jobs.map(({ reason }) => reason)).toEqual(tickets.map(() => 'no_majority'));
   } finally {
     await queue.stop();
