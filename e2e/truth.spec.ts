@@ -194,7 +194,7 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await cluster.openSite(1, 2);
   await sellAndFailToPrint(cluster);
   await cluster.close(1);
-  await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an offline kiosk is not printed');
+  await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an unreachable kiosk is not printed');
   await cluster.waitUntilSelling(2);
   await printOriginals(cluster.page(2));
   // The print is confirmed in the log, so no kiosk asks about it any more.

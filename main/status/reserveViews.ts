@@ -31,7 +31,8 @@ export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]
   return [
     ...tickets.reserves.alarms
       .filter(({ note, at }) => isUnresolved(tickets, note, at))
-      .map(({ note }) => describeNote(note, tickets.locality?.timeZone)),
+      .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
+      .map((note) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
 }

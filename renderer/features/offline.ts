@@ -37,6 +37,11 @@ export function mightBeOffline(view: KioskView, kiosk: number): boolean {
   return hasOpenReserve && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
 }
 
+/** Whether a warning is about a ticket that an offline gate admitted in error. */
+export function isGateConflict({ code }: KioskView['warnings'][number]): boolean {
+  return code.startsWith('note_admitted_');
+}
+
 /** Counts the unsold tickets of an event that are in the reserves of lost or unreachable kiosks, and lists those kiosks. */
 export function unreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
   const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])

@@ -33,7 +33,15 @@ import { DemoBar, initialScreen } from './DemoBar';
 import { Header } from './Header';
 import { FullPageNotice } from './Notice';
 import { NoticeRows } from './NoticeRows';
-import { hasNoClerks, type NoticeItem, openSalesNotices, stateNotices, unprintableNotices, useReportNotices } from './notices';
+import {
+  hasNoClerks,
+  type NoticeItem,
+  openSalesNotices,
+  stateNotices,
+  unprintableNotices,
+  useGateNotices,
+  useReportNotices,
+} from './notices';
 import { NavRail } from './Rail';
 import { type Screen, screensFor } from './screens';
 
@@ -72,7 +80,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const news = useKioskActivity(view);
-  const reportNotices = useReportNotices(view.reserve?.reported ?? null);
+  const reportNotices = [...useGateNotices(view), ...useReportNotices(view.reserve?.reported ?? null)];
   const till = useQuery({ ...routeQuery('till'), enabled: hasAccess(view.session, ['sell']) });
   // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);

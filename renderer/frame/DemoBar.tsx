@@ -4,6 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember } from '../features/members';
+import { startKiosk } from '../features/startKiosk';
 import { toast } from '../features/Toast';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -51,7 +52,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
           icon={RotateCw}
           name={demo.restart}
           hint={stoppedKiosk === undefined ? demo.allRunning : demo.kiosk(stoppedKiosk.id)}
-          onClick={stoppedKiosk && (() => notify('startKiosk', stoppedKiosk.id))}
+          onClick={stoppedKiosk && (() => startKiosk(stoppedKiosk.id))}
         />
       )}
       {confirmingCrash && (

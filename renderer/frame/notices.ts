@@ -3,7 +3,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { notesToShow } from '../features/notes';
-import { isOffline, localTicketsLeft } from '../features/offline';
+import { isGateConflict, isOffline, localTicketsLeft } from '../features/offline';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -69,12 +69,22 @@ export function stateNotices(
       title: messages.state.certificate[state](formatDate(expiresAt, view.site.timeZone)),
       text: messages.state.certificateText,
     });
-  for (const warning of view.warnings) {
+  for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
     const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
     if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
     else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning });
   }
   return notices;
+}
+
+/** Returns one notice for all conflicts between gates that no clerk here has dismissed. The Gate screen goes on listing them. */
+export function useGateNotices({ warnings }: KioskView): readonly NoticeItem[] {
+  const [dismissed, setDismissed] = useState<readonly string[]>([]);
+  const conflicts = warnings.filter(isGateConflict).map((warning) => `${capitalize(messages.formatMessage(warning))}.`);
+  const unseen = conflicts.filter((text) => !dismissed.includes(text));
+  if (unseen.length === 0) return [];
+  const action = { label: messages.common.ok, run: () => setDismissed(conflicts) };
+  return [{ id: 'gate-conflicts', kind: 'problem', title: messages.reserve.gateAlarm(unseen.length), text: unseen.at(-1)!, action }];
 }
 
 function offlineNotice(view: KioskView): NoticeItem {

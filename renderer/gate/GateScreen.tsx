@@ -7,6 +7,7 @@ import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { send } from '../api/call';
 import { siteTime } from '../api/clock';
 import { useSettings } from '../api/useSettings';
+import { isGateConflict } from '../features/offline';
 import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
@@ -159,7 +160,7 @@ export function GateScreen({ view }: { view: KioskView }) {
 /** Shows the number of unreported scans, and the tickets that an offline gate admitted in error. */
 function OfflineScans({ view }: { view: KioskView }) {
   const unreportedCount = view.reserve?.scans ?? 0;
-  const conflicts = view.warnings.filter(({ code }) => code.startsWith('note_admitted_')).map((warning) => messages.formatMessage(warning));
+  const conflicts = view.warnings.filter(isGateConflict).map((warning) => messages.formatMessage(warning));
   return (
     <>
       {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(unreportedCount)}</p>}

@@ -1,9 +1,9 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
-import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember, isOnline } from '../features/members';
+import { startKiosk } from '../features/startKiosk';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 
@@ -60,7 +60,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
   });
   const removeButton = <Button {...changeProps(messages.kiosks.removeThis(id), onRemove)}>{messages.kiosks.remove}</Button>;
   const canStart = windowMode() === 'demo' && !linked;
-  const start = () => notify('startKiosk', id);
+  const start = () => startKiosk(id);
   switch (standing) {
     case 'member':
     case 'joining':

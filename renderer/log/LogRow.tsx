@@ -113,6 +113,8 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 /** Displays a logged command and its result, as the console's `show` command does. */
 export function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteContext }) {
   const { op, result } = command;
+  // An offline gate has let the guest in before the log could refuse.
+  const describeRefusal = op === 'admit' && command.offline !== undefined ? messages.log.conflict : messages.log.refused;
   return (
     <span className="log-command" data-op={op}>
       {result.duplicate === true && <span className="quiet">({messages.log.duplicate}) </span>}
@@ -122,7 +124,7 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
         <span className="quiet">{messages.log.reasons.lent}</span>
       ) : (
         <span className={result.ok && !('notes' in result && result.notes.some(isAlarm)) ? 'log-good' : 'log-bad'}>
-          {result.ok ? describeResult(command, result, terms) : messages.log.refused(messages.log.reasons[result.reason])}
+          {result.ok ? describeResult(command, result, terms) : describeRefusal(messages.log.reasons[result.reason])}
         </span>
       )}
     </span>

@@ -24,6 +24,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_INTERVAL_MS);
   const { currency, timeZone } = view.site;
+  const unreportedCount = view.reserve?.unreported.length ?? 0;
   return (
     <div className="page reports">
       <h2 className="visually-hidden">{messages.nav.reports}</h2>
@@ -60,6 +61,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               {messages.reports.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}
             </p>
           </header>
+          {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
           <ul className="tiles">
             <Tile label={messages.reports.revenue} value={formatMoney(report.totals.cents - report.totals.backCents, currency)} />
             <Tile label={messages.reports.tickets} value={formatNumber(report.totals.tickets - report.totals.backTickets)} />

@@ -2,6 +2,7 @@ import { X } from 'lucide-react';
 import { useRef } from 'react';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { lineText } from '../features/orderText';
+import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -34,7 +35,7 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
           const event = events.find(({ id }) => id === eventId);
           const categoryName = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
           const eventName = event?.name ?? eventId;
-          const price = findPrice(line, events);
+          const price = event !== undefined && canBeSold(event) ? findPrice(line, events) : null;
           const isSelected = selection.event === eventId && selection.category === categoryId;
           return (
             <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isSelected}>

@@ -123,6 +123,7 @@ describe('Sell', () => {
     expect(checkOffline({})).toBeNull();
     expect(checkOffline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
     expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('none_here');
+    expect(checkOffline({ cart: [line(1, 'cup'), line(1)] })).toBe('line_not_here');
     expect(checkOffline({ hold: { id: '4.1' } as SellContext['hold'] })).toBe('hold_offline');
     expect(checkOffline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
     expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');

@@ -25,6 +25,7 @@ export type DisabledReason =
   | Exclude<SellingStatus, 'selling' | 'offline'>
   /** The kiosk is offline, and its reserve can't serve this cart. */
   | 'none_here'
+  | 'line_not_here'
   | 'few_here'
   | 'hold_offline'
   | 'quota_offline'
@@ -90,7 +91,7 @@ export function findDisabledReason({
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const cartEvent of cartEvents) {
     const stock = stockLevel(cartEvent);
-    if (offline && stock === 'sold_out') return 'none_here';
+    if (offline && stock === 'sold_out') return cartEvents.length > 1 ? 'line_not_here' : 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
   }
   if (cart.length === 0) return 'no_quantity';

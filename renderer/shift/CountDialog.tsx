@@ -2,7 +2,7 @@ import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { OfflineDialog } from '../features/OfflineDialog';
-import { isOffline } from '../features/offline';
+import { isOffline, mightBeOffline } from '../features/offline';
 import { useAction } from '../features/useAction';
 import { appendDigit, dropLastDigit, NumberField } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
@@ -49,12 +49,13 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
     else setMismatch(true);
   };
   const texts = messages.shift.count;
+  const mismatchText = mightBeOffline(view, shift.kiosk) ? messages.reserve.countUncertain(shift.kiosk) : texts.differs;
   if (isOffline(view) && counts === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
     <Dialog title={isOtherClerk ? messages.shift.closeFor(shift.shift) : texts.title} onClose={onClose}>
       {alreadyClosed || hasMismatch ? (
         <p className="count-text dialog-warning" role="status">
-          {alreadyClosed ? texts.over : texts.differs}
+          {alreadyClosed ? texts.over : mismatchText}
         </p>
       ) : (
         <p className="count-text">

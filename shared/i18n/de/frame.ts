@@ -180,6 +180,7 @@ export const demo: Catalogue['demo'] = {
   restart: 'Neustart',
   kiosk: (id) => `Kiosk ${id}`,
   allRunning: 'nach Absturz',
+  starting: (id) => `Kiosk ${id} startet. Ist er nur getrennt, verbinden Sie ihn in seinem Fenster.`,
 };
 
 export const menu: Catalogue['menu'] = {

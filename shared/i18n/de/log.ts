@@ -54,6 +54,7 @@ export const log: Catalogue['log'] = {
   confirmed: 'Bestätigt',
   unconfirmed: (seconds) => `Nicht bestätigt, ${formatAge(seconds)} alt`,
   refused: (reason) => `abgelehnt: ${reason}`,
+  conflict: (reason) => `Konflikt: ${reason}`,
   reasons: {
     sold_out: 'ausverkauft',
     lent: 'wartet auf die Rückgabe von Vorräten',

@@ -96,8 +96,8 @@ export const openSales = {
   answered: (n: number) => (n === 1 ? '1 delayed action has finished' : `${n} delayed actions have finished`),
   unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${unprintedCount(n)} sales are not printed`),
   elsewhere: (n: number) =>
-    n === 1 ? '1 sale from an offline kiosk is not printed' : `${unprintedCount(n)} sales from offline kiosks are not printed`,
-  elsewhereTitle: 'Sold at offline kiosks, not printed',
+    n === 1 ? '1 sale from an unreachable kiosk is not printed' : `${unprintedCount(n)} sales from unreachable kiosks are not printed`,
+  elsewhereTitle: 'Sold at unreachable kiosks, not printed',
   look: 'View',
   none: 'All done: nothing is pending, and all tickets are printed.',
   unprintedTitle: 'Sold, not printed yet',
@@ -166,6 +166,7 @@ export const demo = {
   restart: 'Restart',
   kiosk: (id: number) => `kiosk ${id}`,
   allRunning: 'after a crash',
+  starting: (id: number) => `Starting kiosk ${id}. If it is only unplugged, tap Plug in at its window.`,
 };
 
 export const menu = {

@@ -53,6 +53,7 @@ export const log = {
   confirmed: 'Confirmed',
   unconfirmed: (seconds: number) => `Not confirmed, ${formatAge(seconds)} old`,
   refused: (reason: string) => `refused: ${reason}`,
+  conflict: (reason: string) => `conflict: ${reason}`,
   reasons: {
     sold_out: 'sold out',
     lent: 'waits for reserves to come back',
