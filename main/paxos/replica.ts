@@ -425,13 +425,14 @@ export class Replica<A extends App = App> {
     return true;
   }
 
-  /** Returns the best reachable successor, ranked by correct clock, then highest commit index, then highest priority, then lowest id. */
+  /** Returns the best successor, ranked by reaching a majority, correct clock, highest commit index, highest priority and lowest id. */
   private findSuccessor(): Peer | undefined {
     return this.election
       .allNeighbours()
       .filter((neighbour) => isMember(this.core.voters, neighbour.peer) && this.election.reaches(neighbour) && neighbour.status !== null)
       .sort(
         (a, b) =>
+          Number(b.status!.connected) - Number(a.status!.connected) ||
           Number(a.status!.wrongClock) - Number(b.status!.wrongClock) ||
           b.status!.chosen - a.status!.chosen ||
           b.peer.priority - a.peer.priority ||
@@ -441,7 +442,8 @@ export class Replica<A extends App = App> {
 
   /**
    * Reports whether this leader has a slow disk or a wrong clock, and reaches a member that does not. That member's own report is used,
-   * so that leadership does not bounce between nodes that disagree about whose clock is wrong.
+   * so that leadership does not bounce between nodes that disagree about whose clock is wrong. The member must reach a majority: otherwise
+   * it cannot take over, and this node would win and yield again without end.
    */
   private shouldYield(): boolean {
     const { core, election } = this;
@@ -452,7 +454,8 @@ export class Replica<A extends App = App> {
         (other) =>
           election.reaches(other) &&
           isMember(core.voters, other.peer) &&
-          other.status?.slow === false &&
+          other.status?.connected === true &&
+          !other.status.slow &&
           (core.hasSlowDisk || !other.status.wrongClock),
       );
   }

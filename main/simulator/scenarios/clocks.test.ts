@@ -7,6 +7,20 @@ const HOUR_MS = 60 * 60 * 1_000;
 describe.each(SEEDS)('clocks, seed %i', (seed) => {
   const siteHours = (site: ReturnType<typeof openSite>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);
 
+  it('a leader with a wrong clock keeps leading if no other kiosk reaches a majority', () => {
+    const site = openSite(seed, { kiosks: 5 });
+    for (const kiosk of [4, 5]) awaitResult(site, site.changeMembership(1, 'add', kiosk));
+    awaitConvergence(site);
+    const leader = site.leader()!;
+    const others = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
+    for (const kiosk of others) for (const other of others) if (kiosk < other) site.cut(kiosk, other);
+    site.run(3_000);
+    site.kiosk(leader).clockOff = 13 * HOUR_MS;
+    site.run(3_000);
+    expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: true });
+    expect(site.leader()).toBe(leader);
+  });
+
   it.each([13, -13])('a kiosk that is off by %i hours neither leads nor sets the time', (hours) => {
     const site = openSite(seed);
     const skewedKiosk = site.leader()!;
