@@ -79,16 +79,20 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
     for (const [index, round] of rounds.entries()) {
       await waitForReserves(site, round.cut, RESERVE_EVENT.keep);
       const gate = await GateCheck.prepare(site, round.cut[0]!, `gate-${index}`);
+      let mayFlap = false;
       await whileCutOff(site, round.cut, async () => {
         await gate.admit();
         await Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, round)));
         await gate.checkRescanRefused();
+        mayFlap = await haveTicketsLeft(site, round.cut);
       });
-      for (const upMs of round.drained ? [] : round.flaps) {
+      for (const upMs of round.flaps) {
+        if (!mayFlap) break;
         await pause(upMs);
-        await whileCutOff(site, round.cut, () =>
-          Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, { ...round, killed: [], sales: 1 }))),
-        );
+        await whileCutOff(site, round.cut, async () => {
+          await Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, { ...round, killed: [], sales: 1 })));
+          mayFlap = await haveTicketsLeft(site, round.cut);
+        });
       }
       await site.nemesis.run(round.afterwards);
       await gate.checkReported();
@@ -97,6 +101,12 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
     stop.abort();
     await clientRuns;
   }
+}
+
+/** Reports whether these kiosks can sell through another cut without a refill, for which the links may not stay up long enough. */
+async function haveTicketsLeft(site: TestSite, kiosks: readonly KioskId[]): Promise<boolean> {
+  const statuses = await Promise.all(kiosks.map((kiosk) => site.operator.status(kiosk)));
+  return statuses.every((status) => (status?.reserve?.left[0]?.n ?? 0) >= RESERVE_EVENT.keep / 4);
 }
 
 function whileCutOff(site: TestSite, [kiosk, ...others]: readonly KioskId[], action: () => Promise<unknown>): Promise<unknown> {

@@ -5,10 +5,18 @@ import type { TicketCode } from '../../../shared/domain/codes';
 import { signTicketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
 
+const WRITE_TIMEOUT_MS = 30_000;
+
 /** Returns the secret that goes into a sale's ticket codes. Only the log has it, so this searches the kiosk's data files. */
 export async function readSaleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
-  const texts = await readAllFiles(site.dataFolder(kiosk));
-  return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);
+  // A kiosk can respond before its own write has ended, if the others form a majority.
+  const deadline = performance.now() + WRITE_TIMEOUT_MS;
+  while (performance.now() < deadline) {
+    const texts = await readAllFiles(site.dataFolder(kiosk));
+    const match = new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'));
+    if (match !== null) return Number(match[1]);
+  }
+  throw new Error(`kiosk ${kiosk} has not written request ${requestId}`);
 }
 
 /** Reads all files in a folder. It retries on errors, because a running kiosk may rename a file meanwhile. */
