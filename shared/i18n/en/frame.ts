@@ -166,7 +166,7 @@ export const demo = {
   restart: 'Restart',
   kiosk: (id: number) => `kiosk ${id}`,
   allRunning: 'after a crash',
-  starting: (id: number) => `Starting kiosk ${id}. If it is only unplugged, tap Plug in at its window.`,
+  starting: (id: number) => `Starting kiosk ${id}. If it is only unplugged, tap “Plug in” in its window.`,
 };
 
 export const menu = {

@@ -154,7 +154,7 @@ export const reserve = {
   cancelled: 'The cancellation is saved.',
   notNow: 'This is not possible now: this kiosk is cut off. Try again when the network is back.',
   unprintable: (n: number) => `${saleCount(n)} can’t be printed here now`,
-  unprintableText: 'Sales of other kiosks are printed when the network is back.',
+  unprintableText: 'Sales from other kiosks will print when the network is back.',
   reported: (n: number) => `${saleCount(n)} reported`,
   likewise: (n: number) => `The same goes for ${n === 1 ? 'one more sale' : `${n} more sales`}.`,
   alarm: 'Tell a manager',
