@@ -50,12 +50,12 @@ export function armShutdownWatchdog(status = 0): void {
  * Ends the process at the first uncaught error: a kiosk in an unknown state must not vote. By default Electron continues after an
  * unhandled rejection.
  */
-export function installFailStop(): void {
+export function installFailStop(exit: (status: number) => void = process.exit): void {
   const die = (error: unknown) => {
     armShutdownWatchdog(FATAL_STATUS);
     log(`uncaught: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     flushLog();
-    process.exit(FATAL_STATUS);
+    exit(FATAL_STATUS);
   };
   for (const stream of [process.stdout, process.stderr]) {
     // Ignore write errors. Desktop sessions redirect these streams to a file, and if that disk is full the kiosk must stay up to report it.

@@ -5,9 +5,10 @@ import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { toolArguments } from './commandLine';
 import { app } from './electron';
+import { exitApp, exitWithError, stopThreadBeforeExit } from './exit';
 import { buildOutputPath, registerScheme } from './protocol';
 import { disableChromiumNetwork } from './security';
-import { exitWithError, openWindow } from './window';
+import { openWindow } from './window';
 import { peekWindowSpec } from './windowSpec';
 
 /**
@@ -15,7 +16,7 @@ import { peekWindowSpec } from './windowSpec';
  * process while a worker thread loads the kiosk's code and reads its log.
  */
 
-installFailStop();
+installFailStop(exitApp);
 
 /** Chromium's switches that turn off all or part of the page's sandbox. ELECTRON_DISABLE_SANDBOX sets the first one. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
@@ -38,6 +39,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
 
   // The threads share their environment, because `openWindow` may change TMPDIR.
   const worker = new Worker(buildOutputPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
+  stopThreadBeforeExit(worker);
 
   // Usually the window can open now, before any more code is loaded.
   const spec = peekWindowSpec(argv, isInstalled());
@@ -65,7 +67,7 @@ function setupApp(): void {
 async function runCommandLineTool(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(homeFolder(), 'tools'));
   const { runTool } = await import('../cli/tool');
-  app.exit(await runTool(argv));
+  exitApp(await runTool(argv));
 }
 
 const toolArgs = toolArguments(appArguments());

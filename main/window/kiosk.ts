@@ -3,13 +3,14 @@ import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { type KioskArguments, parseKioskArguments } from '../cli/kioskArguments';
-import { armShutdownWatchdog, attachLogFile, FATAL_STATUS, flushLog, log } from '../kiosk/failStop';
+import { armShutdownWatchdog, attachLogFile, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
 import { switchValue } from './commandLine';
 import { app, openPath, powerMonitor } from './electron';
+import { exitApp, exitWithError } from './exit';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
 import { setupScreenshots } from './picture';
@@ -18,7 +19,7 @@ import { createPdfPrinter, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
 import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
-import { exitWithError, type KioskWindow, openWindow } from './window';
+import { type KioskWindow, openWindow } from './window';
 import type { KioskThread, MainThread } from './worker';
 
 /**
@@ -96,11 +97,7 @@ export async function startKioskInWorker(
     onStopping: armShutdownWatchdog,
     onStopped(status) {
       kioskWindow.mayClose = true;
-      armShutdownWatchdog(status);
-      flushLog();
-      // After an invariant violation, exit immediately. `app.exit` would let Chromium clean up first.
-      if (status === FATAL_STATUS) process.exit(status);
-      app.exit(status);
+      exitApp(status);
     },
   };
   const kiosk = createBirpc<KioskThread, MainThread>(functions, {

@@ -1,7 +1,7 @@
 import { type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { attachLogFile, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
-import { app } from './electron';
+import { exitApp } from './exit';
 import type { KioskWindow } from './window';
 
 const RETRY_MS = 5_000;
@@ -19,7 +19,7 @@ export async function showStartFailure(kioskWindow: KioskWindow, reason: Localiz
     // Reload the page so that it shows the error, because it may already be showing the kiosk's screen.
     window.webContents.reload();
     window.once('closed', () => {
-      if (kioskWindow.failure !== null) app.exit(0);
+      if (kioskWindow.failure !== null) exitApp(0);
     });
   }
   kioskWindow.failure = message;

@@ -1,7 +1,8 @@
 import path from 'node:path';
-import { flushLog, log } from '../kiosk/failStop';
+import { log } from '../kiosk/failStop';
 import { switchValue } from './commandLine';
 import { app, BrowserWindow, Menu, workArea } from './electron';
+import { exitApp, exitWithError } from './exit';
 import { IpcServer } from './ipc/server';
 import { enterKioskMode } from './kioskMode';
 import { columnBounds, computeZoomFactor } from './layout';
@@ -31,13 +32,6 @@ export interface KioskWindow {
   failure: string | null;
 }
 
-/** Exits with status 1 and a message on stderr. It shows no dialog, because a dialog would block, ignoring signals, until dismissed. */
-export function exitWithError(message: string): void {
-  process.stderr.write(`${message}\n`);
-  flushLog();
-  app.exit(1);
-}
-
 /** Opens a kiosk's window. Resolves with null, and ends this process, if the window is already open or systemd takes over. */
 export async function openWindow({ folder, title, locked }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
@@ -49,7 +43,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
     app.releaseSingleInstanceLock();
     const handOverError = await handOverToSystemd();
     if (handOverError === null) {
-      app.exit(0);
+      exitApp(0);
       return null;
     }
     log(`this kiosk will not restart after a crash: ${handOverError}`);
@@ -60,7 +54,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
   await app.whenReady();
   setupSession();
   const window = createBrowserWindow(title, locked, () => kioskWindow.mayClose);
-  const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
+  const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => exitApp(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
   // If the user launches the same kiosk a second time, bring this window to the front.
   app.on('second-instance', () => {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { KioskArguments } from '../../cli/kioskArguments';
-import { flushLog, log } from '../../kiosk/failStop';
+import { log } from '../../kiosk/failStop';
 import { PrintQueueStore, printFolder } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';
 import {
@@ -13,8 +13,9 @@ import {
 } from '../../site/installation';
 import { loadSite, type Result } from '../../site/load';
 import { app } from '../electron';
+import { exitApp, exitWithError } from '../exit';
 import { showStartFailure } from '../startFailure';
-import { exitWithError, openWindow } from '../window';
+import { openWindow } from '../window';
 import { type WindowSpec, windowTitle } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 import { isSupervised } from './supervisor';
@@ -50,7 +51,7 @@ async function askForInstallation(dataPath: string | null): Promise<Installation
   const { runAssistant } = await import('./firstStart');
   const setup = await runAssistant(log);
   if (setup === null) {
-    app.exit(0);
+    exitApp(0);
     return null;
   }
   const { installation, printer } = setup;
@@ -71,11 +72,10 @@ async function waitForRepair(argv: readonly string[], firstResult: Result<Instal
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation(argv)) await showStartFailure(kioskWindow, result.said);
-  flushLog();
   // Under systemd, exit with a failure status so that systemd restarts the program.
-  if (isSupervised()) return app.exit(1);
+  if (isSupervised()) return exitApp(1);
   app.relaunch();
-  app.exit(0);
+  exitApp(0);
 }
 
 /** Reads the installation, or creates it from a provisioning file. The result's value is null if the setup assistant has to run. */

@@ -1,0 +1,32 @@
+import type { Worker } from 'node:worker_threads';
+import { armShutdownWatchdog, flushLog } from '../kiosk/failStop';
+import { app } from './electron';
+
+let kioskThread: Worker | undefined;
+let isExiting = false;
+
+export function stopThreadBeforeExit(worker: Worker): void {
+  kioskThread = worker;
+}
+
+/**
+ * Ends the kiosk's thread and then the process. Use it instead of `app.exit` and `process.exit`, which are the same in Electron. During
+ * startup they call C's `exit` at once, and a thread that is still running then crashes the process.
+ */
+export function exitApp(status: number): void {
+  flushLog();
+  if (kioskThread === undefined) app.exit(status);
+  else if (!isExiting) {
+    isExiting = true;
+    armShutdownWatchdog(status);
+    // Remove the listener that would report the end of the thread as a fault.
+    kioskThread.removeAllListeners('exit');
+    void kioskThread.terminate().then(() => app.exit(status));
+  }
+}
+
+/** Exits with status 1 and a message on stderr. It shows no dialog, because a dialog would block, ignoring signals, until dismissed. */
+export function exitWithError(message: string): void {
+  process.stderr.write(`${message}\n`);
+  exitApp(1);
+}
