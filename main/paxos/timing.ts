@@ -17,7 +17,7 @@ export const IDLE_TICK_MS: Millis = 250;
  * The interval between heartbeat rounds, normally and while idle. A shorter one detects a hung leader sooner, but at one command per
  * second heartbeats are most of a replica's work. A crashed leader is detected at once, because its links close.
  */
-export const HEARTBEAT_MS: Millis = 150;
+export const HEARTBEAT_MS: Millis = 200;
 export const IDLE_HEARTBEAT_MS: Millis = 750;
 /** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
@@ -27,12 +27,12 @@ export const ROUNDS_IN_FLIGHT = 8;
  * A peer is reachable if it has responded to a round that started within this many heartbeat intervals plus twice its response time.
  * That allows for retransmitted packets.
  */
-export const REACH_ROUNDS = 3.5;
+export const REACH_ROUNDS = 2.75;
 /**
  * The election timeout: a leader is suspected after this many heartbeat intervals plus twice its response time without a response.
  * A lower value shortens a failover but risks needless elections.
  */
-export const SUSPECT_ROUNDS = 2.5;
+export const SUSPECT_ROUNDS = 2;
 /** A response to a round that is older than this is ignored. */
 export const ROUND_TRIP_MAX_MS: Millis = 5_000;
 /** Late responses enter the round-trip estimate only after this many silent periods in a row, because fewer may just be outages. */

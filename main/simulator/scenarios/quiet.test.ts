@@ -18,7 +18,7 @@ function openIdleSite(seed: number): Site {
 }
 
 describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed) => {
-  it('sends a fifth of its messages, keeps its leader, and sells at once', () => {
+  it('sends about a quarter of its messages, keeps its leader, and sells at once', () => {
     const site = openSite(seed);
     awaitResult(site, site.buy(1));
     site.run(1_000);
@@ -26,7 +26,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
     const leader = site.leader()!;
     const { ballot } = site.view(leader);
     site.run(65_000);
-    expect(countMessages(site)).toBeLessThan(busyCount / 4);
+    expect(countMessages(site)).toBeLessThan(busyCount / 3);
     for (const kiosk of [1, 2, 3]) {
       expect(awaitResult(site, site.buy(kiosk), 60)).toMatchObject({ ok: true });
       site.run(70_000);
