@@ -20,6 +20,7 @@ import { toBuyItems } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
+import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { Actions } from './actions';
 import { handleAdmit, handleVerify, submitAdmit } from './handlers/admit';
 import { MembershipHandler } from './handlers/membership';
@@ -75,7 +76,8 @@ export class Requests implements KioskService {
       }),
     );
     if (clerk === OPERATOR) this.session.onResponse(response);
-    this.deps.feed.changedUrgently();
+    // The page draws a sale from its response, and a new view would only delay that.
+    this.deps.feed.changedUrgently(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
   }
 

@@ -11,7 +11,7 @@ import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';
 import { currentReserves, lostReserveWarning, missingReserveWarnings, reserveAlarms } from './reserveViews';
 import { buildView } from './view';
-import type { ViewFeed } from './viewFeed';
+import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
 /** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
 const STARTUP_GRACE_MS = 1_000;
@@ -50,14 +50,14 @@ export class Status {
     this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTUP_GRACE_MS);
   }
 
-  /** Updates the view after an engine step, immediately if the kiosk has started or stopped selling. */
+  /** Updates the view after an engine step, urgently if the mode has changed. Most elections are over too soon to be worth drawing. */
   onStep(): void {
     const { engine, feed } = this.deps;
     const { canPropose: selling } = engine;
     if (selling) this.startingUntil = 0;
     const mode = selling ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.changed();
-    else feed.changedUrgently();
+    else feed.changedUrgently(mode === 'waiting' ? FOLLOW_UP_VIEW_MS : 0);
     this.mode = mode;
   }
 

@@ -35,15 +35,15 @@ it('builds one view per interval, however many sales there are, and ends with th
   expect(listener).toHaveBeenLastCalledWith({ version: 5, applied: 4 * VIEW_INTERVAL_MS });
 });
 
-it('publishes an urgent change at once, and the next change soon', () => {
+it.each([0, FOLLOW_UP_VIEW_MS])('publishes an urgent change after %i ms, and a follow-up only if that was at once', (delayMs) => {
   const { state, feed, listener } = idleFeed();
   feed.changed();
   state.applied = 1;
-  feed.changedUrgently();
-  vi.advanceTimersByTime(1);
+  feed.changedUrgently(delayMs);
+  vi.advanceTimersByTime(delayMs + 1);
   expect(listener).toHaveBeenLastCalledWith({ version: 2, applied: 1 });
   state.applied = 2;
   feed.changed();
-  vi.advanceTimersByTime(FOLLOW_UP_VIEW_MS);
+  vi.advanceTimersByTime(delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_INTERVAL_MS);
   expect(listener).toHaveBeenLastCalledWith({ version: 3, applied: 2 });
 });

@@ -33,12 +33,12 @@ export class ViewFeed {
     if (this.timer === undefined && this.emitter.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }
 
-  /** Reports a change that the clerk is waiting for. It is published at once, and the next one after `FOLLOW_UP_VIEW_MS`. */
-  changedUrgently(): void {
-    if (this.delayMs > 0) {
+  /** Reports a change that the clerk is waiting for. By default it is published at once, and the next one after `FOLLOW_UP_VIEW_MS`. */
+  changedUrgently(delayMs = 0): void {
+    if (this.delayMs > delayMs) {
       clearTimeout(this.timer);
       this.timer = undefined;
-      this.delayMs = 0;
+      this.delayMs = delayMs;
     }
     this.changed();
   }

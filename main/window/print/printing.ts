@@ -49,7 +49,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { spooler, document } = deps.system;
   // `isOffline` uses the last published view, because it is called for every waiting job and building a view each time is too slow. The
-  // answer stays current, because a change of connection is published at once.
+  // answer stays current, because a change of connection is published within 200 ms.
   let latestView = service.view();
   const queue = new PrintQueue({
     kiosk: latestView.kiosk.id,
