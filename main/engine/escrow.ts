@@ -61,8 +61,17 @@ export class Escrow {
     const { ledger, offline } = this;
     if (ledger.length === 0) return null;
     const unreported = ledger.unreportedSales().map(({ sale }) => sale);
-    const scanCount = ledger.unreportedCommands().filter(({ op }) => op === 'admit').length;
-    return { alone: offline, left: this.seller.remainingByEvent, unreported, scans: scanCount, reported: this.borrower.reported };
+    const scans = ledger.unreportedCommands().filter((command) => command.op === 'admit');
+    const inside = new Map<string, number>();
+    for (const { event, action } of scans) inside.set(event, (inside.get(event) ?? 0) + (action === 'in' ? 1 : -1));
+    return {
+      alone: offline,
+      left: this.seller.remainingByEvent,
+      unreported,
+      scans: scans.length,
+      inside: [...inside].map(([event, n]) => ({ event, n })),
+      reported: this.borrower.reported,
+    };
   }
 
   findRefusal(command: BuyCommand): Refused | null {

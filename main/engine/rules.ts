@@ -22,6 +22,8 @@ export interface EngineRules extends Rules {
   mayCancel(isClaimed: boolean): boolean;
   /** Selects the in-flight commands that an offline decision must assume have taken effect: all of them. */
   countsInFlight(commands: readonly Command[]): readonly Command[];
+  /** Whether a scan may leave: only if no other scan of its ticket at this kiosk is waiting for its result. */
+  maySendScan(isOtherWaiting: boolean): boolean;
   /** Whether a command must be journaled before it leaves, so that it is known to be in flight after a crash. */
   journalsFirst(command: Command): boolean;
   /** Whether a client may be told that nothing was done: only if its command is not in flight. */
@@ -41,6 +43,7 @@ export const ENGINE_RULES: EngineRules = {
   actsAsOwner: (isComplete) => isComplete,
   mayCancel: (isClaimed) => !isClaimed,
   countsInFlight: (commands) => commands,
+  maySendScan: (isOtherWaiting) => !isOtherWaiting,
   journalsFirst: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,
   isDisputed: (by) => by.length > 0,

@@ -7,7 +7,7 @@ import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { CLOCK_SKEW_MAX_MS, type Millis } from '../paxos';
-import { createRefusal, type Ledger, type Refused, saleId } from '../tickets';
+import { createRefusal, type Ledger, type Refused, saleId, subjectOf } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
@@ -35,7 +35,7 @@ interface TimedCommand<C = Command> {
 export class Seller {
   /** The commands that were passed on to the replica, but that the ledger can serve if no leader responds. */
   private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
-  /** The commands that are withheld from the replica, because they depend on offline work in the ledger. */
+  /** The commands that are withheld from the replica, because they depend on offline work in the ledger or on an earlier scan. */
   private deferred: TimedCommand[] = [];
   /** When a leader was last reached, or else when this run began. */
   private leaderSeenAt: Millis | null = null;
@@ -119,11 +119,11 @@ export class Seller {
     }
   }
 
-  /** Tracks a client's command. Returns true if it depends on the ledger, and so must not be passed to the replica yet. */
+  /** Tracks a client's command. Returns true if it is deferred, and so must not be passed to the replica yet. */
   intercept(command: Command): boolean {
     if ('offline' in command) return false;
     const since = this.deps.now();
-    const isDeferred = this.ledger.length > 0 && this.concernsLedger(command);
+    const isDeferred = this.followsOtherScan(command) || (this.ledger.length > 0 && this.concernsLedger(command));
     if (isDeferred) this.deferred.push({ command, since });
     else if ((command.op === 'buy' || worksOffline(command)) && !this.proposed.has(command.requestId))
       this.proposed.set(command.requestId, { command, since });
@@ -184,6 +184,21 @@ export class Seller {
     return this.awaitsReport(command) || (command.op === 'cancel' && this.refuseCancel(command) !== null);
   }
 
+  /**
+   * Reports whether a command is a scan that must wait for the result of another scan of the same ticket. If both were sent, the log could
+   * admit one and the ledger the other, which would look like a conflict.
+   */
+  private followsOtherScan(scan: Command): boolean {
+    if (scan.op !== 'admit') return false;
+    const { rules, tickets } = this.deps;
+    const isOtherScan = ({ command }: TimedCommand) =>
+      command.op === 'admit' &&
+      command.requestId !== scan.requestId &&
+      subjectOf(command) === subjectOf(scan) &&
+      tickets().knownResult(command) === null;
+    return !rules.maySendScan([...this.proposed.values()].some(isOtherScan));
+  }
+
   /** Reports whether a command must wait until related offline work has been reported to the log. */
   private awaitsReport(command: Command): boolean {
     const { ledger } = this;
@@ -207,6 +222,7 @@ export class Seller {
     const { command, since } = timedCommand;
     const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
     if (result !== null) this.writer.respond(command, result);
+    else if (this.followsOtherScan(command)) return false;
     else if (worksOffline(command) && this.ledger.mustDecide(command)) this.execute(command);
     else if (this.awaitsReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
     else this.deps.submit({ type: 'propose', command: this.completeCommand(command) });
@@ -255,11 +271,9 @@ export class Seller {
       this.finish(command, createRefusal('print', 'cancelled', messageFields('being_cancelled', command.sale)));
       return;
     }
-    // Ignore other scans that are still waiting to be served, or two scans of one ticket would each cause the other to be refused.
-    const isEarlier = ({ op, requestId }: Command) => requestId !== command.requestId && (op !== 'admit' || !this.proposed.has(requestId));
     const isUndecided = (other: Command) =>
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
-    const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isUndecided(other));
+    const inFlight = deps.replica.view(deps.now()).pending.filter((other) => other.requestId !== command.requestId && isUndecided(other));
     const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
     this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
   }

@@ -6,10 +6,7 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../kiosk/driver';
 import type { Identity } from '../paxos';
-import { numbersOfReserve, type Tickets } from '../tickets';
-
-/** An alarm expires after this time, unless it is resolved sooner. An alarm for a ticket sold twice also lasts until the event is over. */
-const ALARM_MS = 24 * 60 * 60 * 1_000;
+import { ALARM_MS, numbersOfReserve, type Tickets } from '../tickets';
 
 /** Returns the non-empty reserves, ordered by kiosk. `runningKiosks` lists this kiosk and its linked peers. */
 export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[]): readonly ReserveView[] {
@@ -59,8 +56,8 @@ export function missingReserveWarnings({ inventory, reserves, memberships, now }
 
 function isUnresolved(tickets: Tickets, note: Note, raisedAt: number): boolean {
   const { now, inventory } = tickets;
+  if ('scan' in note) return true;
   const isRecent = now - raisedAt < ALARM_MS;
-  if ('scan' in note) return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');

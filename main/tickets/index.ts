@@ -1,10 +1,10 @@
 export type { RecallingCommand } from './commands/recall';
 export { cancelTarget } from './commands/reversal';
 export { chainHash, FIRST_HASH } from './hashChain';
-export { Ledger } from './ledger';
+export { Ledger, subjectOf } from './ledger';
 export { createRefusal, type Refused, unknownEventMessage } from './refusals';
 export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS } from './requests';
-export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
+export { ALARM_MS, numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';
 export { needsPrinting, saleId } from './sales';
 export { newShift, toShiftView } from './shifts';

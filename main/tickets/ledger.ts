@@ -207,6 +207,8 @@ export class Ledger {
       if (salesEnd !== null && at >= salesEnd) return createRefusal('buy', 'closed', messageFields('sales_ended', spec.name));
       const numbers = [...this.unsoldNumbers(reserve, spec.id)];
       const remaining = numbers.length;
+      if (!reserve.items.some(({ event }) => event === spec.id))
+        return createRefusal('buy', 'not_allowed', messageFields('no_reserve_here', spec.name));
       if (remaining === 0) return { ...createRefusal('buy', 'sold_out', messageFields('none_left_here', spec.name)), remaining };
       if (remaining < n) return { ...createRefusal('buy', 'not_enough', messageFields('few_left_here', spec.name, remaining)), remaining };
       unsoldByEvent.set(spec.id, numbers);
@@ -364,7 +366,7 @@ export class Ledger {
 const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
 
 /** Returns the key of the drawer, ticket or printout that a command affects. Only earlier commands with that key can change its result. */
-function subjectOf(
+export function subjectOf(
   command:
     | { op: 'print' | 'confirm'; sale: string }
     | Pick<AdmitCommand, 'op' | 'sale' | 'event' | 'number'>

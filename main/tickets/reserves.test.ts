@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LedgerRecord } from '../log/ledger';
-import { buy, PIN, recovery } from './fixtures';
+import { buy, event, PIN, recovery } from './fixtures';
 import { EXPIRY_SLOTS } from './requests';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 
@@ -63,6 +63,8 @@ describe('a reserve', () => {
     expect(office.planSale('a', '1 match', { hold: '1.1' })).toMatchObject({ said: { code: 'needs_network' } });
     expect(office.planSale('a', '6 match + 5 match')).toMatchObject({ reason: 'not_enough', remaining: 10 });
     expect(office.planSale('a', '1 match', { expects: 1 })).toMatchObject({ reason: 'price_changed' });
+    office.execute({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });
+    expect(office.planSale('a', '1 cup')).toMatchObject({ said: { code: 'no_reserve_here' } });
     office.changeEvent({ salesEnd: '1970-01-01T00:00:05Z' });
     expect(office.planSale('a', '1 match')).toMatchObject({ reason: 'closed' });
   });
@@ -229,6 +231,16 @@ describe('a report', () => {
 
   it('does not stop the state machine if it names itself as its request', () => {
     expect(new TestBoxOffice().execute({ ...print, requestId: 'same', offline: 'same' })).toMatchObject({ reason: 'unknown_sale' });
+  });
+
+  it('of a refused scan raises an alarm, which is deleted after a day', () => {
+    const office = new TestBoxOffice();
+    office.execute({ op: 'admit', action: 'in', sale: '1.1', event: 'match', number: 1, gate: 'match', offline: 'scan' });
+    const countAlarmsAt = (at: number) => {
+      office.apply({ kind: 'batch', at, commands: [] });
+      return office.tickets.reserves.alarms.length;
+    };
+    expect([86_399_999, 86_400_000].map(countAlarmsAt)).toEqual([1, 0]);
   });
 
   it('of a claim waits for its sale, also if the log has lost the event', () => {

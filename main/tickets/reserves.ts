@@ -7,6 +7,8 @@ import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
+/** How long an alarm is shown, unless it is resolved sooner. An alarm for a ticket sold twice also lasts until the event is over. */
+export const ALARM_MS = 24 * 60 * 60 * 1_000;
 /** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
 const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
 
@@ -61,6 +63,12 @@ export class Reserves {
 
   get alarms(): ReservesState['alarms'] {
     return this.current.alarms;
+  }
+
+  /** Deletes the gates' alarms that are no longer shown. `now` is the log's time. */
+  advance(now: number): void {
+    const isExpired = ({ note, at }: ReservesState['alarms'][number]) => 'scan' in note && now - at >= ALARM_MS;
+    if (this.alarms.some(isExpired)) this.current.alarms = this.alarms.filter((alarm) => !isExpired(alarm));
   }
 
   /** Returns the state to store in a snapshot, or null if the site has never used reserves. */

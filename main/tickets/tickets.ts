@@ -403,6 +403,7 @@ export class Tickets implements State {
   private advance(now: number): void {
     this.time = Math.max(this.time, now);
     this.inventory.advance(this.time);
+    this.reserves.advance(this.time);
   }
 
   private isExpired(command: Command): boolean {

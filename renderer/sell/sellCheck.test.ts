@@ -116,7 +116,7 @@ describe('Sell', () => {
   });
 
   it('is blocked at a kiosk that sells alone only for what its reserve can’t sell', () => {
-    const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], scans: 0, reported: null };
+    const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], scans: 0, inside: [], reported: null };
     const view = { ...SELLING_VIEW, connection: 'cut_off', reserve } as const;
     const checkOffline = (overrides: Partial<SellContext>, change: Partial<EventState> = {}) =>
       reasonFor({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });

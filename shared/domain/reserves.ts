@@ -139,6 +139,8 @@ export interface LocalReserveView {
   readonly unreported: readonly string[];
   /** How many of the kiosk's offline gate scans are not in the log yet. */
   readonly scans: number;
+  /** By how much those scans change the number of people inside each event. */
+  readonly inside: readonly { readonly event: string; readonly n: number }[];
   /** The kiosk's latest report of offline sales to the log, or null if it has made none since it started. */
   readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;
 }

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { GateAction } from '../../../shared/commands/admit';
 import { COMMANDS_VERSION } from '../../../shared/constants';
+import type { Tickets } from '../../tickets';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
 import type { Site, SiteOptions } from '../site';
@@ -16,7 +18,7 @@ function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   awaitResult(site, site.buy(1));
   site.run(1_000);
   const print = (id: number, number = 1) => awaitResult(site, site.print(id, sale, [number]), 1_000);
-  const scan = (id: number, number = 1, action: 'in' | 'undo' = 'in', saleId = sale) =>
+  const scan = (id: number, number = 1, action: GateAction = 'in', saleId = sale) =>
     awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), 1_000);
   return { site, sale, print, scan };
 }
@@ -82,12 +84,18 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     ]);
   });
 
-  it('undoes its own scan, and leaves the admission at another gate alone', () => {
+  it.each([
+    ['undo', []],
+    ['out', [{ note: { kind: 'admitted_twice' } }]],
+  ] as const)('ends its own admission with %s, and leaves the admission at another gate alone', (action, alarms) => {
     const { site, scan } = sellThree(seed);
+    awaitResult(site, site.submit(3, { op: 'event', action: { kind: 'change', event: 'demo', reentry: true } }));
+    scan(1, 2);
+    site.run(200);
     site.isolate(3);
-    expect([scan(3), scan(3, 1, 'undo'), scan(1)]).toMatchObject([{ ok: true }, { ok: true }, { ok: true }]);
+    expect([scan(3), scan(3, 1, action), scan(3, 2, 'out'), scan(1)]).toMatchObject(Array(4).fill({ ok: true }));
     reconnect(site);
-    expect([scan(3), site.kiosk(1).tickets.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, []]);
+    expect([scan(3), scan(1, 2), site.kiosk(1).tickets.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, { ok: true }, alarms]);
   });
 
   it('opens a shift, and all its sales count in that drawer', () => {
@@ -128,4 +136,38 @@ it('the red variant that cancels a sale which it has printed offline is caught',
   site.cancel(3, 'sold');
   site.run(100);
   expect(() => reconnect(site)).toThrow(/printed stays sold/);
+});
+
+it('two simultaneous scans of one ticket at one gate are no conflict, even if the first is lost on its way to the leader', () => {
+  const scanTwice = (options: Partial<SiteOptions>) => {
+    const { site, sale } = sellThree(1, options);
+    awaitResult(site, site.changeMembership(1, 'leader', 1));
+    site.run(1_000);
+    const startScan = () => site.submit(3, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' });
+    site.cutOneWay(3, 1);
+    const first = startScan();
+    site.run(30);
+    site.heal();
+    const second = startScan();
+    for (const other of [1, 2]) site.cutOneWay(other, 3);
+    site.run(30);
+    site.isolate(3);
+    const admitted = [first, second].map((request) => awaitResult(site, request).ok);
+    reconnect(site);
+    return { admitted, alarms: site.kiosk(1).tickets.reserves.alarms };
+  };
+  expect(scanTwice({})).toEqual({ admitted: [true, false], alarms: [] });
+  expect(scanTwice({ rules: { maySendScan: () => true } }), 'a red variant').not.toMatchObject({ admitted: [true, false], alarms: [] });
+});
+
+it("the red variant that checks out another gate's visitor is caught", () => {
+  const corrupt = ({ admissions }: Tickets) => {
+    const { add } = admissions;
+    admissions.add = (key, admission) => add.call(admissions, key, { ...admission, slot: 0 });
+  };
+  const { site, scan } = sellThree(1, { variant: { corrupt } });
+  awaitResult(site, site.submit(3, { op: 'event', action: { kind: 'change', event: 'demo', reentry: true } }));
+  site.isolate(3);
+  expect([scan(3), scan(3, 1, 'out'), scan(1)]).toMatchObject(Array(3).fill({ ok: true }));
+  expect(() => reconnect(site)).toThrow(/admit should be refused as not_inside/);
 });

@@ -38,10 +38,14 @@ export const admit: CommandHandler<AdmitCommand> = {
     const { action, sale, event, number, kiosk, clerk, at } = command;
     const isReport = command.offline !== undefined;
     const lookup = findTicket(state, command);
-    const wasAdmittedHere = lookup.ok && lookup.last?.admission.kiosk === kiosk;
-    // Undoing a scan that the log refused only withdraws its alarm. The admission at the other gate remains.
-    if (isReport && action === 'undo' && !wasAdmittedHere && withdrawAlarm(state, command))
-      return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
+    const admission = lookup.ok ? lookup.last?.admission : undefined;
+    if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
+      // Undoing a scan that the log refused only withdraws its alarm.
+      const wasRefused = action === 'undo' && withdrawAlarm(state, command);
+      // An offline gate can't have meant an admission at another gate that it had not heard of. That visitor is still inside.
+      if (wasRefused || (admission !== undefined && admission.slot > command.issued))
+        return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
+    }
     const ticket = checkScan(state, lookup, command);
     if (!ticket.ok) {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);

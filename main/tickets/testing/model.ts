@@ -78,13 +78,13 @@ export class Model {
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get'> = new Map();
-  /** The scans that an offline gate has admitted and the log refuses, as "kiosk sale event number". */
-  readonly conflicts: string[] = [];
+  /** The scans that an offline gate has admitted and the log refuses, as "kiosk sale event number". Each is kept for a day. */
+  conflicts: { readonly scan: string; readonly until: number }[] = [];
   private readonly requests = new Map<string, Request>();
   /** The last admission with each ticket, by "sale event number". */
   private readonly admissions = new Map<
     string,
-    { event: string; inside: boolean; isReentry: boolean; kiosk: number; clerk: string; at: number }
+    { event: string; inside: boolean; isReentry: boolean; kiosk: number; clerk: string; at: number; slot: number }
   >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
@@ -118,6 +118,7 @@ export class Model {
     }
     if (value.kind === 'batch' || value.kind === 'recovery') {
       this.now = Math.max(this.now, value.at);
+      this.conflicts = this.conflicts.filter(({ until }) => this.now < until);
       for (const event of this.events.values()) {
         event.advance(this.now);
         if (value.kind === 'recovery') event.sellsDownward = !event.sellsDownward;
@@ -374,13 +375,16 @@ export class Model {
   private reportScan(command: CommandOf<'admit'>): ExpectedResult {
     const { action, kiosk, sale, event, number, at } = command;
     const ticket = `${sale} ${event} ${number}`;
-    const conflictIndex = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
-    if (action === 'undo' && conflictIndex !== -1 && this.admissions.get(ticket)?.kiosk !== kiosk) {
+    const last = this.admissions.get(ticket);
+    const conflictIndex = this.conflicts.findLastIndex(({ scan }) => scan === `${kiosk} ${ticket}`);
+    if (action === 'undo' && conflictIndex !== -1 && last?.kiosk !== kiosk) {
       this.conflicts.splice(conflictIndex, 1);
       return refuse('not_inside');
     }
+    // A gate can end only its own admissions, and those that it knew of.
+    if (action !== 'in' && last !== undefined && last.kiosk !== kiosk && last.slot > command.issued) return refuse('not_inside');
     const result = this.admit(command, at);
-    if (action === 'in' && !result.ok) this.conflicts.push(`${kiosk} ${ticket}`);
+    if (action === 'in' && !result.ok) this.conflicts.push({ scan: `${kiosk} ${ticket}`, until: this.now + 86_400_000 });
     return result;
   }
 
@@ -399,7 +403,7 @@ export class Model {
       if (status === 'cancelled') return refuse('cancelled');
       if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
       if (last !== undefined && (last.inside || !reentry)) return refuse('already_used');
-      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at });
+      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at, slot: this.position.slot });
     } else {
       if (action === 'out' && !reentry) return refuse('not_allowed');
       if (!last?.inside) return refuse('not_inside');

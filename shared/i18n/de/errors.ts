@@ -96,6 +96,8 @@ export const errors: Catalogue['errors'] = {
     `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und die Vorräte getrennter Kioske; verbinden Sie diese wieder, oder schreiben Sie ihre Vorräte ab`,
   none_left_here: (name) =>
     `dieser Kiosk ist getrennt und hat keine Tickets für ${name} mehr; schicken Sie die Kundschaft zu einem anderen Kiosk`,
+  no_reserve_here: (name) =>
+    `dieser Kiosk erreicht die anderen nicht und hat keinen Vorrat für ${name}; verkaufen Sie an einem anderen Kiosk oder warten Sie auf das Netzwerk`,
   few_left_here: (name, remaining) => `dieser Kiosk ist getrennt und hat für ${name} nur noch ${remaining}; wählen Sie weniger`,
   needs_network: () =>
     'dieser Kiosk ist getrennt, und Reservierungen und Kategorien mit Kontingent brauchen das Netzwerk; verkaufen Sie andere Tickets oder warten Sie',

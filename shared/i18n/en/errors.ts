@@ -112,6 +112,8 @@ export const errors = {
   below_lent: (smallest: number, name: string) =>
     `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
+  no_reserve_here: (name: string) =>
+    `this kiosk can't reach the others and has no reserve for ${name}; sell at another kiosk, or wait for the network`,
   few_left_here: (name: string, remaining: number) => `this kiosk is cut off and has only ${remaining} of ${name} left; choose fewer`,
   needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
   sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
