@@ -8,6 +8,8 @@ const LIVE = '**/*.live.test.ts';
 const RED = 'main/simulator/red.test.ts';
 /** Tests that need Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
+/** Restores timers, spies, environment variables and globals after each test. */
+const RESTORE = 'shared/testing/restore.ts';
 
 /**
  * Unit tests that need a process of their own, because they replace modules with `vi.mock`, change the state of the process, or measure
@@ -48,9 +50,10 @@ export default defineConfig({
           include: ['{main,preload,shared,renderer,scripts,bench,e2e}/**/*.test.{ts,tsx}'],
           exclude: [LIVE, RED, PLATFORMS, ...ISOLATED],
           isolate: false,
+          setupFiles: [RESTORE],
         },
       },
-      { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE] } },
+      { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE], setupFiles: [RESTORE] } },
       { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], testTimeout: 240_000 } },
       { extends: true, test: { name: 'platforms', include: [PLATFORMS] } },
     ],

@@ -1,13 +1,11 @@
 import { once } from 'node:events';
 import net from 'node:net';
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runCommand } from './childProcess';
 import { TimeoutError } from './timeout';
 
 const LIMIT_MS = 60_000;
 const runScript = (script: string) => runCommand(process.execPath, ['-e', script], LIMIT_MS);
-
-afterEach(() => void vi.useRealTimers());
 
 it('returns the output of a program, which does not wait for input', async () => {
   expect(await runScript("process.stdin.resume().on('end', () => console.log('done'))")).toBe('done\n');

@@ -1,8 +1,7 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { withTimeout } from './timeout';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 it('passes on a result or an error, and leaves no timer behind', async () => {
   expect(await withTimeout(Promise.resolve(1), 1_000, 'work')).toBe(1);

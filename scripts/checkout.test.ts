@@ -1,11 +1,11 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import os from 'node:os';
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Site } from '../e2e/harness/site';
+import { tempPath } from '../shared/testing/folder';
 import { skipAllBecause } from '../shared/testing/skip';
 import { isAlive } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
@@ -16,12 +16,10 @@ describe('a clone on Windows or macOS', () => {
   const listFiles = () => git('ls-files', '-z').split('\0').filter(Boolean);
 
   it('has LF line endings even with core.autocrlf, except in batch files', async () => {
-    const clone = await mkdtemp(path.join(os.tmpdir(), 'qk-clone-'));
-    onTestFinished(() => rm(clone, { recursive: true }));
-    git('-c', 'core.autocrlf=true', 'checkout-index', '--all', `--prefix=${clone}/`);
+    git('-c', 'core.autocrlf=true', 'checkout-index', '--all', `--prefix=${tempPath()}/`);
     const crlfFiles: string[] = [];
     for (const file of listFiles()) {
-      const bytes = await readFile(path.join(clone, file));
+      const bytes = await readFile(tempPath(file));
       if (!bytes.includes(0) && bytes.includes('\r\n')) crlfFiles.push(file);
     }
     expect(crlfFiles).toEqual(['exec.cmd']);

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { APP_VERSION } from '../main/version';
+import { tempPath } from '../shared/testing/folder';
 import { skipOnWindows } from '../shared/testing/platform';
 import { encodeIcns, encodeIco } from './dist/icons.mjs';
 import { chooseTargets } from './dist/targets.mjs';
@@ -19,15 +19,6 @@ import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCo
 
 const scriptsFolder = import.meta.dirname;
 
-let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-scripts-'));
-});
-afterEach(async () => {
-  vi.unstubAllEnvs();
-  await rm(folder, { recursive: true, force: true });
-});
-
 describe('the set-up', () => {
   it('knows which Node is recent enough', () => {
     expect(['20.18.9', '18.20.0', '19.9.0'].map(isNodeSupported)).toEqual([false, false, false]);
@@ -38,7 +29,7 @@ describe('the set-up', () => {
     ['Debian 12', 'libssl3', 'libasound2'],
     ['Ubuntu 24.04', 'libssl3t64', 'libasound2t64'],
   ])('knows the names of packages on %s', async (_, installedPackage, name) => {
-    const statusFile = path.join(folder, 'status');
+    const statusFile = tempPath('status');
     await writeFile(statusFile, `Package: apt\n\nPackage: ${installedPackage}\n`);
     expect(packageName({ name: 'libasound2', t64: true }, statusFile)).toBe(name);
     expect(packageName({ name: 'libnss3' }, statusFile)).toBe('libnss3');
@@ -65,7 +56,7 @@ describe('the set-up', () => {
     let waitCount = 0;
     const work = () =>
       withLock(
-        folder,
+        tempPath(),
         async () => {
           holderCount += 1;
           maxHolders = Math.max(maxHolders, holderCount);
@@ -85,8 +76,8 @@ describe('the set-up', () => {
     expect(isAlive(process.pid)).toBe(true);
     // Try two stale locks: one whose owner is dead, and one whose process id now belongs to another process.
     for (const owner of [`${child.pid} 1`, `${process.pid} 1`]) {
-      await mkdir(path.join(folder, '.setup-lock'));
-      await writeFile(path.join(folder, '.setup-lock', 'pid'), owner);
+      await mkdir(tempPath('.setup-lock'));
+      await writeFile(tempPath('.setup-lock', 'pid'), owner);
       await work();
     }
   });
@@ -99,28 +90,28 @@ it.for([
 ] as const)('Ctrl-C during %s: may it finish? %s', async ([command, shouldFinish], context) => {
   skipOnWindows(context, 'Windows has no signals');
   const script = `#!/bin/sh\ntrap 'touch finished; exit' INT\ntouch began\nwhile :; do sleep 0.01; done\n`;
-  await writeFile(path.join(folder, command), script, { mode: 0o755 });
+  await writeFile(tempPath(command), script, { mode: 0o755 });
   const program = `import { run } from ${JSON.stringify(path.join(scriptsFolder, 'setup/command.mjs'))}; await run('${command}', []);`;
-  const env = { ...process.env, PATH: `${folder}${path.delimiter}${process.env.PATH}` };
-  const setup = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: folder, env });
+  const env = { ...process.env, PATH: `${tempPath()}${path.delimiter}${process.env.PATH}` };
+  const setup = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: tempPath(), env });
   const ended = once(setup, 'exit');
-  await vi.waitFor(async () => expect(await readdir(folder)).toContain('began'), 10_000);
+  await vi.waitFor(async () => expect(await readdir(tempPath())).toContain('began'), 10_000);
   setup.kill('SIGINT');
   expect(await ended).toEqual([130, null]);
-  expect((await readdir(folder)).includes('finished')).toBe(shouldFinish);
+  expect((await readdir(tempPath())).includes('finished')).toBe(shouldFinish);
 });
 
 describe('npm start', () => {
   it('runs once per demo folder, and takes over from a killed one', async () => {
-    vi.stubEnv('QUORUM_HOME', folder);
-    const pidFile = path.join(folder, 'demo', 'start.pid');
+    vi.stubEnv('QUORUM_HOME', tempPath());
+    const pidFile = tempPath('demo', 'start.pid');
     lockDemo()();
     const release = lockDemo();
     expect(await readFile(pidFile, 'utf8')).toBe(String(process.pid));
     // A lock with our own process id is stale: the id was reused.
     lockDemo();
     release();
-    const fakeScript = path.join(folder, 'start.mjs');
+    const fakeScript = tempPath('start.mjs');
     await writeFile(fakeScript, 'console.log("up"); setInterval(() => {}, 1000);');
     const child = spawn(process.execPath, [fakeScript]);
     try {
@@ -132,7 +123,7 @@ describe('npm start', () => {
     }
     await once(child, 'exit');
     lockDemo()();
-    expect(await readdir(path.join(folder, 'demo'))).toEqual([]);
+    expect(await readdir(tempPath('demo'))).toEqual([]);
   });
 
   it('uses X to place its windows, also on a Wayland desktop if X is there', () => {

@@ -1,32 +1,29 @@
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
+import { tempPath } from '../../shared/testing/folder';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { type EndpointRequest, LineReader } from './protocol';
 import { ClientProcess, type ProgramRun, parseResponses } from './testing/program';
 import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
 
-let folder: string;
 let data: string;
 const clients: ClientProcess[] = [];
 const closers: (() => Promise<unknown>)[] = [];
 
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-client-'));
-  data = path.join(folder, 'k1');
+  data = tempPath('k1');
   await mkdir(data);
 });
 afterEach(async () => {
   for (const client of clients.splice(0)) client.kill();
   for (const close of closers.splice(0)) await close();
-  await rm(folder, { recursive: true, force: true });
 });
 
 async function serve<S extends FakeService>(service: S): Promise<S> {
@@ -234,10 +231,10 @@ describe('no kiosk', () => {
     const site = JSON.parse(await readFile(path.resolve(import.meta.dirname, '../../examples/ucsb-soccer/site.json'), 'utf8')) as {
       site: string;
     };
-    const file = path.join(folder, 'site.json');
+    const file = tempPath('site.json');
     await writeFile(file, JSON.stringify(site));
-    const home = path.join(folder, 'home');
-    const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: folder }).end();
+    const home = tempPath('home');
+    const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: tempPath() }).end();
     const readErrorMessage = async (...args: string[]) => {
       const result = await runInHome(...args);
       expect(result.status).toBe(3);

@@ -1,38 +1,32 @@
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
 import net from 'node:net';
-import os from 'node:os';
-import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { endpointAddress } from './address';
 import { Connection } from './connection';
 
-let folder: string;
 let server: net.Server;
 let sockets: net.Socket[];
 let connection: Connection;
 
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-conn-'));
   sockets = [];
   server = net.createServer((socket) => {
     sockets.push(socket);
     socket.on('error', () => {});
     socket.resume();
   });
-  const address = await endpointAddress(folder);
+  const address = await endpointAddress(tempPath());
   server.listen(address);
   await once(server, 'listening');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   connection = await Connection.open(address);
 });
 afterEach(async () => {
-  vi.useRealTimers();
   connection.close();
   for (const socket of sockets) socket.destroy();
   server.close();
   await once(server, 'close');
-  await rm(folder, { recursive: true, force: true });
 });
 
 describe('a kiosk that runs but does not answer', () => {

@@ -1,31 +1,28 @@
 import { once } from 'node:events';
-import { chmod, mkdir, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Response } from '../../shared/api/responses';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { type EndpointReply, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 import { createHealthyService, FakeService, soldResponse } from './testing/service';
 
-let folder: string;
 let data: string;
 let endpoint: Endpoint | null = null;
 const sockets: net.Socket[] = [];
 
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-end-'));
-  data = path.join(folder, 'k1');
+  data = tempPath('k1');
   await mkdir(data);
 });
 afterEach(async () => {
   for (const socket of sockets.splice(0)) socket.destroy();
   await endpoint?.close();
   endpoint = null;
-  await rm(folder, { recursive: true, force: true });
 });
 
 class RawClient {
@@ -227,11 +224,10 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
   let deepFolder: string;
 
   beforeEach(async () => {
-    vi.stubEnv('TMPDIR', folder);
+    vi.stubEnv('TMPDIR', tempPath());
     deepFolder = path.join(data, 'x'.repeat(60), 'y'.repeat(60));
     await mkdir(deepFolder, { recursive: true });
   });
-  afterEach(() => vi.unstubAllEnvs());
 
   it('has its socket in another, private folder, and notes where', async () => {
     endpoint = await startEndpoint(deepFolder, createHealthyService());
@@ -250,20 +246,20 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
   });
 
   it('refuses a folder that others can use', async () => {
-    const sharedFolder = path.join(folder, `quorum-kiosk-${process.getuid!()}`);
+    const sharedFolder = tempPath(`quorum-kiosk-${process.getuid!()}`);
     await mkdir(sharedFolder);
     await chmod(sharedFolder, 0o777);
     await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(
       /is open to others or belongs to another user: remove it, or use a data folder with a shorter path/,
     );
     await rm(sharedFolder, { recursive: true });
-    await mkdir(path.join(folder, 'theirs'), { mode: 0o700 });
-    await symlink(path.join(folder, 'theirs'), sharedFolder);
+    await mkdir(tempPath('theirs'), { mode: 0o700 });
+    await symlink(tempPath('theirs'), sharedFolder);
     await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(/is open to others/);
   });
 
   it('is refused with a message if no path is short enough, and not found if no kiosk has run there', async () => {
-    vi.stubEnv('TMPDIR', path.join(folder, 'z'.repeat(80)));
+    vi.stubEnv('TMPDIR', tempPath('z'.repeat(80)));
     await expect(startEndpoint(deepFolder, createHealthyService())).rejects.toThrow(
       /both too long for a local socket \(100 bytes\): use a data folder with a shorter path/,
     );

@@ -1,8 +1,8 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { PAGE_BYTES } from '../../shared/constants';
+import { tempPath } from '../../shared/testing/folder';
 import type { Driver } from '../kiosk/driver';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
@@ -14,12 +14,6 @@ import { History } from './history';
 const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
 /** The number of entries in the test log. It is more than fit into one archive file or one message. */
 const ENTRY_COUNT = 10_000;
-
-let root: string;
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-histories-'));
-});
-afterEach(() => rm(root, { recursive: true, force: true }));
 
 /** Returns `length` no-op entries with a valid hash chain. */
 function makeLog(length: number, from = 1, previousHash = FIRST_HASH): AppliedEntry[] {
@@ -57,7 +51,7 @@ class TestKiosk {
 
   /** Opens a test kiosk in the folder `name`. `base` is the snapshot from which it starts. */
   static async open(name: string, base: { slot: number; hash: string } = { slot: 0, hash: '' }): Promise<TestKiosk> {
-    const folder = path.join(root, name);
+    const folder = tempPath(name);
     const archive = await Archive.open(folder);
     return new TestKiosk(folder, archive, new History(archive, base, () => {}));
   }

@@ -21,7 +21,6 @@ const TIMEOUT_MS = 5_000;
 let driver: Driver | null = null;
 afterEach(() => {
   driver?.halt();
-  vi.useRealTimers();
 });
 
 function buy(requestId: string): BuyCommand {

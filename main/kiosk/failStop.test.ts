@@ -1,17 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { killSelfAfter } from '../childProcess';
 import { LogFile } from '../status/logFile';
 import { attachLogFile, FATAL_STATUS, flushLog, installFailStop, log, redactSecrets } from './failStop';
 import { STOP_KILL_MS } from './timing';
 
 vi.mock('../childProcess');
-
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 describe('a kiosk', () => {
   it('ends at the first uncaught error or rejection, and logs it', () => {
@@ -34,7 +29,6 @@ describe('a kiosk', () => {
   });
 
   it('has its last lines in the log file, even if it ends at once', () => {
-    const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-last-'));
     let onUncaught: (error: unknown) => void = () => {};
     vi.spyOn(process, 'on').mockImplementation((name: string | symbol, listener: (error: unknown) => void) => {
       if (name === 'uncaughtException') onUncaught = listener;
@@ -43,24 +37,21 @@ describe('a kiosk', () => {
     vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     let logAtExit = '';
     vi.spyOn(process, 'exit').mockImplementation((() => {
-      logAtExit = readFileSync(path.join(dataFolder, 'logs', 'kiosk.log'), 'utf8');
+      logAtExit = readFileSync(tempPath('logs', 'kiosk.log'), 'utf8');
     }) as never);
-    attachLogFile(new LogFile(dataFolder));
+    attachLogFile(new LogFile(tempPath()));
     installFailStop();
     onUncaught(new Error('no more'));
-    rmSync(dataFolder, { recursive: true, force: true });
     expect(logAtExit).toContain('uncaught: Error: no more');
   });
 
   it('has its first lines in the log file, even if it changed the file and ended at once', () => {
-    const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-first-'));
     vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    attachLogFile(new LogFile(path.join(dataFolder, 'before')));
+    attachLogFile(new LogFile(tempPath('before')));
     log('the first line');
-    attachLogFile(new LogFile(dataFolder));
+    attachLogFile(new LogFile(tempPath()));
     flushLog();
-    const logText = readFileSync(path.join(dataFolder, 'logs', 'kiosk.log'), 'utf8');
-    rmSync(dataFolder, { recursive: true, force: true });
+    const logText = readFileSync(tempPath('logs', 'kiosk.log'), 'utf8');
     expect(logText).toContain('the first line');
   });
 

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import type { SpooledState } from './spooler';
@@ -18,13 +18,10 @@ describe('a real CUPS', () => {
   beforeAll(async () => {
     if (skipReason !== null) return;
     cups = await TestCupsServer.start();
-    vi.stubEnv('CUPS_SERVER', cups.socket);
-  }, 60_000);
-  afterAll(async () => {
-    vi.unstubAllEnvs();
-    if (skipReason === null) await cups.stop();
+    return () => cups.stop();
   });
   beforeEach(async () => {
+    vi.stubEnv('CUPS_SERVER', cups.socket);
     await cups.setMode('ok');
     await cups.enablePrinter('front');
     await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('ready'), WAIT);

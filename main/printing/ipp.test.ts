@@ -1,10 +1,8 @@
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
 import net from 'node:net';
-import os from 'node:os';
-import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
@@ -12,26 +10,21 @@ import { sendRequest } from './ipp';
 
 skipAllBecause(IS_WINDOWS ? 'Windows has no CUPS' : null);
 
-let folder: string;
 let server: net.Server;
 let sockets: net.Socket[];
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-ipp-'));
   sockets = [];
   server = net.createServer((socket) => {
     sockets.push(socket);
     socket.on('error', () => undefined);
   });
-  server.listen(path.join(folder, 's'));
+  server.listen(tempPath('s'));
   await once(server, 'listening');
-  vi.stubEnv('CUPS_SERVER', path.join(folder, 's'));
+  vi.stubEnv('CUPS_SERVER', tempPath('s'));
 });
-afterEach(async () => {
-  vi.useRealTimers();
-  vi.unstubAllEnvs();
+afterEach(() => {
   for (const socket of sockets) socket.destroy();
   server.close();
-  await rm(folder, { recursive: true });
 });
 
 const query = () => sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': ['printer-name'] });

@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
-import { cp, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { cp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PrinterState, PrintJobView } from '../../shared/api/printing';
 import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
@@ -22,7 +22,7 @@ import { makeJob as queuedJob } from './testing/job';
 const execFileAsync = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
 const skipReason = cupsSkipReason();
-const loadQueue = (folder: string) => new PrintQueueStore(path.join(folder, 'printing'), () => undefined).load();
+const loadQueue = (dataFolder: string) => new PrintQueueStore(path.join(dataFolder, 'printing'), () => undefined).load();
 
 function makePdf(text: string): Uint8Array {
   const content = `BT /F1 12 Tf 10 100 Td (${text}) Tj ET`;
@@ -183,22 +183,17 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
   expect(await measure(900)).toEqual(await measure(300));
 });
 
-let folder: string;
 let log: FakeLog;
 let queue: PrintQueue;
-beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
-});
 afterEach(async () => {
   await queue?.stop();
-  await rm(folder, { recursive: true });
 });
 
 async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
   queue = new PrintQueue({
     kiosk: 1,
-    saved: await loadQueue(folder),
-    ticketFolder: path.join(folder, 'tickets'),
+    saved: await loadQueue(tempPath()),
+    ticketFolder: tempPath('tickets'),
     sale: (id) => (id === log.sale.sale ? log.sale : null),
     isOffline: () => false,
     owns: () => false,
@@ -469,13 +464,10 @@ describe('the print queue with a real CUPS', () => {
   beforeAll(async () => {
     if (skipReason !== null) return;
     cups = await TestCupsServer.start();
-    vi.stubEnv('CUPS_SERVER', cups.socket);
-  }, 60_000);
-  afterAll(async () => {
-    vi.unstubAllEnvs();
-    if (skipReason === null) await cups.stop();
+    return () => cups.stop();
   });
   beforeEach(async () => {
+    vi.stubEnv('CUPS_SERVER', cups.socket);
     log = new FakeLog(3);
     await cups.setMode('ok');
     await cups.enablePrinter('front');
@@ -492,8 +484,8 @@ describe('the print queue with a real CUPS', () => {
   };
   /** Reads the saved jobs from a copy of the queue's folder, because loading rewrites the file. */
   const loadSavedJobs = async () => {
-    await cp(path.join(folder, 'printing'), path.join(folder, 'copy/printing'), { recursive: true });
-    return (await loadQueue(path.join(folder, 'copy'))).jobs;
+    await cp(tempPath('printing'), tempPath('copy/printing'), { recursive: true });
+    return (await loadQueue(tempPath('copy'))).jobs;
   };
 
   it('prints each ticket as its own job, claimed before and confirmed afterwards', async () => {
@@ -635,12 +627,12 @@ describe('the print queue with a real CUPS', () => {
       ).then(() => add('front', [1]));
     });
     // Copy the queue's files as a power cut at this moment would leave them.
-    const diskCopy = path.join(folder, 'left');
-    await execFileAsync('cp', ['-r', path.join(folder, 'printing'), diskCopy]);
+    const diskCopy = tempPath('left');
+    await execFileAsync('cp', ['-r', tempPath('printing'), diskCopy]);
     failRender(new Error('the renderer is gone'));
     await queue.stop();
-    await rm(path.join(folder, 'printing'), { recursive: true });
-    await execFileAsync('mv', [diskCopy, path.join(folder, 'printing')]);
+    await rm(tempPath('printing'), { recursive: true });
+    await execFileAsync('mv', [diskCopy, tempPath('printing')]);
     await open();
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
@@ -712,23 +704,23 @@ describe('the print queue with a real CUPS', () => {
     await queue.decide(jobs()[0]!.id, 'drop');
     await add(null);
     await waitForStates('done');
-    expect(await readdir(path.join(folder, 'tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
+    expect(await readdir(tempPath('tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
     // Only the owner may read the PDFs and the queue's files. Retry, because a file may disappear between `readdir` and `stat`.
     await vi.waitFor(async () => {
-      for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
+      for (const entry of await readdir(tempPath(), { recursive: true, withFileTypes: true }))
         if (entry.isFile()) expectMode(await stat(path.join(entry.parentPath, entry.name)), 0o600);
     }, WAIT);
     expect(jobs()[0]!.tickets).toHaveLength(3);
   });
 
   it('a folder that can’t be written to is reported', async () => {
-    await writeFile(path.join(folder, 'tickets'), 'a file');
+    await writeFile(tempPath('tickets'), 'a file');
     await open();
     await add(null);
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
     // Nothing was written, so the next print is still the original.
-    await rm(path.join(folder, 'tickets'));
+    await rm(tempPath('tickets'));
     await queue.decide(jobs()[0]!.id, 'copy');
     await vi.waitFor(() => expect(jobs().every(({ state }) => state === 'done')).toBe(true), WAIT);
     expect(jobs().flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
 import type { Command } from '../../shared/commands';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
@@ -209,7 +209,6 @@ describe('a search', () => {
     }
     // Decoding a sale reads its row a second time.
     const readSpy = vi.spyOn(Rows.prototype, 'read');
-    onTestFinished(() => readSpy.mockRestore());
     for (const [name, query, count, scannedRows] of [
       ['the newest page', {}, 50, 100],
       ['the oldest ticket', { text: '1' }, 1, SALE_COUNT],
@@ -251,7 +250,6 @@ describe('an open screen', () => {
 
   it('repeats its queries after a sale with work that does not depend on the history', async () => {
     const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(ReportAccumulator.prototype, 'add')];
-    onTestFinished(() => void vi.restoreAllMocks());
     const measure = async (saleCount: number) => {
       const tickets = createSeason(saleCount);
       tickets.inventory.pools[1]!.cancelled = true;

@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import os from 'node:os';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import type { Reason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
+import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
 import { Actions, RETRY_MS, type Resubmit } from './actions';
 
@@ -18,12 +18,8 @@ const refusal = (reason: Reason): Response => ({ ok: false, op: 'shift', reason,
 
 let file: string;
 beforeEach(() => {
-  file = path.join(mkdtempSync(path.join(os.tmpdir(), 'qk-actions-')), 'actions.json');
+  file = tempPath('actions.json');
   vi.useFakeTimers({ toFake: ['setTimeout'] });
-});
-afterEach(() => {
-  vi.useRealTimers();
-  rmSync(path.dirname(file), { recursive: true, force: true, maxRetries: 5 });
 });
 
 const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));

@@ -1,8 +1,7 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { OpenSales } from './openSales';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 const TICKET = { event: 'match', number: 1 };
 const ITEMS = [{ event: 'match', tickets: [1], confirmed: [false], states: ['good'] }];

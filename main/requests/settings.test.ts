@@ -1,46 +1,39 @@
-import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { rm, stat, writeFile } from 'node:fs/promises';
+import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { SettingsFile } from './settings';
 
-let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-settings-'));
-});
-afterEach(() => rm(folder, { recursive: true, force: true }));
-
 describe('settings of the window', () => {
   it('begin with the defaults, and are saved when changed', async () => {
-    const file = path.join(folder, 'window.db');
-    const settings = await SettingsFile.open(folder, () => undefined);
+    const file = tempPath('window.db');
+    const settings = await SettingsFile.open(tempPath(), () => undefined);
     expect(settings.get()).toEqual(DEFAULT_SETTINGS);
     const defaults = { ...DEFAULT_SETTINGS, printsAtOnce: true };
-    expect((await SettingsFile.open(folder, () => undefined, defaults)).get()).toEqual(defaults);
+    expect((await SettingsFile.open(tempPath(), () => undefined, defaults)).get()).toEqual(defaults);
     const latestSettings = { language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null } as const;
     await Promise.all([settings.set({ ...DEFAULT_SETTINGS, theme: 'dark' }), settings.set(latestSettings)]);
-    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual(latestSettings);
+    expect((await SettingsFile.open(tempPath(), () => undefined)).get()).toEqual(latestSettings);
     expectMode(await stat(file), 0o600);
   });
 
   it('are read from the file of an older program', async () => {
-    const file = path.join(folder, 'window.json');
+    const file = tempPath('window.json');
     const { sound: _, ...oldSettings } = { ...DEFAULT_SETTINGS, language: 'de' };
     await writeFile(file, JSON.stringify(oldSettings));
-    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
+    expect((await SettingsFile.open(tempPath(), () => undefined)).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
   });
 
   it('fall back to the defaults if the file is invalid or the folder cannot be written', async () => {
-    const file = path.join(folder, 'window.json');
+    const file = tempPath('window.json');
     await writeFile(file, '{"language":"fr"}');
     const logLines: string[] = [];
-    const settings = await SettingsFile.open(folder, (line) => logLines.push(line));
+    const settings = await SettingsFile.open(tempPath(), (line) => logLines.push(line));
     expect(settings.get()).toEqual(DEFAULT_SETTINGS);
     expect(logLines.join()).toContain('be read by this version');
-    await rm(folder, { recursive: true });
-    await writeFile(folder, 'a file');
+    await rm(tempPath(), { recursive: true });
+    await writeFile(tempPath(), 'a file');
     await settings.set({ ...DEFAULT_SETTINGS, language: 'de' });
     expect(settings.get().language).toBe('de');
     expect(logLines.join()).toContain('could not write the settings');

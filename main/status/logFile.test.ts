@@ -1,25 +1,19 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import os from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { LOG_BYTES_MAX, LOG_FOLDER, LOGS_KEPT, LogFile } from './logFile';
 
-let dataFolder: string;
-beforeEach(() => {
-  dataFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-log-'));
-});
-afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
-
-const folder = () => path.join(dataFolder, LOG_FOLDER);
+const folder = () => tempPath(LOG_FOLDER);
 const read = (name: string) => readFileSync(path.join(folder(), name), 'utf8');
 const waitForSuffix = (text: string) => expect.poll(() => read('kiosk.log').endsWith(text), { timeout: 30_000 }).toBe(true);
 
 describe('the log file', () => {
   it('continues the file of an earlier process, and only its owner can read it', async () => {
-    new LogFile(dataFolder).write('one');
+    new LogFile(tempPath()).write('one');
     await waitForSuffix('one\n');
-    new LogFile(dataFolder).write('two 100 % %s');
+    new LogFile(tempPath()).write('two 100 % %s');
     await waitForSuffix('two 100 % %s\n');
     expect(read('kiosk.log')).toBe('one\ntwo 100 % %s\n');
     expectMode(statSync(path.join(folder(), 'kiosk.log')), 0o600);
@@ -27,7 +21,7 @@ describe('the log file', () => {
   });
 
   it('has the last lines of a process that ended at once', async () => {
-    const file = new LogFile(dataFolder);
+    const file = new LogFile(tempPath());
     file.write('one');
     await waitForSuffix('one\n');
     file.write('two');
@@ -37,7 +31,7 @@ describe('the log file', () => {
   });
 
   it('has the lines of a process that went on after all', async () => {
-    const file = new LogFile(dataFolder);
+    const file = new LogFile(tempPath());
     file.write('one');
     await waitForSuffix('one\n');
     file.write('two');
@@ -50,7 +44,7 @@ describe('the log file', () => {
   });
 
   it('has a limited size, and drops the oldest lines', async () => {
-    const file = new LogFile(dataFolder);
+    const file = new LogFile(tempPath());
     const line = 'x'.repeat(64 * 1024);
     const linesPerFile = Math.ceil(LOG_BYTES_MAX / line.length);
     const lineCount = (LOGS_KEPT + 3) * (linesPerFile + 1);
@@ -72,7 +66,7 @@ describe('the log file', () => {
   });
 
   it("keeps growing while the older files can't be moved", async () => {
-    const file = new LogFile(dataFolder);
+    const file = new LogFile(tempPath());
     file.write('x'.repeat(LOG_BYTES_MAX + 1));
     await waitForSuffix('x\n');
     // Make the rotation fail by putting a folder where the oldest log file would be, so that it can't be deleted.

@@ -1,9 +1,8 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
 import { FOLLOW_UP_VIEW_MS, VIEW_INTERVAL_MS, ViewFeed } from './viewFeed';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 /** Returns a feed that has published its first view and has been idle since. */
 function idleFeed() {

@@ -1,8 +1,7 @@
 import type { BigIntStats } from 'node:fs';
-import { cp, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { Store } from './store';
 
 type StatOverride = (real: BigIntStats) => Partial<BigIntStats>;
@@ -22,8 +21,7 @@ vi.mock('node:fs/promises', async (importOriginal) => {
   };
 });
 
-let root: string;
-const pathTo = (...names: string[]) => path.join(root, ...names);
+const pathTo = (...names: string[]) => tempPath(...names);
 
 async function startAndStop(machine: string): Promise<string> {
   const store = await Store.open({ folder: pathTo(machine, 'data'), marksFolder: pathTo(machine, 'state'), kiosk: 1, uid: 'uid00000' });
@@ -33,11 +31,6 @@ async function startAndStop(machine: string): Promise<string> {
 }
 
 const copy = (part: string) => cp(pathTo('a', part), pathTo('b', part), { recursive: true, preserveTimestamps: true });
-
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-anchor-'));
-});
-afterEach(() => rm(root, { recursive: true }));
 
 describe.each<[string, StatOverride]>([
   ['copies keep the birth time, as on macOS and Windows', () => ({ birthtimeNs: 1n })],

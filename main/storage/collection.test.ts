@@ -1,8 +1,7 @@
-import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { readFile, stat, writeFile } from 'node:fs/promises';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';
+import { tempPath } from '../../shared/testing/folder';
 import { skipOnWindows } from '../../shared/testing/platform';
 import { Random } from '../simulator/random';
 import { findStalledWrite, writeDurably } from './files';
@@ -17,13 +16,9 @@ let file: string;
 let logLines: string[];
 const open = (filePath = file) =>
   new Collection({ file: filePath, schema: z.string(), oldFiles: /^(.)\.json$/, log: (line) => logLines.push(line) });
-beforeEach(async () => {
-  file = path.join(await mkdtemp(path.join(os.tmpdir(), 'qk-collection-')), 'values.db');
+beforeEach(() => {
+  file = tempPath('values.db');
   logLines = [];
-});
-afterEach(async () => {
-  vi.restoreAllMocks();
-  await rm(path.dirname(file), { recursive: true });
 });
 
 it('keeps what it acknowledged and nothing that it refused, through power cuts and disk errors at any call', async (context) => {

@@ -1,7 +1,7 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import os from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { createDurably, makeFolder, writeDurably } from './files';
 
 const disk = vi.hoisted(() => ({ calls: [] as string[], busyRenames: 0 }));
@@ -23,23 +23,17 @@ vi.mock('node:fs/promises', async (importOriginal) => {
   };
 });
 
-let root: string;
 let file: string;
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-files-'));
-  file = path.join(root, 'file');
+beforeEach(() => {
+  file = tempPath('file');
   disk.calls = [];
-});
-afterEach(async () => {
-  vi.restoreAllMocks();
-  await rm(root, { recursive: true });
 });
 
 it.skipIf(process.platform === 'win32')("syncs a new folder's name, then the contents, then the file's name", async () => {
-  const keyFile = path.join(root, 'keys', 'key');
+  const keyFile = tempPath('keys', 'key');
   await makeFolder(path.dirname(keyFile));
   await writeDurably(keyFile, 'secret');
-  expect(disk.calls).toEqual([`sync ${root}`, `sync ${keyFile}.new`, 'rename', `sync ${path.dirname(keyFile)}`]);
+  expect(disk.calls).toEqual([`sync ${tempPath()}`, `sync ${keyFile}.new`, 'rename', `sync ${path.dirname(keyFile)}`]);
 });
 
 it('waits on Windows for a program that has the file open, and opens no folder', async () => {
@@ -58,7 +52,7 @@ it('leaves the old file and nothing else after a failure', async () => {
   await expect(writeDurably(file, failing())).rejects.toThrow('broken');
   await expect(createDurably(`${file}2`, failing())).rejects.toThrow('broken');
   await expect(createDurably(file, 'new')).rejects.toMatchObject({ code: 'EEXIST' });
-  expect(await readdir(root)).toEqual(['file']);
+  expect(await readdir(tempPath())).toEqual(['file']);
   expect(await readFile(file, 'utf8')).toBe('old');
 });
 

@@ -1,20 +1,18 @@
-import { mkdtemp, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
 import type { Snapshot, SnapshotPart } from '../log/snapshot';
 import { Store, type StoreOptions } from './index';
 
-let root: string;
 let options: StoreOptions;
 
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-history-'));
-  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'marks'), kiosk: 1, uid: 'uid00000' };
+beforeEach(() => {
+  options = { folder: tempPath('kiosk-1'), marksFolder: tempPath('marks'), kiosk: 1, uid: 'uid00000' };
 });
-afterEach(() => close().then(() => rm(root, { recursive: true, force: true })));
+afterEach(() => close());
 
 const BALLOT = { round: 7, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
 const HASH = 'a'.repeat(64);

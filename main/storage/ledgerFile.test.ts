@@ -1,7 +1,7 @@
-import { cp, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { skipOnWindows } from '../../shared/testing/platform';
 import type { LedgerRecord } from '../log/ledger';
 import { Store } from './store';
@@ -11,14 +11,13 @@ const RECORDS: readonly LedgerRecord[] = [
   { t: 'closed', reserve: '3.1' },
 ];
 
-let root: string;
 let incarnation: string;
 let oneRecordBytes: Buffer;
 let twoRecordBytes: Buffer;
-const folder = () => path.join(root, 'data');
+const folder = () => tempPath('data');
 const ledgerFile = () => path.join(folder(), 'ledger.db');
-const counterFile = () => path.join(root, 'state', `ledger-${incarnation}`);
-const open = () => Store.open({ folder: folder(), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
+const counterFile = () => tempPath('state', `ledger-${incarnation}`);
+const open = () => Store.open({ folder: folder(), marksFolder: tempPath('state'), kiosk: 1, uid: 'uid00000' });
 
 const replaceWithCopy = () => rename(folder(), `${folder()}.old`).then(() => cp(`${folder()}.old`, folder(), { recursive: true }));
 
@@ -29,7 +28,6 @@ async function restart() {
 }
 
 beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-ledger-'));
   const store = await open();
   ({ incarnation } = store);
   await store.record(RECORDS.slice(0, 1));
@@ -38,7 +36,6 @@ beforeEach(async () => {
   twoRecordBytes = await readFile(ledgerFile());
   await store.close();
 });
-afterEach(() => rm(root, { recursive: true }));
 
 describe('the ledger', () => {
   it('keeps a record that a crash left uncounted, and counts it', async () => {
@@ -65,7 +62,7 @@ describe('the ledger', () => {
   });
 
   type Change = () => Promise<unknown>;
-  const markFile = () => path.join(root, 'state', incarnation);
+  const markFile = () => tempPath('state', incarnation);
   const noChange = async () => {};
   const markChanges: Record<string, Change> = {
     current: noChange,

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readdir, readFile, realpath, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { cp, mkdir, readdir, readFile, realpath, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import type { JournalRecord } from '../log/journal';
 import { ballot } from '../paxos/fixtures';
@@ -14,14 +14,11 @@ import { encodeLine, lineBytes, scan } from './line';
 import { lockAddress } from './lock';
 import { spyOnSync } from './testing/sync';
 
-let root: string;
 let options: StoreOptions;
 
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
-  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'marks'), kiosk: 1, uid: 'uid00000' };
+beforeEach(() => {
+  options = { folder: tempPath('kiosk-1'), marksFolder: tempPath('marks'), kiosk: 1, uid: 'uid00000' };
 });
-afterEach(() => rm(root, { recursive: true, force: true }));
 
 function accept(slot: number, clerk = 'ann'): JournalRecord {
   return { t: 'accept', slot, ballot: ballot(slot), chosen: slot - 1, value: batch(buy(`r${slot}`, '1 demo', { clerk })) };
@@ -358,7 +355,7 @@ describe('a data folder', () => {
   it('that was copied to another machine does not vote under its old identity', async () => {
     await writeJournal([[accept(1)]]);
     const oldIncarnation = await readIncarnation();
-    const machineFolder = path.join(root, 'other machine');
+    const machineFolder = tempPath('other machine');
     const copy = path.join(machineFolder, 'kiosk-1');
     await cp(options.folder, copy, { recursive: true });
     options = { ...options, folder: copy, marksFolder: path.join(machineFolder, 'state') };
@@ -370,10 +367,10 @@ describe('a data folder', () => {
     ['file by file, by a user without a home folder', '/proc/none', () => true],
     ['without its marker', 'marks', (name: string) => name.endsWith('.db')],
   ])('that was restored from an old copy, %s, is recognized', async (_, marksFolder, isRestored) => {
-    options = { ...options, marksFolder: path.resolve(root, marksFolder) };
+    options = { ...options, marksFolder: path.resolve(tempPath(), marksFolder) };
     await writeJournal([[accept(1)]]);
     const oldIncarnation = await readIncarnation();
-    const copy = path.join(root, 'copy');
+    const copy = tempPath('copy');
     await cp(options.folder, copy, { recursive: true });
     await writeJournal([[accept(2)]]);
     // Overwrite the files in place, so that they and the folder keep their inodes.
@@ -386,21 +383,20 @@ describe('a data folder', () => {
   });
 
   it('that was restored with the whole home folder is recognized as a copy', async () => {
+    options = { ...options, folder: tempPath('home/kiosk-1'), marksFolder: tempPath('home/marks') };
     await writeJournal([[accept(1)]]);
     const oldIncarnation = await readIncarnation();
-    const copy = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
-    await cp(root, copy, { recursive: true, preserveTimestamps: true });
+    await cp(tempPath('home'), tempPath('copy'), { recursive: true, preserveTimestamps: true });
     await writeJournal([[accept(2)]]);
-    await rm(root, { recursive: true });
-    await cp(copy, root, { recursive: true, preserveTimestamps: true });
-    await rm(copy, { recursive: true });
+    await rm(tempPath('home'), { recursive: true });
+    await cp(tempPath('copy'), tempPath('home'), { recursive: true, preserveTimestamps: true });
     await expectRejoin(oldIncarnation, /is a copy/);
   });
 
   it('that was restored is recognized as a copy even without a high-water mark', async () => {
     await writeJournal([[accept(1)]]);
     const oldIncarnation = await readIncarnation();
-    const copy = path.join(root, 'copy');
+    const copy = tempPath('copy');
     await cp(options.folder, copy, { recursive: true });
     await rm(options.marksFolder, { recursive: true });
     for (const name of await readdir(options.folder)) await rm(path.join(options.folder, name), { recursive: true });
@@ -410,17 +406,17 @@ describe('a data folder', () => {
 
   it('keeps its identity after a move, or when all inodes change', async () => {
     const records = await writeJournal([[accept(1)]]);
-    const copy = path.join(root, 'copy');
+    const copy = tempPath('copy');
     await rename(options.folder, copy);
     await cp(copy, options.folder, { recursive: true });
     expect((await reopen()).records).toEqual(records);
-    const movedFolder = path.join(root, 'moved');
+    const movedFolder = tempPath('moved');
     await rm(options.folder, { recursive: true });
     await rename(copy, movedFolder);
     options = { ...options, folder: movedFolder };
     expect((await reopen()).records).toEqual(records);
     // Moving the folder to another disk copies it and deletes the original.
-    const otherDiskFolder = path.join(root, 'disk');
+    const otherDiskFolder = tempPath('disk');
     await cp(movedFolder, otherDiskFolder, { recursive: true });
     await rm(movedFolder, { recursive: true });
     options = { ...options, folder: otherDiskFolder };
@@ -430,7 +426,7 @@ describe('a data folder', () => {
   it('is not used beside a copy of it, which would vote a second time', async () => {
     await writeJournal([[accept(1)]]);
     const originalFolder = options.folder;
-    const copy = path.join(root, 'copy');
+    const copy = tempPath('copy');
     await cp(originalFolder, copy, { recursive: true });
     const store = await Store.open(options);
     options = { ...options, folder: copy };
@@ -449,7 +445,7 @@ describe('a data folder', () => {
     await storeWithoutSales.close();
     await rm(options.folder, { recursive: true });
     for (const kiosk of [1, 2]) {
-      const store = await Store.open({ ...options, folder: path.join(root, `new-${kiosk}`), kiosk });
+      const store = await Store.open({ ...options, folder: tempPath(`new-${kiosk}`), kiosk });
       expect(store.notes.join()).toMatch(/were sold on this machine before/);
       expect(store.rejoins).toBe(true);
       await store.close();

@@ -1,9 +1,7 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { RequestIndex } from './requestIndex';
 
 const ID_COUNT = 100_000;
-
-afterEach(() => vi.unstubAllGlobals());
 
 describe('the index of requests', () => {
   it('grows in small steps, so that no sale waits long', () => {

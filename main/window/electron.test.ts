@@ -1,10 +1,8 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openPath } from './electron';
 
 const shell = vi.hoisted(() => ({ openPath: vi.fn() }));
 vi.mock('node:module', () => ({ createRequire: () => () => ({ shell }) }));
-
-afterEach(() => void vi.useRealTimers());
 
 it('reports a viewer that fails, and does not wait for one that stays open', async () => {
   vi.useFakeTimers();

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { keepPageLoaded } from './pageWatchdog';
 
 vi.mock('./electron', () => ({
@@ -14,10 +14,6 @@ vi.mock('./electron', () => ({
 beforeEach(() => {
   vi.useFakeTimers();
   vi.spyOn(process, 'kill').mockReturnValue(true);
-});
-afterEach(() => {
-  vi.useRealTimers();
-  vi.restoreAllMocks();
 });
 
 /** Returns a watched page whose state the test controls. If `failure` is given, every load fails with that event. */

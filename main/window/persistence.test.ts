@@ -1,30 +1,20 @@
-import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
+import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import Datastore from 'nedb-promises';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
+import { tempPath } from '../../shared/testing/folder';
 import { PrintQueueStore } from '../printing/records';
 import { makeJob } from '../printing/testing/job';
 import { SettingsFile } from '../requests/settings';
 import { readLedger, Store } from '../storage';
 import { spyOnSync } from '../storage/testing/sync';
 
-let root: string;
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-persistence-'));
-});
-afterEach(async () => {
-  vi.restoreAllMocks();
-  await rm(root, { recursive: true });
-});
-
 async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
-  const store = await Store.open({ folder: path.join(root, 'data'), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
+  const store = await Store.open({ folder: tempPath('data'), marksFolder: tempPath('state'), kiosk: 1, uid: 'uid00000' });
   return use(store).finally(() => store.close());
 }
-const openRecords = () => new PrintQueueStore(root, expect.unreachable);
-const openSettings = () => SettingsFile.open(root, expect.unreachable);
+const openRecords = () => new PrintQueueStore(tempPath(), expect.unreachable);
+const openSettings = () => SettingsFile.open(tempPath(), expect.unreachable);
 
 /** How each kind of data saves the word "written", and how the next process reads it. */
 const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }> = {
@@ -74,7 +64,7 @@ describe.each(Object.entries(DATA_KINDS))('NeDB and the %s', (_, { write, read }
 
 it("a tool that reads a running kiosk's ledger leaves the file alone", async () => {
   await withStore(async (store) => {
-    const file = path.join(root, 'data/ledger.db');
+    const file = tempPath('data/ledger.db');
     const readInodeAndBytes = async () => [(await stat(file)).ino, await readFile(file)];
     await store.record([{ t: 'begun', uid: 'uid00000' }, { t: 'lost' }]);
     const before = await readInodeAndBytes();
@@ -92,11 +82,11 @@ it('the JSON files of an older version are imported once', async () => {
     'choice.json': choice,
     'window.json': { language: 'de' },
   };
-  for (const [name, value] of Object.entries(files)) await writeFile(path.join(root, name), JSON.stringify(value));
+  for (const [name, value] of Object.entries(files)) await writeFile(tempPath(name), JSON.stringify(value));
   expect(await openRecords().load()).toMatchObject({ jobs: [makeJob(1), makeJob(2)], choice });
   await openRecords().remove(makeJob(1).id);
   await openSettings();
-  expect((await readdir(root)).sort()).toEqual(['choice.db', 'jobs.db', 'window.db']);
+  expect((await readdir(tempPath())).sort()).toEqual(['choice.db', 'jobs.db', 'window.db']);
   expect(await openRecords().load()).toMatchObject({ jobs: [makeJob(2)], choice });
   expect((await openSettings()).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
 });

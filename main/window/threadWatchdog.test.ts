@@ -1,9 +1,8 @@
 import { EventEmitter } from 'node:events';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { watchKioskThread, watchMainThread } from './threadWatchdog';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 test('a thread that exits is a fatal error', () => {
   const worker = new EventEmitter();

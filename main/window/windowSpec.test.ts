@@ -1,24 +1,18 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { parseKioskArguments } from '../cli/kioskArguments';
 import { resolveUserPath } from '../site/folders';
 import { peekWindowSpec } from './windowSpec';
 
-let home: string;
 let sitePath: string;
 const SITE = { site: 'match', kiosks: [{ id: 1, name: 'North gate' }] };
 
 beforeEach(async () => {
-  home = await mkdtemp(path.join(os.tmpdir(), 'qk-first-'));
-  sitePath = path.join(home, 'match', 'site.json');
+  sitePath = tempPath('match', 'site.json');
   await mkdir(path.dirname(sitePath));
-  vi.stubEnv('QUORUM_HOME', home);
-});
-afterEach(async () => {
-  vi.unstubAllEnvs();
-  await rm(home, { recursive: true, force: true });
+  vi.stubEnv('QUORUM_HOME', tempPath());
 });
 
 const writeJson = (file: string, value: unknown) => writeFile(file, `\uFEFF${JSON.stringify(value)}`);
@@ -26,7 +20,7 @@ const writeJson = (file: string, value: unknown) => writeFile(file, `\uFEFF${JSO
 describe('the kiosk to open a window for', () => {
   it('is the one on the command line, with its default folder or the given one', async () => {
     await writeJson(sitePath, SITE);
-    const folder = path.join(home, 'match', 'kiosk-1');
+    const folder = tempPath('match', 'kiosk-1');
     expect(peekWindowSpec(['1', '--site', sitePath], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
     expect(peekWindowSpec(['1', '--site', sitePath, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
   });
@@ -52,8 +46,8 @@ describe('the kiosk to open a window for', () => {
 
   it('is the installed one if the command line allows that', async () => {
     await writeJson(sitePath, SITE);
-    await writeJson(path.join(home, 'installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
-    expect(peekWindowSpec([], true)).toMatchObject({ folder: path.join(home, 'match', 'kiosk-1'), locked: true });
+    await writeJson(tempPath('installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
+    expect(peekWindowSpec([], true)).toMatchObject({ folder: tempPath('match', 'kiosk-1'), locked: true });
     expect(peekWindowSpec([], false)).toBeNull();
     // These options change the installation, so `peekWindowSpec` gives up and leaves them to the full startup code.
     expect(peekWindowSpec(['--provision', 'a.kiosk', '--code-file', 'a.txt'], true)).toBeNull();
@@ -76,7 +70,7 @@ describe('the kiosk to open a window for', () => {
     await writeJson(sitePath, SITE);
     expect(peekWindowSpec(['0', '--site', sitePath], true)).toBeNull();
     for (const installation of [{ site: 'match', kiosk: 300 }, { site: '..', kiosk: 1 }, { kiosk: 1 }]) {
-      await writeJson(path.join(home, 'installed.json'), installation);
+      await writeJson(tempPath('installed.json'), installation);
       expect(peekWindowSpec([], true)).toBeNull();
     }
   });

@@ -1,12 +1,12 @@
 import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { installPackages } from './apt.mjs';
 import { findChromium, installBrowser } from './libraries.mjs';
@@ -18,25 +18,22 @@ const LOCK_SCRIPT = `use Fcntl; open(F, '>', shift) or die $!; my $lock = pack('
 
 skipAllBecause(existsSync('/usr/bin/apt-get') && process.getuid?.() === 0 ? null : 'needs root on Debian: it runs apt-get');
 
-let folder: string;
 let stderrLines: string[];
 let lockHolder: ChildProcessByStdio<Writable, Readable, null> | undefined;
 
 /** Configures the real apt-get to use temporary folders. Its dpkg gets a separate database, so that each lock can be tested alone. */
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-apt-'));
-  const inFolder = (name: string) => path.join(folder, name);
   for (const name of ['state', 'cache', 'dpkg', 'database/info', 'database/updates', 'root', 'deb/DEBIAN'])
-    await mkdir(inFolder(name), { recursive: true });
-  await writeFile(inFolder('deb/DEBIAN/control'), CONTROL_FILE);
-  await promisify(execFile)('dpkg-deb', ['--build', inFolder('deb'), inFolder('tiny.deb')]);
-  await writeFile(inFolder('dpkg/status'), '');
-  await writeFile(inFolder('database/status'), '');
-  const config = `Dir::Etc "${inFolder('etc')}"; Dir::State "${inFolder('state')}"; Dir::State::status "${inFolder('dpkg/status')}";
-    Dir::Cache "${inFolder('cache')}"; Dir::Log "${folder}"; APT::Sandbox::User "root";
-    DPkg::Options { "--admindir=${inFolder('database')}"; "--instdir=${inFolder('root')}"; "--log=${inFolder('dpkg.log')}"; };`;
-  await writeFile(inFolder('apt.conf'), config);
-  vi.stubEnv('APT_CONFIG', inFolder('apt.conf'));
+    await mkdir(tempPath(name), { recursive: true });
+  await writeFile(tempPath('deb/DEBIAN/control'), CONTROL_FILE);
+  await promisify(execFile)('dpkg-deb', ['--build', tempPath('deb'), tempPath('tiny.deb')]);
+  await writeFile(tempPath('dpkg/status'), '');
+  await writeFile(tempPath('database/status'), '');
+  const config = `Dir::Etc "${tempPath('etc')}"; Dir::State "${tempPath('state')}"; Dir::State::status "${tempPath('dpkg/status')}";
+    Dir::Cache "${tempPath('cache')}"; Dir::Log "${tempPath()}"; APT::Sandbox::User "root";
+    DPkg::Options { "--admindir=${tempPath('database')}"; "--instdir=${tempPath('root')}"; "--log=${tempPath('dpkg.log')}"; };`;
+  await writeFile(tempPath('apt.conf'), config);
+  vi.stubEnv('APT_CONFIG', tempPath('apt.conf'));
   stderrLines = [];
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
     // Release the lock once the set-up reports that it is waiting.
@@ -44,16 +41,13 @@ beforeEach(async () => {
     return stderrLines.push(String(text)) > 0;
   });
 });
-afterEach(async () => {
+afterEach(() => {
   lockHolder?.stdin.end();
-  vi.restoreAllMocks();
-  vi.unstubAllEnvs();
-  await rm(folder, { recursive: true, force: true });
 });
 
 async function holdLock(lock: string): Promise<number | undefined> {
-  await mkdir(path.dirname(path.join(folder, lock)), { recursive: true });
-  lockHolder = spawn('perl', ['-e', LOCK_SCRIPT, path.join(folder, lock)], { stdio: ['pipe', 'pipe', 'inherit'] });
+  await mkdir(path.dirname(tempPath(lock)), { recursive: true });
+  lockHolder = spawn('perl', ['-e', LOCK_SCRIPT, tempPath(lock)], { stdio: ['pipe', 'pipe', 'inherit'] });
   await once(lockHolder.stdout, 'data');
   return lockHolder.pid;
 }
@@ -66,27 +60,27 @@ it.each([
   ['of dpkg, after apt has let go of it', 'database/lock'],
 ])('waits for the lock %s, and says once who holds it', async (_, lock) => {
   const pid = await holdLock(lock);
-  await installPackages([path.join(folder, 'tiny.deb')]);
+  await installPackages([tempPath('tiny.deb')]);
   expect(stderrLines).toEqual([expect.stringMatching(`Waiting for another package manager: (perl|dpkg), process ${pid} ...`)]);
-  expect(await readFile(path.join(folder, 'database/status'), 'utf8')).toContain('Status: install ok installed');
+  expect(await readFile(tempPath('database/status'), 'utf8')).toContain('Status: install ok installed');
 });
 
 it('gives up in the end, and says who still holds the lock', async () => {
   const pid = await holdLock('dpkg/lock-frontend');
-  await expect(installPackages([path.join(folder, 'tiny.deb')], 0)).rejects.toThrow(`still running: perl, process ${pid}.`);
+  await expect(installPackages([tempPath('tiny.deb')], 0)).rejects.toThrow(`still running: perl, process ${pid}.`);
 });
 
 it('continues without a test tool that can’t be installed, and says why', async () => {
-  await symlink('/usr/bin/apt-get', path.join(folder, 'apt-get'));
-  vi.stubEnv('PATH', folder);
+  await symlink('/usr/bin/apt-get', tempPath('apt-get'));
+  vi.stubEnv('PATH', tempPath());
   await installBrowser();
   expect(stderrLines.at(-1)).toMatch(/^The page can't be tested in a current browser: .*chromium/);
 });
 
 it('finds a browser by any of its names, and then installs none', async () => {
-  vi.stubEnv('PATH', `/nowhere:${folder}`);
+  vi.stubEnv('PATH', `/nowhere:${tempPath()}`);
   expect(findChromium()).toBeNull();
-  const chrome = path.join(folder, 'google-chrome');
+  const chrome = tempPath('google-chrome');
   await writeFile(chrome, '', { mode: 0o755 });
   expect(findChromium()).toBe(chrome);
   await installBrowser();

@@ -2,16 +2,16 @@ import { execFile, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, existsSync } from 'node:fs';
-import { chmod, cp, mkdir, mkdtemp, readFile, rename, rm, stat, symlink, utimes, writeFile } from 'node:fs/promises';
+import { chmod, cp, mkdir, readFile, rename, rm, stat, symlink, utimes, writeFile } from 'node:fs/promises';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { path7za } from '7zip-bin';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { skipAllBecause } from '../../shared/testing/skip';
 
 const execute = promisify(execFile);
@@ -21,22 +21,19 @@ const FAILURE_FILE = 'electron-2.0.0-download-failed';
 
 skipAllBecause(process.platform === 'linux' && process.arch === 'x64' ? null : 'tested where there is a fallback: on Linux x64');
 
-let root: string;
 let server: Server;
 let handler: RequestListener;
 let requestedUrls: string[];
 
-const electronPath = (file: string) => path.join(root, 'node_modules/electron', file);
-const cachePath = (file: string) => path.join(root, 'cache/quorum-kiosk', file);
+const electronPath = (file: string) => tempPath('node_modules/electron', file);
+const cachePath = (file: string) => tempPath('cache/quorum-kiosk', file);
 const readVersion = () => readFile(electronPath('dist/version'), 'utf8');
 
 /** Creates a checkout that has runtime 1.0.0 but needs 2.0.0, and a download server. */
 beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-runtime-'));
-  await cp(import.meta.dirname, path.join(root, 'scripts/setup'), { recursive: true });
+  await cp(import.meta.dirname, tempPath('scripts/setup'), { recursive: true });
   await mkdir(electronPath('dist'), { recursive: true });
-  for (const scope of ['@electron', '@electron-internal'])
-    await symlink(path.join(nodeModules, scope), path.join(root, 'node_modules', scope));
+  for (const scope of ['@electron', '@electron-internal']) await symlink(path.join(nodeModules, scope), tempPath('node_modules', scope));
   await writeFile(electronPath('package.json'), '{ "version": "2.0.0" }');
   await writeFile(electronPath('checksums.json'), JSON.stringify({ [RELEASE_ZIP]: '0'.repeat(64) }));
   await makeRuntime(electronPath('dist'), '1.0.0');
@@ -49,10 +46,9 @@ beforeEach(async () => {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
 });
-afterEach(async () => {
+afterEach(() => {
   server.closeAllConnections();
   server.close();
-  await rm(root, { recursive: true, force: true });
 });
 
 async function makeRuntime(folder: string, version: string) {
@@ -62,9 +58,9 @@ async function makeRuntime(folder: string, version: string) {
 }
 
 async function publish(folder: string) {
-  const zip = path.join(root, RELEASE_ZIP);
+  const zip = tempPath(RELEASE_ZIP);
   // 7zip-bin ships the binary without execute permission.
-  const zipper = path.join(root, '7za');
+  const zipper = tempPath('7za');
   await cp(path7za, zipper);
   await chmod(zipper, 0o755);
   await execute(zipper, ['a', '-tzip', '-mx=0', zip, '.'], { cwd: folder });
@@ -81,8 +77,8 @@ function mirrorUrl(): string {
 
 function start(stallMs: number) {
   const script = `import('./scripts/setup/runtime.mjs').then(({ installRuntime }) => installRuntime(${stallMs}))`;
-  const env = { ...process.env, npm_config_electron_mirror: mirrorUrl(), XDG_CACHE_HOME: path.join(root, 'cache') };
-  return spawn(process.execPath, ['-e', script], { cwd: root, env, stdio: ['ignore', 'inherit', 'pipe'] });
+  const env = { ...process.env, npm_config_electron_mirror: mirrorUrl(), XDG_CACHE_HOME: tempPath('cache') };
+  return spawn(process.execPath, ['-e', script], { cwd: tempPath(), env, stdio: ['ignore', 'inherit', 'pipe'] });
 }
 
 async function setUp(stallMs = 30_000): Promise<string> {
@@ -107,8 +103,8 @@ describe('the official runtime', () => {
     expect(await once(child, 'close')).toEqual([null, 'SIGKILL']);
     expect(await readVersion()).toBe('1.0.0');
 
-    await makeRuntime(path.join(root, 'new'), '2.0.0');
-    await publish(path.join(root, 'new'));
+    await makeRuntime(tempPath('new'), '2.0.0');
+    await publish(tempPath('new'));
     await setUp();
     expect(await readVersion()).toBe('2.0.0');
     expect(existsSync(cachePath(FAILURE_FILE))).toBe(false);
@@ -144,9 +140,9 @@ describe('the official runtime', () => {
 });
 
 it('a slow download is not aborted', async () => {
-  await makeRuntime(path.join(root, 'new'), '2.0.0');
-  await publish(path.join(root, 'new'));
-  const zip = await readFile(path.join(root, RELEASE_ZIP));
+  await makeRuntime(tempPath('new'), '2.0.0');
+  await publish(tempPath('new'));
+  const zip = await readFile(tempPath(RELEASE_ZIP));
   handler = async (_, response) => {
     for (let offset = 0; offset < zip.length; offset += zip.length / 55) {
       response.write(zip.subarray(offset, offset + zip.length / 55));

@@ -1,11 +1,9 @@
 import { type FileHandle, open } from 'node:fs/promises';
-import { onTestFinished, vi } from 'vitest';
+import { vi } from 'vitest';
 
 /** Spies on fdatasync of all files until the test ends. */
 export async function spyOnSync() {
   const handle = await open(import.meta.filename);
   await handle.close();
-  const spy = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'datasync');
-  onTestFinished(() => spy.mockRestore());
-  return spy;
+  return vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'datasync');
 }

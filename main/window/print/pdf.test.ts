@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { HiddenPage } from './hiddenPage';
 import { createPdfPrinter, printWindowToPdf } from './pdf';
 
@@ -7,10 +7,6 @@ const TICKET_SIZE = { widthMm: 80, heightMm: 127 };
 const hang = () => new Promise<never>(() => undefined);
 /** What goes wrong with the next pages that are opened, in order. */
 const faults: ('hangs' | 'crashes' | 'does not load')[] = [];
-
-afterEach(() => {
-  vi.useRealTimers();
-});
 
 /** A fake of a hidden window's `WebContents`. As in Electron, a load fails if it starts while the previous one is finishing. */
 class FakeContents extends EventEmitter {

@@ -62,7 +62,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   expect(vi.getTimerCount()).toBe(0);
-  vi.useRealTimers();
 });
 
 const html = pagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heightMm: 127 });
