@@ -30,6 +30,17 @@ export function runProgram(name: string, ...args: readonly string[]): Promise<st
   return execOutput(...programCommand(name), ...args);
 }
 
+export interface ProgramRun {
+  readonly status: number | string;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+interface ProcessOptions extends SpawnOptionsWithoutStdio {
+  /** Written to standard input, which is then closed. If it is null, standard input stays open for `type`. */
+  readonly input?: string | null;
+}
+
 export class TestProcess {
   stdout = '';
   stderr = '';
@@ -39,11 +50,11 @@ export class TestProcess {
   private readonly child: ChildProcessWithoutNullStreams;
   private readonly waiters: (() => void)[] = [];
 
-  /** `input` is written to standard input, which is then closed. */
-  constructor([program = '', ...args]: Command, { input = '', ...options }: SpawnOptionsWithoutStdio & { readonly input?: string } = {}) {
+  constructor([program = '', ...args]: Command, { input = '', ...options }: ProcessOptions = {}) {
     this.child = spawn(program, args, options);
     // A program may end without reading its input.
-    this.child.stdin.on('error', () => undefined).end(input);
+    this.child.stdin.on('error', () => undefined);
+    if (input !== null) this.child.stdin.end(input);
     for (const stream of ['stdout', 'stderr'] as const) {
       this.child[stream].setEncoding('utf8').on('data', (text: string) => {
         this[stream] += text;
@@ -79,6 +90,16 @@ export class TestProcess {
   async waitUntilReady(): Promise<this> {
     if ((await this.waitForLine(READY_PATTERN)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
     return this;
+  }
+
+  type(line: string): void {
+    this.child.stdin.write(`${line}\n`);
+  }
+
+  /** Closes standard input, and waits for the process to end by itself. */
+  async finish(): Promise<ProgramRun> {
+    this.child.stdin.end();
+    return { status: await this.ended, stdout: this.stdout, stderr: this.stderr };
   }
 
   signal(signal: NodeJS.Signals): void {

@@ -13,7 +13,7 @@ import type { OkResponse } from '../../shared/commands';
 import type { StatusResponse } from '../../shared/commands/status';
 import type { SiteFile } from '../../shared/domain/site';
 import type { Hosts } from './hosts';
-import { BUILD_FOLDER, type Command, execOutput, programCommand, TestProcess } from './process';
+import { BUILD_FOLDER, type Command, execOutput, type ProgramRun, programCommand, TestProcess } from './process';
 
 const ATTEMPTS_MAX = 20;
 const CONVERGE_TIMEOUT_MS = 60_000;
@@ -40,10 +40,7 @@ export interface LaunchOptions {
   readonly args?: readonly string[];
 }
 
-export interface ProgramResult {
-  readonly status: number | string;
-  readonly stdout: string;
-  readonly stderr: string;
+export interface ProgramResult extends ProgramRun {
   /** The lines of standard output that are JSON objects. `line` is the number of the input line that a response belongs to. */
   readonly responses: readonly (Response & { readonly line: number })[];
 }
@@ -157,10 +154,8 @@ export class Site {
 
   /** Runs one of the product's programs to its end, whatever its exit status is. */
   async runProgram(name: string, args: readonly string[], input = ''): Promise<ProgramResult> {
-    const child = new TestProcess([...programCommand(name, this.programs), ...args], { input });
-    const status = await child.ended;
-    const responses = child.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []));
-    return { status, stdout: child.stdout, stderr: child.stderr, responses };
+    const run = await new TestProcess([...programCommand(name, this.programs), ...args], { input }).finish();
+    return { ...run, responses: run.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : [])) };
   }
 
   /** Runs the command-line client with one command. If `command` is empty, the client reads its commands from `input`. */

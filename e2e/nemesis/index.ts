@@ -1,5 +1,3 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
@@ -7,6 +5,7 @@ import path from 'node:path';
 import { Option } from 'commander';
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
 import { integerParser } from '../../main/cli/options';
+import { TestProcess } from '../harness/process';
 import { type RunMode, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 
@@ -68,18 +67,13 @@ async function runInSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pi
   await mkdir(folder, { recursive: true });
   const options: RunOptions = { seed, mode, folder, programs: import.meta.dirname, whyNoSandbox: sandbox.ok ? null : sandbox.why };
   await writeFile(path.join(folder, OPTIONS_FILE), JSON.stringify(options));
-  const [program = '', ...args] = [...(sandbox.ok ? sandbox.command : []), process.execPath, import.meta.filename, '--within', folder];
+  const command = [...(sandbox.ok ? sandbox.command : []), process.execPath, import.meta.filename, '--within', folder];
   const seconds = OVERHEAD_S + (mode.kind === 'random' ? mode.seconds : CUTS_TIMEOUT_S);
-  const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'], timeout: seconds * 1_000, killSignal: 'SIGKILL' });
-  let stderrText = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderrText += text;
-  });
-  const [status, signal] = (await once(child, 'close')) as [number | null, string | null];
+  const { status, stderr } = await new TestProcess(command, { timeout: seconds * 1_000, killSignal: 'SIGKILL' }).finish();
   const file = path.join(folder, RESULT_FILE);
   if (existsSync(file)) return JSON.parse(await readFile(file, 'utf8')) as RunResult;
-  const reason = signal === null ? `it ended with ${status}` : `it was not over after ${seconds} s`;
-  return { seed, ok: false, report: `no verdict: ${reason}\n${stderrText.trim()}`, missing: [], faults: {}, figures: null };
+  const reason = typeof status === 'number' ? `it ended with ${status}` : `it was not over after ${seconds} s`;
+  return { seed, ok: false, report: `no verdict: ${reason}\n${stderr.trim()}`, missing: [], faults: {}, figures: null };
 }
 
 async function runInFolder(folder: string): Promise<void> {

@@ -3,6 +3,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { type ProgramRun, programCommand, TestProcess } from '../../e2e/harness/process';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
@@ -10,11 +11,10 @@ import { tempPath } from '../../shared/testing/folder';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { type EndpointRequest, LineReader } from './protocol';
-import { ClientProcess, type ProgramRun, parseResponses } from './testing/program';
 import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
 
 let data: string;
-const clients: ClientProcess[] = [];
+const clients: TestProcess[] = [];
 const closers: (() => Promise<unknown>)[] = [];
 
 beforeEach(async () => {
@@ -22,7 +22,7 @@ beforeEach(async () => {
   await mkdir(data);
 });
 afterEach(async () => {
-  for (const client of clients.splice(0)) client.kill();
+  for (const client of clients.splice(0)) await client.end();
   for (const close of closers.splice(0)) await close();
 });
 
@@ -32,18 +32,23 @@ async function serve<S extends FakeService>(service: S): Promise<S> {
   return service;
 }
 
-function start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): ClientProcess {
-  const client = new ClientProcess(args, environment);
+function start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): TestProcess {
+  const env = { ...process.env, INIT_CWD: process.cwd(), ...environment };
+  const client = new TestProcess([...programCommand('client'), ...args], { env, input: null });
   clients.push(client);
   return client;
 }
 
-function startPrompt(...args: string[]): ClientProcess {
+function startPrompt(...args: string[]): TestProcess {
   return start(['1', '--data', data, ...args]);
 }
 
 function run(...args: string[]): Promise<ProgramRun> {
-  return startPrompt(...args).end();
+  return startPrompt(...args).finish();
+}
+
+function parseResponses({ stdout }: ProgramRun): (Response & { readonly line: number })[] {
+  return stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
 }
 
 async function startRawServer(onRequest: (message: EndpointRequest, socket: net.Socket) => void): Promise<() => Promise<void>> {
@@ -194,13 +199,13 @@ describe('wrong arguments', () => {
     [['1', '--slow', 'status'], /unknown option '--slow'/],
     [['1', ' '], /the command is empty/],
   ])('%j: status 2, and nothing on standard output', async (args, pattern) => {
-    const { status, stdout, stderr } = await start(args).end();
+    const { status, stdout, stderr } = await start(args).finish();
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(pattern);
   });
 
   it('--help explains the usage', async () => {
-    expect(await start(['--help']).end()).toMatchObject({ status: 0, stdout: '', stderr: expect.stringContaining(HELP_TEXT) });
+    expect(await start(['--help']).finish()).toMatchObject({ status: 0, stdout: '', stderr: expect.stringContaining(HELP_TEXT) });
   });
 });
 
@@ -234,7 +239,7 @@ describe('no kiosk', () => {
     const file = tempPath('site.json');
     await writeFile(file, JSON.stringify(site));
     const home = tempPath('home');
-    const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: tempPath() }).end();
+    const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: tempPath() }).finish();
     const readErrorMessage = async (...args: string[]) => {
       const result = await runInHome(...args);
       expect(result.status).toBe(3);
@@ -268,12 +273,13 @@ describe('a prompt', () => {
     );
     const client = startPrompt('--json');
     for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
-    const earlyLines = await client.waitForLines(2);
+    await expect.poll(() => client.lines).toHaveLength(2);
+    const earlyLines = client.lines;
     expect(earlyLines.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
     await service.waitForRequests(3);
-    const result = client.end();
+    const result = client.finish();
     resolvers.get('b')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'b' }, 2));
-    await client.waitForLines(3);
+    await expect.poll(() => client.lines).toHaveLength(3);
     resolvers.get('a')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }, 1));
     expect(parseResponses(await result).map(({ line, op, ok }) => [line, op, ok])).toEqual([
       ...earlyLines.map((line) => JSON.parse(line) as { line: number; op: string; ok: boolean }).map(({ line, op, ok }) => [line, op, ok]),
@@ -294,7 +300,7 @@ describe('a prompt', () => {
     );
     const client = startPrompt();
     for (const n of [1, 2, 1]) client.type(`buy ${n}`);
-    const result = await client.end();
+    const result = await client.finish();
     expect(result.status).toBe(4);
     const ids = service.requests.map((request) => ('id' in request ? request.id! : ''));
     const [clientId] = ids[0]!.split(':');
@@ -307,7 +313,7 @@ describe('a prompt', () => {
     const service = await serve(createHealthyService());
     const client = startPrompt('--json');
     for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n}`);
-    const result = await client.end();
+    const result = await client.finish();
     expect(result.status).toBe(0);
     expect(
       parseResponses(result)
@@ -397,7 +403,7 @@ describe('show as text', () => {
     const client = startPrompt();
     client.type('show');
     for (let n = 0; n < 20; n += 1) client.type('buy 1');
-    const { stdout } = await client.end();
+    const { stdout } = await client.finish();
     expect(service.requests.length).toBe(40);
     const lines = stdout.trim().split('\n');
     const first = lines.findIndex((line) => line.startsWith('match: '));
@@ -426,7 +432,7 @@ describe('a kiosk that dies', () => {
     });
     const client = startPrompt('--json');
     for (const line of ['buy 1', 'change remove 2 --id c', 'status', 'show', 'exit']) client.type(line);
-    const result = await client.end();
+    const result = await client.finish();
     expect(receivedRequests).toHaveLength(5);
     const [buy, change, status, show, exit] = parseResponses(result).sort((a, b) => a.line - b.line);
     const id = buy !== undefined && 'requestId' in buy ? buy.requestId : undefined;
@@ -456,13 +462,13 @@ describe('a kiosk that dies', () => {
     const stopServer = await startRawServer((_, socket) => socket.destroy());
     const client = startPrompt('--json');
     client.type('buy 1 --id a');
-    await client.waitForLines(1);
+    await expect.poll(() => client.lines).toHaveLength(1);
     await stopServer();
     client.type('buy 1 --id a');
-    await client.waitForLines(2);
+    await expect.poll(() => client.lines).toHaveLength(2);
     await serve(createHealthyService());
     client.type('buy 1 --id a');
-    expect(parseResponses(await client.end()).map((response) => (response.ok ? 'sold' : response.reason))).toEqual([
+    expect(parseResponses(await client.finish()).map((response) => (response.ok ? 'sold' : response.reason))).toEqual([
       'timeout',
       'unreachable',
       'sold',

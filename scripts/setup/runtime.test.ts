@@ -1,4 +1,4 @@
-import { execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, existsSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { path7za } from '7zip-bin';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { TestProcess } from '../../e2e/harness/process';
 import { tempPath } from '../../shared/testing/folder';
 import { skipAllBecause } from '../../shared/testing/skip';
 
@@ -78,16 +79,12 @@ function mirrorUrl(): string {
 function start(stallMs: number) {
   const script = `import('./scripts/setup/runtime.mjs').then(({ installRuntime }) => installRuntime(${stallMs}))`;
   const env = { ...process.env, npm_config_electron_mirror: mirrorUrl(), XDG_CACHE_HOME: tempPath('cache') };
-  return spawn(process.execPath, ['-e', script], { cwd: tempPath(), env, stdio: ['ignore', 'inherit', 'pipe'] });
+  return new TestProcess([process.execPath, '-e', script], { cwd: tempPath(), env });
 }
 
 async function setUp(stallMs = 30_000): Promise<string> {
-  const child = start(stallMs);
-  let stderr = '';
-  child.stderr.on('data', (data) => {
-    stderr += data;
-  });
-  expect(await once(child, 'close'), stderr).toEqual([0, null]);
+  const { status, stderr } = await start(stallMs).finish();
+  expect(status, stderr).toBe(0);
   return stderr;
 }
 
@@ -97,10 +94,10 @@ describe('the official runtime', () => {
     await utimes(cachePath(FAILURE_FILE), 0, 0);
     handler = (_, response) => {
       // Send more than the socket buffers hold, so that the set-up is killed only after it has begun to read.
-      response.writeHead(200, { 'content-length': 1e9 }).write(Buffer.alloc(16e6), () => child.kill('SIGKILL'));
+      response.writeHead(200, { 'content-length': 1e9 }).write(Buffer.alloc(16e6), () => child.signal('SIGKILL'));
     };
     const child = start(30_000);
-    expect(await once(child, 'close')).toEqual([null, 'SIGKILL']);
+    expect(await child.ended).toBe('SIGKILL');
     expect(await readVersion()).toBe('1.0.0');
 
     await makeRuntime(tempPath('new'), '2.0.0');
