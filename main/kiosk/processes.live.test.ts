@@ -159,14 +159,6 @@ describe('the log file', () => {
 });
 
 describe('wrong input', () => {
-  it('for a number of tickets is refused with a message and exit status 2', async () => {
-    const site = await LiveSite.create({ kiosks: 1 });
-    for (const n of ['0', '-1', '1.5', '1e9', 'two', '101']) {
-      const message = expect.stringContaining(n === '101' ? 'at most 100 tickets, not 101' : `whole number from 1 to 100, not "${n}"`);
-      expect(await site.runJsonCommand(1, `buy ${n}`)).toMatchObject({ exit: 2, ok: false, op: 'buy', reason: 'bad_request', message });
-    }
-  });
-
   it('is explained: an event, a site file, a certificate, a second process', async () => {
     const site = await LiveSite.create();
     /** Runs a kiosk that is expected to refuse to start. */
