@@ -5,7 +5,7 @@ import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, STAR
 import { launch } from './harness/launch';
 import { Namespace } from './harness/namespace';
 import { openSoloKiosk, sell } from './helpers/clerk';
-import { readPrintedTickets } from './helpers/paper';
+import { listPdfs, readPrintedTickets } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
 
@@ -48,11 +48,10 @@ async function descendants(pid: number): Promise<number[]> {
 test('each ticket prints once although the print page is killed or hangs', ELECTRON_ONLY, async ({ soloSite, pause }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   const folder = path.join(soloSite.dataFolder(1), 'tickets');
-  const listPdfs = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
   const print = async (total: number) => {
     await sell(page, 1);
     await page.getByRole('dialog').getByRole('button', { name: 'Print', exact: true }).click();
-    await expect.poll(listPdfs).toHaveLength(total);
+    await expect.poll(() => listPdfs(folder)).toHaveLength(total);
     await page.keyboard.press('Escape');
   };
   await print(1);
@@ -60,7 +59,7 @@ test('each ticket prints once although the print page is killed or hangs', ELECT
   await print(2);
   pause(await pagePid(app, false));
   await print(3);
-  const pages = await readPrintedTickets((await listPdfs()).map((name) => path.join(folder, name)));
+  const pages = await readPrintedTickets(await listPdfs(folder));
   expect(pages.map(({ number, copy }) => `${number} copy ${copy}`).sort()).toEqual(['1 copy 0', '2 copy 0', '3 copy 0']);
 });
 

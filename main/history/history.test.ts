@@ -1,6 +1,6 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { PAGE_BYTES } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import type { Driver } from '../kiosk/driver';
@@ -53,6 +53,7 @@ class TestKiosk {
   static async open(name: string, base: { slot: number; hash: string } = { slot: 0, hash: '' }): Promise<TestKiosk> {
     const folder = tempPath(name);
     const archive = await Archive.open(folder);
+    onTestFinished(() => archive.close());
     return new TestKiosk(folder, archive, new History(archive, base, () => {}));
   }
 
@@ -107,7 +108,6 @@ describe('missing history', () => {
     expect(receiver.firstSlot).toBe(1);
     expect(receiver.history.lastMissingSlot).toBeNull();
     expect((await receiver.history.range(1, ENTRY_COUNT)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
-    await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 
   it('is only accepted if its chain of hashes fits', async () => {
@@ -134,7 +134,6 @@ describe('missing history', () => {
     expect(receiver.history.firstSlot).toBe(151);
     expect(await receiver.history.storePage(page)).toBe(true);
     expect(receiver.history.firstSlot).toBe(1);
-    await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 
   it('in a damaged or deleted file is noticed when it is read, and fetched again', async () => {
@@ -157,7 +156,6 @@ describe('missing history', () => {
     await exchange(owner, sender);
     expect((await owner.history.range(1, ENTRY_COUNT)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
     expect([...owner.faults, ...sender.faults]).toEqual([]);
-    await Promise.all([owner.archive.close(), sender.archive.close()]);
   });
 
   it("does not stop a kiosk that can't read it, but one that can't write it", async () => {
@@ -174,6 +172,5 @@ describe('missing history', () => {
     await rm(path.join(receiver.folder, 'archive'), { recursive: true });
     await exchange(receiver, sender);
     expect(receiver.faults.map(({ message }) => message)).toEqual([expect.stringContaining('write the history in')]);
-    await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 });

@@ -1,4 +1,3 @@
-import http from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import type { Response } from '../../shared/api/responses';
@@ -32,17 +31,9 @@ const VIEW = {
   problem: null,
 } as unknown as KioskView;
 
-function get(port: number, path: string, method = 'GET'): Promise<{ status: number; type: string; body: string }> {
-  return new Promise((resolve, reject) => {
-    const request = http.request({ host: '127.0.0.1', port, path, method, agent: false }, (response) => {
-      let body = '';
-      response.setEncoding('utf8').on('data', (text: string) => {
-        body += text;
-      });
-      response.on('end', () => resolve({ status: response.statusCode!, type: String(response.headers['content-type']), body }));
-    });
-    request.on('error', reject).end();
-  });
+async function get(port: number, path: string, method = 'GET') {
+  const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, headers: { connection: 'close' } });
+  return { status: response.status, type: response.headers.get('content-type'), body: await response.text() };
 }
 
 describe('metrics', () => {

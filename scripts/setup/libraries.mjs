@@ -46,8 +46,8 @@ const WINE_PACKAGES = [
   { name: 'unzip', file: '/usr/bin/unzip' },
 ];
 
-export function hasDisplay(environment = process.env) {
-  return process.platform !== 'linux' || Boolean(environment.DISPLAY || environment.WAYLAND_DISPLAY);
+export function hasDisplay() {
+  return process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
 }
 
 /** Returns the system packages that windows need but that are missing. @param {boolean} virtualDisplay also check those for Xvfb */

@@ -36,8 +36,8 @@ export function canAccess(file, mode) {
 }
 
 /** Returns the folder for downloads that all checkouts of this user share. */
-export function cacheFolder(environment = process.env) {
-  if (process.platform === 'win32') return path.join(environment.LOCALAPPDATA ?? os.homedir(), 'quorum-kiosk', 'cache');
+export function cacheFolder() {
+  if (process.platform === 'win32') return path.join(process.env.LOCALAPPDATA ?? os.homedir(), 'quorum-kiosk', 'cache');
   if (process.platform === 'darwin') return path.join(os.homedir(), 'Library', 'Caches', 'quorum-kiosk');
-  return path.join(environment.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'quorum-kiosk');
+  return path.join(process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'quorum-kiosk');
 }

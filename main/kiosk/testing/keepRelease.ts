@@ -43,7 +43,7 @@ export async function keepRelease(): Promise<void> {
 /** Runs a workload on the site, and returns the responses that later versions must reproduce. */
 async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild: string): Promise<RecordedResponses> {
   site.programs = earlySnapshotBuild;
-  await startMembers(site);
+  await site.startAll(MEMBERS);
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await runOfficeDay(site, 1, 'first');
@@ -53,11 +53,11 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   await site.askUntilOk(1, { op: 'add_kiosk', kiosk: TEMPORARY_KIOSK, id: 'again' });
   await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: TEMPORARY_KIOSK, id: 'remove' });
   await site.kill(TEMPORARY_KIOSK);
-  await stopMembers(site);
+  await site.killKiosks(MEMBERS, 'SIGTERM');
 
   // The remaining commands come after the last snapshot, so they are replayed from the journal.
   site.programs = releaseBuild;
-  await startMembers(site);
+  await site.startAll(MEMBERS);
   await runOfficeDay(site, 3, 'third');
   await site.askUntilOk(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
   const { sale, requestId, event, tickets } = await site.askUntilOk<BuyResponse>(1, {
@@ -71,7 +71,7 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
 
   const { state, log } = await site.waitForConvergence(MEMBERS);
   const refunds = await site.askUntilOk<RefundsResponse>(1, { op: 'refunds' });
-  await stopMembers(site);
+  await site.killKiosks(MEMBERS, 'SIGTERM');
   await checkCommands(site.dataFolder(1));
   return { show: { state, log }, refunds, code };
 }
@@ -86,12 +86,4 @@ async function checkCommands(dataFolder: string): Promise<void> {
   process.stdout.write(`not in the kept release: ${unusedFields.join(', ')}\n`);
   const unusedCommands = unusedFields.filter((field) => field.includes('.op='));
   if (unusedCommands.length > 0) throw new Error(`use these commands in officeDay.ts: ${unusedCommands.join(', ')}`);
-}
-
-async function startMembers(site: Site): Promise<void> {
-  await site.startAll(MEMBERS);
-}
-
-async function stopMembers(site: Site): Promise<void> {
-  await site.killKiosks(MEMBERS, 'SIGTERM');
 }
