@@ -23,8 +23,8 @@ beforeAll(async () => {
 afterAll(() => rm(root, { recursive: true, force: true }));
 
 async function run(...args: string[]): Promise<{ status: number; text: string }> {
-  const { status, out, error } = await capture(() => runTool(args, home));
-  return { status, text: out + error };
+  const { status, stdout, stderr } = await capture(() => runTool(args, home));
+  return { status, text: stdout + stderr };
 }
 
 describe("the operator's programs of an installed kiosk", () => {

@@ -318,23 +318,26 @@ describe('npm run audit', () => {
   it('prints text or JSON, and returns an exit status', async () => {
     const folder = path.join(root, 'data');
     await writeDataFolder(folder, entries);
-    expect(await run(folder)).toMatchObject({ status: 0, out: expect.stringContaining('THE HISTORY IS VERIFIED') });
-    expect(JSON.parse((await run(folder, '--json')).out)).toMatchObject({ finding: null, totals: { slots: LAST_SLOT } });
+    expect(await run(folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('THE HISTORY IS VERIFIED') });
+    expect(JSON.parse((await run(folder, '--json')).stdout)).toMatchObject({ finding: null, totals: { slots: LAST_SLOT } });
     const forgedFolder = path.join(root, 'forged');
     await writeDataFolder(forgedFolder, forge(lowerTotal, 33, false));
-    expect(await run(forgedFolder)).toMatchObject({ status: 1, out: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/) });
+    expect(await run(forgedFolder)).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/),
+    });
     const rewrittenFolder = path.join(root, 'rewritten');
     await writeDataFolder(rewrittenFolder, forge(changeClerk, 33, true), tickets);
     expect(await run(rewrittenFolder)).toMatchObject({
       status: 1,
-      out: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s),
+      stdout: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s),
     });
     expect(await run()).toMatchObject({ status: 2 });
     expect(await run(path.join(root, 'nothing'))).toMatchObject({
       status: 2,
-      error: expect.stringContaining("can't read"),
+      stderr: expect.stringContaining("can't read"),
     });
-    expect(await run(root)).toMatchObject({ status: 2, error: expect.stringContaining("is not a kiosk's data folder") });
+    expect(await run(root)).toMatchObject({ status: 2, stderr: expect.stringContaining("is not a kiosk's data folder") });
     expect(await run('--fast')).toMatchObject({ status: 2 });
   });
 

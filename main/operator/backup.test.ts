@@ -40,13 +40,13 @@ describe('a backup', () => {
     await writeDataFolder(inRoot('data'), entries, tickets);
     expect(await backup()).toMatchObject({
       status: 0,
-      out: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${tickets.hash}`),
-      error: expect.stringMatching(/^it is not encrypted/),
+      stdout: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${tickets.hash}`),
+      stderr: expect.stringMatching(/^it is not encrypted/),
     });
     expectMode(await stat(inRoot('backup')), 0o600);
     expect(await cli('audit', inRoot('backup'), '--site', siteFile)).toMatchObject({
       status: 0,
-      out: expect.stringContaining('signed by the site'),
+      stdout: expect.stringContaining('signed by the site'),
     });
   });
 
@@ -82,7 +82,7 @@ describe('a backup', () => {
     await writeDataFolder(inRoot('data'), entries);
     const refusal = await restore('data');
     expect(refusal).toMatchObject(failure('would be sold AGAIN'));
-    const events = [...refusal.error.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
+    const events = [...refusal.stderr.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
     expect(await restore('data', '--sold-up-to', 'nothing=1')).toMatchObject(failure('there is no event "nothing"'));
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
@@ -108,7 +108,7 @@ describe('a backup', () => {
 });
 
 describe('offline sales', () => {
-  const runAudit = async (source: string) => JSON.parse((await cli('audit', source, '--site', siteFile, '--json')).out);
+  const runAudit = async (source: string) => JSON.parse((await cli('audit', source, '--site', siteFile, '--json')).stdout);
   const FULL_AUDIT = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
   it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reportedCount) => {
@@ -153,7 +153,7 @@ describe('offline sales', () => {
     await writeFile(inRoot('data/ledger.db'), (await readFile(inRoot('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
     const damageMessage = expect.stringContaining('ledger.db is damaged');
     expect(await runAudit(inRoot('data'))).toMatchObject({ problems: [damageMessage] });
-    expect(await backup()).toMatchObject({ status: 1, error: damageMessage });
+    expect(await backup()).toMatchObject({ status: 1, stderr: damageMessage });
     expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'bad', what: damageMessage });
   });
 });

@@ -125,8 +125,8 @@ describe('npm run verify', () => {
   afterAll(() => rm(path.dirname(folder), { recursive: true }));
 
   async function run(...args: string[]): Promise<{ status: number; text: string }> {
-    const { status, out, error } = await cli('verify', ...args);
-    return { status, text: out + error };
+    const { status, stdout, stderr } = await cli('verify', ...args);
+    return { status, text: stdout + stderr };
   }
 
   async function encodeTicket(kiosk: number): Promise<string> {

@@ -125,7 +125,7 @@ describe('a provisioning file', () => {
 describe('npm run site -- provision', () => {
   it('makes a file per kiosk and prints its code once', async () => {
     const target = path.join(folder, 'sticks');
-    const { status, out } = await run('provision', site, '--to', target);
+    const { status, stdout } = await run('provision', site, '--to', target);
     expect(status).toBe(0);
     expect((await readdir(target)).sort()).toEqual([
       '.gitignore',
@@ -134,7 +134,7 @@ describe('npm run site -- provision', () => {
       'stadium-kiosk-3.provision',
     ]);
     for (const id of [1, 2, 3]) {
-      const match = new RegExp(`^kiosk ${id} .* code (\\S+)$`, 'm').exec(out);
+      const match = new RegExp(`^kiosk ${id} .* code (\\S+)$`, 'm').exec(stdout);
       const file = path.join(target, `stadium-kiosk-${id}.provision`);
       const text = await readFile(file, 'utf8');
       expect(await openProvisioning(text, match![1]!)).toMatchObject({ ok: true, value: { kiosk: id } });

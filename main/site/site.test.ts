@@ -45,8 +45,8 @@ async function editSite(siteFolder: string, change: (site: SiteFile) => unknown)
 describe('create', () => {
   it('makes site.json, the authority and a bundle per kiosk, with private keys', async () => {
     const result = await run('create', folder, '--site', 'arena');
-    expect(result).toMatchObject({ status: 0, error: '' });
-    expect(result.out).toContain(`made site arena in ${folder}: 5 kiosks, members 1 2 3, events demo`);
+    expect(result).toMatchObject({ status: 0, stderr: '' });
+    expect(result.stdout).toContain(`made site arena in ${folder}: 5 kiosks, members 1 2 3, events demo`);
     const site = await readSite(folder);
     expect(site).toMatchObject({ site: 'arena', currency: 'USD', members: [1, 2, 3] });
     expect(site.uid).toMatch(/^[a-f0-9]{24}$/);
@@ -69,7 +69,7 @@ describe('create', () => {
     }
     expect(await run('check', folder)).toMatchObject({
       status: 0,
-      out: expect.stringContaining('no problems found (site.json and 5 bundles)'),
+      stdout: expect.stringContaining('no problems found (site.json and 5 bundles)'),
     });
   });
 
@@ -188,16 +188,20 @@ describe('create', () => {
     [['check', 'x', '--kiosk', '6'], '--kiosk'],
     [['list'], "missing required argument 'folder'"],
   ])('refuses %j as a usage error', async (args, expectedError) => {
-    expect(await run(...args)).toMatchObject({ status: 2, out: '', error: expect.stringContaining(expectedError) });
+    expect(await run(...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(expectedError) });
   });
 
   it.each([[[]], [['--help']], [['help']]])('%j prints the help', async (args) => {
-    expect(await run(...args)).toMatchObject({ status: 0, error: '', out: expect.stringContaining('npm run site -- <command> <folder>') });
+    expect(await run(...args)).toMatchObject({
+      status: 0,
+      stderr: '',
+      stdout: expect.stringContaining('npm run site -- <command> <folder>'),
+    });
   });
 
   it('create --help lists the options of create', async () => {
     const help = /npm run site -- create .*--base-port <port>/s;
-    expect(await run('create', '--help')).toEqual({ status: 0, error: '', out: expect.stringMatching(help) });
+    expect(await run('create', '--help')).toEqual({ status: 0, stderr: '', stdout: expect.stringMatching(help) });
   });
 });
 
@@ -220,7 +224,7 @@ describe('signing keys', () => {
   it('are replaced on every kiosk, and old tickets stay valid until the old keys are dropped', async () => {
     const oldKey = await readKey('authority');
     const oldPublicKeys = await readFile(path.join(folder, 'tickets.pub'), 'utf8');
-    expect(await run('rotate', folder)).toMatchObject({ status: 0, out: expect.stringContaining('2 keys are valid') });
+    expect(await run('rotate', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('2 keys are valid') });
     const newKey = await readKey('authority');
     expect(newKey).not.toBe(oldKey);
     for (const kiosk of [1, 2, 3]) expect(await readKey(`certificates/kiosk-${kiosk}`)).toBe(newKey);
@@ -268,18 +272,18 @@ describe('add', () => {
   it('adds a kiosk to site.json and makes its bundle with the same authority', async () => {
     expect(await run('add', folder, '--kiosk', '6')).toMatchObject({
       status: 0,
-      out: expect.stringContaining('kiosk 6 added at 127.0.0.1:7404'),
+      stdout: expect.stringContaining('kiosk 6 added at 127.0.0.1:7404'),
     });
     expect(await run('add', folder, '--kiosk', '4', '--host', 'gate.example', '--port', '9000')).toMatchObject({ status: 0 });
     const { kiosks, members } = await readSite(folder);
     expect(kiosks.map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
     expect(members).toEqual([1, 2, 3]);
-    expect(await run('check', folder)).toMatchObject({ status: 0, out: expect.stringContaining('5 bundles') });
+    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('5 bundles') });
     // The hosts differ now, so there is no default.
     expect(await run('add', folder, '--kiosk', '7')).toMatchObject(failure('say --host for kiosk 7'));
     expect(await run('add', folder, '--kiosk', '7', '--host', 'hall.example')).toMatchObject({
       status: 0,
-      out: expect.stringContaining('hall.example:7401'),
+      stdout: expect.stringContaining('hall.example:7401'),
     });
   });
 
@@ -304,10 +308,10 @@ describe('add', () => {
 
 describe('check and list', () => {
   it('lists kiosks and events', async () => {
-    const { out } = await run('list', templateFolder);
-    expect(out).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles\n/);
-    expect(out).toContain('kiosk 1  Kiosk 1  127.0.0.1:7401  founding member\n');
-    expect(out).toContain('event demo  demo  100 tickets: adult 12.00\n');
+    const { stdout } = await run('list', templateFolder);
+    expect(stdout).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles\n/);
+    expect(stdout).toContain('kiosk 1  Kiosk 1  127.0.0.1:7401  founding member\n');
+    expect(stdout).toContain('event demo  demo  100 tickets: adult 12.00\n');
     expect(await run('list', folder)).toMatchObject(failure('there is no site file'));
   });
 
@@ -358,7 +362,7 @@ describe('check and list', () => {
   ])('finds %s', async (_what, corrupt, expectedError) => {
     await copyTemplate();
     await corrupt(folder);
-    expect(await run('check', folder)).toMatchObject({ status: 1, out: '', error: expect.stringMatching(expectedError) });
+    expect(await run('check', folder)).toMatchObject({ status: 1, stdout: '', stderr: expect.stringMatching(expectedError) });
   });
 
   it('finds an open key', async (context) => {
@@ -367,8 +371,8 @@ describe('check and list', () => {
     await chmod(path.join(bundleFolder(folder, 2), 'kiosk.key'), 0o644);
     expect(await run('check', folder)).toMatchObject({
       status: 1,
-      out: '',
-      error: expect.stringMatching(/kiosk\.key can be read by others: chmod 600 it/),
+      stdout: '',
+      stderr: expect.stringMatching(/kiosk\.key can be read by others: chmod 600 it/),
     });
   });
 
@@ -377,7 +381,7 @@ describe('check and list', () => {
     await cp(siteFileIn(templateFolder), siteFileIn(folder));
     expect(await run('check', folder)).toMatchObject(failure("neither an authority nor any kiosk's bundle"));
     await cp(bundleFolder(templateFolder, 2), bundleFolder(folder, 2), { recursive: true });
-    expect(await run('check', folder)).toMatchObject({ status: 0, out: expect.stringContaining('site.json and 1 bundle)') });
+    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('site.json and 1 bundle)') });
   });
 });
 
@@ -465,15 +469,15 @@ describe('renew and revoke', () => {
   it('renew makes new certificates for one kiosk or all, which work with the old ones', async () => {
     const oldBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(folder, kiosk)));
     const renewRun = await run('renew', folder, '--kiosk', '2');
-    expect(renewRun).toMatchObject({ status: 0, error: '' });
-    expect(renewRun.out).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
+    expect(renewRun).toMatchObject({ status: 0, stderr: '' });
+    expect(renewRun.stdout).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
     const newBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(folder, kiosk)));
     expect([newBundles[0], newBundles[2]]).toEqual([oldBundles[0], oldBundles[2]]);
     if (!oldBundles[1]!.ok || !newBundles[1]!.ok) throw new Error('a bundle cannot be loaded');
     expect(newBundles[1]!.value.key).not.toBe(oldBundles[1]!.value.key);
     expect(newBundles[1]!.value.ca).toBe(oldBundles[1]!.value.ca);
     expectMode(await stat(path.join(bundleFolder(folder, 2), 'kiosk.key')), 0o600);
-    expect((await run('renew', folder)).out).toMatch(/^made new certificates for kiosks 1 2 3/);
+    expect((await run('renew', folder)).stdout).toMatch(/^made new certificates for kiosks 1 2 3/);
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 
@@ -495,11 +499,11 @@ describe('renew and revoke', () => {
     await run('renew', folder, '--kiosk', '1', '--days', '30');
     const checkRun = await run('check', folder);
     expect(checkRun.status).toBe(1);
-    expect(checkRun.error).toMatch(
+    expect(checkRun.stderr).toMatch(
       /^the certificate in .*kiosk-1 expires on 20\d\d-\d\d-\d\d: make a new one with `npm run site -- renew .* --kiosk 1`\n$/,
     );
     expect(await run('revoke', folder, '--kiosk', '1')).toMatchObject({ status: 0 });
-    expect((await run('check', folder)).error).toMatch(/the certificate in .*kiosk-1 is revoked: make a new one/);
+    expect((await run('check', folder)).stderr).toMatch(/the certificate in .*kiosk-1 is revoked: make a new one/);
     await run('renew', folder, '--kiosk', '1');
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
@@ -516,7 +520,7 @@ describe('renew and revoke', () => {
     await rm(bundleFolder(folder, 2), { recursive: true });
     await run('add', folder, '--kiosk', '2');
     const third = await serialOf(2);
-    expect(await run(command, folder, ...kioskArgs)).toMatchObject({ status: 0, out: expect.stringContaining('(3)') });
+    expect(await run(command, folder, ...kioskArgs)).toMatchObject({ status: 0, stdout: expect.stringContaining('(3)') });
     expect((await readSite(folder)).revoked).toEqual([first, second, third]);
     expect(await run(command, folder, '9')).toMatchObject({ status: command === 'stolen' ? 1 : 2 });
     await rm(path.join(folder, 'authority'), { recursive: true });
@@ -527,12 +531,12 @@ describe('renew and revoke', () => {
     const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
     const oldKey = await readKey('authority');
     const result = await run('stolen', folder, '2');
-    expect(result.out).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
+    expect(result.stdout).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
     const key = await readKey('authority');
     expect(key).not.toBe(oldKey);
     await run('renew', folder);
     expect(await Promise.all([1, 2, 3].map((id) => readKey(`certificates/kiosk-${id}`)))).toEqual([key, oldKey, key]);
-    expect((await run('provision', folder)).out.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
+    expect((await run('provision', folder)).stdout.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
     expect(await run('provision', folder, '--kiosk', '2')).toMatchObject(failure(/is revoked: .*renew/));
     await run('renew', folder, '--kiosk', '2');
     expect(await readKey('certificates/kiosk-2')).toBe(key);
@@ -548,6 +552,6 @@ describe('renew and revoke', () => {
     [['stolen', 'f'], 'say which kiosk'],
     [['stolen', 'f', '2', '3'], 'too many arguments'],
   ])('%j is a usage error', async (args, expectedError) => {
-    expect(await run(...args)).toMatchObject({ status: 2, error: expect.stringContaining(expectedError) });
+    expect(await run(...args)).toMatchObject({ status: 2, stderr: expect.stringContaining(expectedError) });
   });
 });

@@ -4,9 +4,9 @@ import { OPERATOR_COMMANDS, runCli } from '../program';
 export interface CliRun {
   readonly status: number;
   /** The captured standard output. */
-  readonly out: string;
+  readonly stdout: string;
   /** The captured standard error. */
-  readonly error: string;
+  readonly stderr: string;
 }
 
 /** Runs a command line in this process, for example `cli('site', 'check', folder)`. Two calls must not overlap. */
@@ -19,8 +19,8 @@ export async function capture(program: () => Promise<number>): Promise<CliRun> {
   const spies = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
   try {
     const status = await program();
-    const [out = '', error = ''] = spies.map((spy) => spy.mock.calls.map(([text]) => text).join(''));
-    return { status, out, error };
+    const [stdout = '', stderr = ''] = spies.map((spy) => spy.mock.calls.map(([text]) => text).join(''));
+    return { status, stdout, stderr };
   } finally {
     for (const spy of spies) spy.mockRestore();
     process.exitCode = 0;
@@ -29,5 +29,5 @@ export async function capture(program: () => Promise<number>): Promise<CliRun> {
 
 /** Matches a run that exits with status 1, and whose standard error contains or matches `message`. */
 export function failure(message: string | RegExp): Partial<CliRun> {
-  return { status: 1, error: typeof message === 'string' ? expect.stringContaining(message) : expect.stringMatching(message) };
+  return { status: 1, stderr: typeof message === 'string' ? expect.stringContaining(message) : expect.stringMatching(message) };
 }

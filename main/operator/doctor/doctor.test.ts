@@ -288,10 +288,10 @@ describe('the doctor', () => {
     const args = ['1', '--site', siteFileIn(folder), '--data', data];
     expect(await run(...args)).toMatchObject({
       status: 0,
-      out: expect.stringMatching(/^\[ ok \] runtime: Node .*\n.*\[WARN\] kiosk 2: nothing listens .*\n {7}-> start kiosk 2/s),
+      stdout: expect.stringMatching(/^\[ ok \] runtime: Node .*\n.*\[WARN\] kiosk 2: nothing listens .*\n {7}-> start kiosk 2/s),
     });
-    expect(JSON.parse((await run(...args, '--json')).out)[0]).toMatchObject({ name: 'runtime' });
-    expect(await run('7', '--site', siteFileIn(folder))).toMatchObject({ status: 1, out: expect.stringContaining('[BAD ] site file') });
+    expect(JSON.parse((await run(...args, '--json')).stdout)[0]).toMatchObject({ name: 'runtime' });
+    expect(await run('7', '--site', siteFileIn(folder))).toMatchObject({ status: 1, stdout: expect.stringContaining('[BAD ] site file') });
     expect(await run('1', '--site', path.join(root, 'none.json'))).toMatchObject({ status: 1 });
     expect(await run()).toMatchObject({ status: 2 });
     expect(checkRuntime('18.1.0')).toMatchObject({ state: 'bad' });
