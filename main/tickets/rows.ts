@@ -120,13 +120,9 @@ export class Rows {
         rows: 0,
         shared: !isLast,
       };
-      for (let at = 0; at < bytes.length; ) {
-        const start = at + LENGTH_BYTES;
-        invariant(start <= bytes.length, 'a table of the snapshot ends within a row');
-        at = start + chunk.view.getUint16(at);
-        invariant(at <= bytes.length, 'a table of the snapshot ends within a row');
-        addRowStart(chunk, start);
-      }
+      let at = 0;
+      for (; at + LENGTH_BYTES <= chunk.usedBytes; at += LENGTH_BYTES + chunk.view.getUint16(at)) addRowStart(chunk, at + LENGTH_BYTES);
+      invariant(at === chunk.usedBytes, 'a table of the snapshot ends within a row');
       invariant(chunk.rows > 0, 'a table of the snapshot has an empty part');
       if (!isLast) chunk.starts = chunk.starts.slice(0, chunk.rows);
       rows.nextRow += chunk.rows;
