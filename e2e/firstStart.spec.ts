@@ -360,7 +360,9 @@ test(
     terminatedRun.app.process().kill('SIGTERM');
     expect(await terminatedRun.ended).toEqual([0, null]);
     const closedRun = await startWithDamaged(path.join(siteFolder, 'site.json'), 'the site file', 'e2e/kiosk-1');
-    await closedRun.page.getByRole('button', { name: 'Close' }).click();
+    // The click may be reported as failed, because the page closes before it can reply.
+    const closeButton = closedRun.page.getByRole('button', { name: 'Close' });
+    await closeButton.click().catch(() => undefined);
     expect(await closedRun.ended).toEqual([0, null]);
     // Provision the machine again, as the error message advises.
     await runTool('provision', machine.file, '--code-file', machine.codeFile);
