@@ -1,7 +1,7 @@
 import { notifyManager, type Query, QueryClient, queryOptions, replaceEqualDeep, useMutation, useQuery } from '@tanstack/react-query';
 import { applyPatch, type Operation } from 'fast-json-patch';
 import type { WindowMode } from '../../shared/api/ipc';
-import type { KioskView } from '../../shared/api/service';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /**
@@ -41,9 +41,10 @@ export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N
   return useQuery(routeQuery(route, ...argument));
 }
 
-/** Reads a sale, and keeps it up to date. Returns null if the id is null or unknown, and while loading. */
-export function useSaleView(id: string | null) {
-  return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null }).data ?? null;
+/** Reads a sale, and keeps it up to date. Returns null if the id is null or unknown, while loading, and while `isWanted` rejects it. */
+export function useSaleView(id: string | null, isWanted = (_sale: SaleView) => true) {
+  const select = (sale: SaleView | null) => (sale !== null && isWanted(sale) ? sale : undefined);
+  return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null, select }).data ?? null;
 }
 
 /** Calls a route that changes something on this machine. To change the log, use `useAction`. */

@@ -48,8 +48,9 @@ function useDelayedActions(): readonly ActionView[] {
 
 /** Returns the delayed actions that no screen is waiting for, because their dialog was closed, the page reloaded or the kiosk restarted. */
 export function useUnwatchedActions(): readonly ActionView[] {
-  const currentWatches = useSyncExternalStore(subscribe, () => watches);
-  return useDelayedActions().filter(({ command }) => !currentWatches.some(({ id }) => id === command.requestId));
+  const actions = useDelayedActions();
+  const currentWatches = useSyncExternalStore(subscribe, () => (actions.length > 0 ? watches : null));
+  return actions.filter(({ command }) => !currentWatches?.some(({ id }) => id === command.requestId));
 }
 
 /** Tells the main process that the clerk has seen an outcome. If the screen has locked meanwhile, it reappears after unlocking. */
@@ -109,7 +110,8 @@ export function useAction(onDetach?: () => void): Action {
     needs: Permission;
     onEnd: (response: Response | null) => void;
   } | null>(null);
-  const ownWatches = useSyncExternalStore(subscribe, () => watches).filter((watch) => watch.owner === owner);
+  const isOwn = (watch: Watch) => watch.owner === owner;
+  const ownWatches = useSyncExternalStore(subscribe, () => (watches.some(isOwn) ? watches : null))?.filter(isOwn) ?? [];
   const delayedActions = useDelayedActions().filter(({ command }) => ownWatches.some(({ id }) => id === command.requestId));
   useEffect(() => () => updateWatches((watch) => watch.owner === owner), [owner]);
   // Once a newer request is sent, such as the next guest's scan, hand a delayed one over to the Messages dialog. Otherwise its outcome
@@ -144,7 +146,8 @@ export function useAction(onDetach?: () => void): Action {
     const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isListed(watch.id);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
-    else void acknowledge(watch.id, wasDelayed ? nextInput() : undefined);
+    // The microtask lets React draw the end of the wait and the caller's result in one render.
+    else queueMicrotask(() => void acknowledge(watch.id, wasDelayed ? nextInput() : undefined));
     return response;
   };
   const isDelayed = (id: string) => delayedActions.some(({ command }) => command.requestId === id);

@@ -112,11 +112,11 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   /** The sale's state. It starts as null unless a sale is resumed. While it is null, the last sale before the reload or lock is loaded. */
   const [storedState, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 
-  const loggedSale = useSaleView(storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null);
+  const saleId = storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null;
+  const loggedSale = useSaleView(saleId, (sale) => storedState === null || stateAfterSaleUpdate(storedState, sale) !== storedState);
   if (storedState === null && loggedSale?.status === 'live')
     setState({ kind: 'sold', sold: toCompletedSale(loggedSale), fresh: false, printed: false });
-  if (storedState !== null && loggedSale !== null && stateAfterSaleUpdate(storedState, loggedSale) !== storedState)
-    setState(stateAfterSaleUpdate(storedState, loggedSale));
+  if (storedState !== null && loggedSale !== null) setState(stateAfterSaleUpdate(storedState, loggedSale));
   const state: SaleState =
     storedState?.kind === 'selling' && buy.delayed !== null
       ? { ...storedState, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
