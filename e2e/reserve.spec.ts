@@ -1,3 +1,4 @@
+import { encodeTicket, readSaleSecret } from '../main/kiosk/testing/codes';
 import type { BuyResponse } from '../shared/commands/buy';
 import { Cable } from './harness/cable';
 import { test as base, expect } from './harness/cluster';
@@ -8,11 +9,26 @@ import {
   formatDollars,
   type Order,
   type ShownSale,
+  scan,
   sellAndPrint,
   sellCart,
   signInByTouch,
 } from './helpers/boxOffice';
-import { createManager, goToScreen, openMessages, openShift, print, printUnfinished, resultPanel } from './helpers/clerk';
+import {
+  button,
+  createManager,
+  eventTile,
+  goToScreen,
+  openMessages,
+  openShift,
+  press,
+  print,
+  printUnfinished,
+  resize,
+  resultPanel,
+  typeAmount,
+} from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
@@ -65,6 +81,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await goToScreen(page, 'Sell');
     await serveEverywhere(sellAndPrint(page, cashOrder(1)));
     await expect(page.locator('.event')).toContainText('995 of 1,000 left');
+    await expect(button(page, /Unplug/), 'only the demo has this button').toBeHidden();
   });
 
   await test.step('the network fails during a sale, and the queue keeps moving', async () => {
@@ -75,6 +92,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await expect(bar()).toContainText('Cut off: 10 tickets left here');
     await serveEverywhere(sellAndPrint(page, cashOrder(4)));
     await expect(resultPanel(page)).toContainText(/saved here, not yet reported.*Printed/);
+    await expect(button(resultPanel(page), 'Undo')).toBeDisabled();
     await expect(page.locator('.event')).toContainText('6 left here');
     await goToScreen(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toContainText(`${formatDollars(6 * MATCH.prices.Adult)} more in cash`);
@@ -120,5 +138,94 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
         localSales.slice(1).map((shownSale) => ({ sale: shownSale.sale, total: shownSale.total, items: [{ tickets: shownSale.tickets }] })),
       );
     }
+  });
+});
+
+test('the screens say what an outage hides, and list the conflicts of an offline gate', async ({ cluster, cable }) => {
+  for (const kiosk of [2, 3]) cluster.launch(kiosk, { wrapper: cable.remotePrefix });
+  const { app, page } = await cluster.open(1);
+  const auditSizes = async (name: string) => {
+    for (const [width, height] of [
+      [560, 860],
+      [800, 600],
+      [1366, 768],
+    ] as const) {
+      await resize(app, page, width, height);
+      await auditScreen(page, `${name} ${width}`);
+    }
+  };
+  const inside = page.getByTestId('gate-events').locator('li', { hasText: 'Match' });
+  await createManager(page, ANN.name, ANN.pin);
+  for (const line of ['event create cup --capacity 50 --price adult=5 --name Cup', 'event change match --keep 12', 'shift open 5'])
+    await runClientCommand(cluster, 3, line);
+  const { sale, tickets } = await runClientCommand<BuyResponse>(cluster, 1, 'buy 2 match --id guests');
+  const secret = await readSaleSecret(cluster, 1, 'guests');
+  const codes = await Promise.all(tickets.map((number) => encodeTicket(cluster, { event: MATCH.id, number, sale, secret })));
+  await goToScreen(page, 'Kiosks');
+  await expect(page.getByText(/Kiosk \d holds 12 tickets/)).toHaveCount(3);
+  await goToScreen(page, 'Sell');
+  await eventTile(page, 'Cup').click();
+  cable.cut();
+
+  await test.step('a shift opens, an event without a reserve does not look sold out, and a report names what it lacks', async () => {
+    await expect(page.getByTestId('majority-bar')).toContainText('Cut off: no reserve for this event');
+    await goToScreen(page, 'Shift');
+    await press(page, 'Open a shift');
+    await typeAmount(page, 'Float', FLOAT_CENTS);
+    await press(page.getByRole('dialog'), 'Open');
+    await goToScreen(page, 'Sell');
+    await expect(page.locator('.why')).toContainText('Can’t reach others; event has no reserve');
+    await auditSizes('no reserve');
+    await sellAndPrint(page, cashOrder(1));
+    await goToScreen(page, 'Reports');
+    await expect(page.locator('.dialog-warning')).toContainText('This kiosk has not yet reported 1 sale.');
+    await auditSizes('report');
+  });
+
+  await test.step('the gate counts and undoes its own scans', async () => {
+    await goToScreen(page, 'Gate');
+    for (const code of codes) await expect(await scan(page, code)).toContainText('Checked in');
+    await expect(inside).toContainText('2 inside');
+    await press(page, 'Undo scan');
+    await expect(inside).toContainText('1 inside');
+    await auditSizes('offline gate');
+    for (const code of codes) await runClientCommand(cluster, 2, `admit ${code}`);
+  });
+
+  await test.step('a conflict is a notice until it is dismissed, and stays under Gate and in the log', async () => {
+    cable.repair();
+    await expect(inside).toContainText('2 inside');
+    await expect(page.getByText(/scans? not yet reported/)).toBeHidden();
+    await expect(page.getByTestId('gate-conflicts')).toContainText('Tell a manager: 1 conflict');
+    await auditSizes('conflict notice');
+    await (await openMessages(page)).locator('.job', { hasText: '1 conflict' }).getByRole('button', { name: 'OK' }).click();
+    await expect(page.getByTestId('gate-conflicts')).toBeHidden();
+    await resize(app, page, 560, 860);
+    await expect(button(page, '1 conflict')).toBeInViewport({ ratio: 0.99 });
+    await press(page, '1 conflict');
+    await expect(page.getByRole('dialog')).toContainText(/admitted twice.*kiosk 1 at \d+:\d\d:\d\d\s[AP]M, and at kiosk 2/);
+    await auditSizes('conflicts');
+    await press(page, 'Close');
+    await goToScreen(page, 'Log');
+    // A row shows only the first command of its batch.
+    const { log } = await readWholeLog(cluster, 1);
+    const { slot, commands } = log.find((entry) => entry.commands.some(({ op, result }) => op === 'admit' && !result.ok))!;
+    if (commands.length > 1) await press(page, `All ${commands.length} commands in slot ${slot}`);
+    await expect(page.locator('.log-bad', { hasText: 'conflict: already used' }).first()).toBeVisible();
+    await expect(page.getByText('conflict: not checked in')).toHaveCount(0);
+    await auditSizes('log');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a drawer whose kiosk is away may hold more than the report says', async () => {
+    await cluster.kill(3);
+    await goToScreen(page, 'Shift');
+    await page.locator('.row-button', { hasText: 'shift 1' }).click();
+    await expect(page.getByTestId('shift-report')).toContainText('Kiosk 3 can’t be reached');
+    await press(page, 'Count and close shift 1');
+    await typeAmount(page, 'Other amount', 1_700);
+    await press(page, 'Close the shift');
+    await expect(page.getByRole('dialog')).toContainText('kiosk 3 is cut off and may have sold more');
+    await auditSizes('count');
   });
 });

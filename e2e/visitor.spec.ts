@@ -135,7 +135,7 @@ test(
     await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
     await demoButton(buyPage, 'Unplug').click();
     await expect(restartedPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
-    await expect(buyPage.locator('.event').first()).toContainText('None left here');
+    await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
     await nextEvent.click();
     await sell(buyPage, 1);
     await expect(resultPanel(buyPage)).toContainText('not yet reported');

@@ -120,6 +120,8 @@ describe('a reserve', () => {
   });
 
   it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
+    // A backup has no unreported scans, so the restored kiosk admits this ticket again.
+    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
     const backup = path.join(site.folder, 'backup');
     const locationArgs = ['--site', site.siteFile, '--data', site.dataFolder(3)];
     expect((await site.runProgram('backup', ['3', backup, ...locationArgs])).stdout).toContain('1 offline sales');

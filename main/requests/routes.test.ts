@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
+import { beforeEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { activeClerk } from '../../shared/api/access';
 import { DEFAULT_SETTINGS, EMPTY_TILL } from '../../shared/api/defaults';
 import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
@@ -76,6 +76,12 @@ async function allowedRoles(name: string, argument: unknown): Promise<string> {
   const clerkRoles = `${PERMISSIONS.join(' ')} none`;
   return roles.join(' ').replace(`${clerkRoles} locked signed_out`, 'anyone').replace(clerkRoles, 'clerk');
 }
+
+it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', async (mode) => {
+  const setUnplugged = vi.fn();
+  await createRunningRoutes({ kiosk: { setUnplugged }, mode } as unknown as RouteDeps).setCable.handle('out');
+  expect(setUnplugged).toHaveBeenCalledTimes(mode === 'demo' ? 1 : 0);
+});
 
 describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
   it(`is for: ${routeCase.roles}`, async () => {

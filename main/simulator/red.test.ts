@@ -371,7 +371,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets who was admitted before the report',
-    firstSeed: 37,
+    firstSeed: 67,
     variant: { corrupt: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,

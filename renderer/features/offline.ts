@@ -25,6 +25,11 @@ export function localEvents(view: View, now = siteTime()): readonly EventState[]
   });
 }
 
+/** Whether this kiosk is offline and its reserve does not include an event, which may well have tickets left at other kiosks. */
+export function lacksReserve(view: Omit<View, 'events'>, event: string): boolean {
+  return isOffline(view) && !view.reserve?.left.some((stock) => stock.event === event);
+}
+
 /** Returns how many tickets this kiosk can sell, summed over all events. */
 export function localTicketsLeft(view: View): number {
   return localEvents(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);

@@ -8,7 +8,7 @@ import { call } from '../api/call';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
-import { localEvents, localTicketsLeft } from '../features/offline';
+import { lacksReserve, localEvents, localTicketsLeft } from '../features/offline';
 import { printProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
@@ -219,7 +219,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
       <div className="stage flex-column">
         <Header
           view={view}
-          ticketsLeft={order.event?.open ? order.event.remaining : 0}
+          ticketsLeft={!order.event?.open ? 0 : lacksReserve(view, order.event.id) ? null : order.event.remaining}
           notices={notices}
           onOpenMessages={() => setMessagesOpen(true)}
           onSetUp={onSetUp}

@@ -23,8 +23,8 @@ const CLOCK_INTERVAL_MS = 5_000;
 
 interface HeaderProps {
   readonly view: KioskView;
-  /** The number of tickets remaining for the event selected on the Sell screen. */
-  readonly ticketsLeft: number;
+  /** The number of tickets remaining for the event selected on the Sell screen; null if this kiosk has no reserve for it. */
+  readonly ticketsLeft: number | null;
   readonly notices: readonly NoticeItem[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
@@ -114,15 +114,16 @@ const ICONS = {
  * Shows whether this kiosk can sell, how many kiosks it can reach, and the leader. Each kiosk's dot lights up once that kiosk has the
  * latest log entry.
  */
-function MajorityBar({ view, ticketsLeft }: { view: KioskView; ticketsLeft: number }) {
+function MajorityBar({ view, ticketsLeft }: Pick<HeaderProps, 'view' | 'ticketsLeft'>) {
   const status = sellingStatus(view);
   const Icon = ICONS[status];
+  const offlineText = ticketsLeft === null ? messages.reserve.cutOffNoReserve : messages.reserve.cutOff(ticketsLeft);
   return (
     <div className={`majority flex-row majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
         <strong className="majority-title flex-row">
-          {status === 'offline' ? messages.reserve.cutOff(ticketsLeft) : messages.majority[status]}
+          {status === 'offline' ? offlineText : messages.majority[status]}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail numeric">{detailText(view)}</span>

@@ -39,13 +39,18 @@ export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
         {events.map((event) => (
           <li key={event.id}>
             <EventLine event={event} timeZone={view.site.timeZone} />
-            <strong className="gate-inside">{messages.gate.inside(formatNumber(event.inside ?? 0))}</strong>
+            <strong className="gate-inside">{messages.gate.inside(formatNumber(countInside(view, event)))}</strong>
           </li>
         ))}
         {events.length === 0 && <li className="gate-none">{messages.gate.none}</li>}
       </ul>
     </div>
   );
+}
+
+/** Counts the people inside by the log and this gate's unreported scans. */
+function countInside({ reserve }: KioskView, { id, inside = 0 }: EventState): number {
+  return Math.max(0, inside + (reserve?.inside.find(({ event }) => event === id)?.n ?? 0));
 }
 
 export function EventLine({ event: { name, starts }, timeZone }: { readonly event: EventState; readonly timeZone: string }) {

@@ -1,4 +1,4 @@
-import { ScanLine, Undo2 } from 'lucide-react';
+import { ScanLine, TriangleAlert, Undo2 } from 'lucide-react';
 import { type FormEvent, useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
@@ -14,8 +14,10 @@ import { ignoreDoubleTap } from '../input/touch';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { SegmentedControl } from '../ui/fields';
 import { capitalize, formatTime } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
@@ -43,6 +45,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   const scanSequence = useRef({ started: 0, shown: 0 });
   useScannerField(field);
 
+  const unreportedCount = view.reserve?.scans ?? 0;
   const allowsReentry = events.some(({ reentry }) => reentry);
   if (mode === 'out' && !allowsReentry) setMode('in');
   const gateField = settings.gate === null ? {} : { gate: settings.gate };
@@ -127,16 +130,19 @@ export function GateScreen({ view }: { view: KioskView }) {
             <ResponseVerdict response={lastScan.response} view={view} />
           )}
         </section>
-        <section className="gate-earlier" aria-label={messages.gate.earlier}>
-          <Button
-            icon={Undo2}
-            disabled={action.busy || lastScan === undefined || !isUndoable(lastScan.response)}
-            onClick={() => lastScan && void undo(lastScan)}
-          >
-            {messages.gate.undo}
-          </Button>
+        <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
+          <div className="gate-actions">
+            <Button
+              icon={Undo2}
+              disabled={action.busy || lastScan === undefined || !isUndoable(lastScan.response)}
+              onClick={() => lastScan && void undo(lastScan)}
+            >
+              {messages.gate.undo}
+            </Button>
+            <Conflicts view={view} />
+          </div>
           <DelayedScans />
-          <OfflineScans view={view} />
+          {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(unreportedCount)}</p>}
           <h3>{messages.gate.earlier}</h3>
           {earlierScans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
@@ -150,26 +156,33 @@ export function GateScreen({ view }: { view: KioskView }) {
               </li>
             ))}
           </ul>
-        </section>
+        </ScrollRegion>
       </div>
       {action.approval}
     </div>
   );
 }
 
-/** Shows the number of unreported scans, and the tickets that an offline gate admitted in error. */
-function OfflineScans({ view }: { view: KioskView }) {
-  const unreportedCount = view.reserve?.scans ?? 0;
-  const conflicts = view.warnings.filter(isGateConflict).map((warning) => messages.formatMessage(warning));
+/** A button that opens the list of tickets that an offline gate admitted in error, if there are any. */
+function Conflicts({ view }: { view: KioskView }) {
+  const [isOpen, setOpen] = useState(false);
+  const conflicts = view.warnings.filter(isGateConflict).map((warning) => capitalize(messages.formatMessage(warning)));
+  if (conflicts.length === 0) return null;
   return (
     <>
-      {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(unreportedCount)}</p>}
-      {conflicts.length > 0 && <h3>{messages.reserve.conflicts}</h3>}
-      {conflicts.map((text) => (
-        <p key={text} className="gate-row gate-row-warn" data-testid="gate-conflict">
-          {capitalize(text)}
-        </p>
-      ))}
+      <Button icon={TriangleAlert} kind="danger" onClick={() => setOpen(true)}>
+        {messages.reserve.conflictCount(conflicts.length)}
+      </Button>
+      {isOpen && (
+        <Dialog title={messages.reserve.conflicts} onClose={() => setOpen(false)}>
+          {conflicts.map((text) => (
+            <p key={text} className="gate-row gate-row-warn">
+              {text}
+            </p>
+          ))}
+          <DialogActions close={messages.common.close} />
+        </Dialog>
+      )}
     </>
   );
 }

@@ -114,7 +114,8 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 export function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteContext }) {
   const { op, result } = command;
   // An offline gate has let the guest in before the log could refuse.
-  const describeRefusal = op === 'admit' && command.offline !== undefined ? messages.log.conflict : messages.log.refused;
+  const describeRefusal =
+    op === 'admit' && command.change === 'in' && command.offline !== undefined ? messages.log.conflict : messages.log.refused;
   return (
     <span className="log-command" data-op={op}>
       {result.duplicate === true && <span className="quiet">({messages.log.duplicate}) </span>}

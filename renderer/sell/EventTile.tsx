@@ -1,32 +1,32 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
+import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { eventPhase } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { windowMode } from '../api/queries';
+import { isOffline, lacksReserve } from '../features/offline';
 import { canBeSold, type Stock, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
+import { tileWarning } from './sellCheck';
 
 interface EventTileProps {
   readonly event: EventState;
-  readonly timeZone: string;
-  /** If true, the remaining tickets are those in this kiosk's reserve. */
-  readonly offline: boolean;
-  /** Warns that some tickets are in the reserves of unreachable kiosks. */
-  readonly reserveWarning: string | null;
+  readonly view: KioskView;
   readonly selected: boolean;
   readonly onSelect: () => void;
 }
 
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
-export function EventTile({ event, timeZone, offline, reserveWarning, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, view, selected, onSelect }: EventTileProps) {
+  const reserveWarning = tileWarning(view, event);
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <Stub
         starts={event.starts}
-        timeZone={timeZone}
+        timeZone={view.site.timeZone}
         phaseLabel={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
       />
       <span className="event-body flex-column">
@@ -34,9 +34,9 @@ export function EventTile({ event, timeZone, offline, reserveWarning, selected, 
         <span className="event-stock flex-row numeric">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
-          {stockText(event, stock, offline)}
+          {stockText(event, stock, view)}
         </span>
-        {windowMode() === 'demo' && !offline && event.lent !== undefined && (
+        {windowMode() === 'demo' && !isOffline(view) && event.lent !== undefined && (
           <span className="event-reserve">{messages.reserve.hasReserve}</span>
         )}
         {reserveWarning !== null && <span className="event-away">{reserveWarning}</span>}
@@ -73,9 +73,10 @@ function Stub({ starts, timeZone, phaseLabel }: { starts: string | undefined; ti
   );
 }
 
-function stockText({ remaining, capacity, cancelled }: EventState, stock: Stock, offline: boolean): string {
+function stockText({ id, remaining, capacity, cancelled }: EventState, stock: Stock, view: KioskView): string {
   if (cancelled) return messages.events.phases.cancelled;
-  if (offline && stock !== 'closed') return remaining === 0 ? messages.reserve.noneLeft : messages.reserve.left(formatNumber(remaining));
+  if (isOffline(view) && stock === 'sold_out') return lacksReserve(view, id) ? messages.reserve.none : messages.reserve.noneLeft;
+  if (isOffline(view) && stock !== 'closed') return messages.reserve.left(formatNumber(remaining));
   switch (stock) {
     case 'sold_out':
       return messages.sell.soldOut;

@@ -153,7 +153,9 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
             <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
               {progress === 'notPrinted' ? messages.common.print : messages.result.reprint}
             </Button>
-            <Button onClick={ignoreDoubleTap(() => props.onUndo(sold.sale))}>{messages.result.undo}</Button>
+            <Button disabled={offline} onClick={ignoreDoubleTap(() => props.onUndo(sold.sale))}>
+              {messages.result.undo}
+            </Button>
           </div>
         </>
       );

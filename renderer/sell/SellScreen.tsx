@@ -3,7 +3,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
-import { isOffline, localEvents } from '../features/offline';
+import { localEvents } from '../features/offline';
 import type { PrintProgress } from '../features/printStage';
 import { includeHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
@@ -19,7 +19,7 @@ import { EventTile } from './EventTile';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel } from './ResultPanel';
-import { cartWarning, findDisabledReason, tileWarning } from './sellCheck';
+import { cartWarning, findDisabledReason } from './sellCheck';
 import { Till } from './Till';
 import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
 import type { OrderEditor } from './useOrder';
@@ -144,9 +144,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
           <EventTile
             key={other.id}
             event={other}
-            timeZone={view.site.timeZone}
-            offline={isOffline(view)}
-            reserveWarning={tileWarning(view, other)}
+            view={view}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />

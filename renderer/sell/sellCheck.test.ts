@@ -122,7 +122,8 @@ describe('Sell', () => {
       reasonFor({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });
     expect(checkOffline({})).toBeNull();
     expect(checkOffline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
-    expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('none_here');
+    expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('no_reserve');
+    expect(checkOffline({ events: [{ ...demo, remaining: 0 }] })).toBe('none_here');
     expect(checkOffline({ cart: [line(1, 'cup'), line(1)] })).toBe('line_not_here');
     expect(checkOffline({ hold: { id: '4.1' } as SellContext['hold'] })).toBe('hold_offline');
     expect(checkOffline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');

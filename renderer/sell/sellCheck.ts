@@ -3,7 +3,7 @@ import type { SessionView } from '../../shared/api/session';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
-import { isOffline, unreachableTickets } from '../features/offline';
+import { isOffline, lacksReserve, unreachableTickets } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPrice } from './cart';
@@ -25,6 +25,7 @@ export type DisabledReason =
   | Exclude<SellingStatus, 'selling' | 'offline'>
   /** The kiosk is offline, and its reserve can't serve this cart. */
   | 'none_here'
+  | 'no_reserve'
   | 'line_not_here'
   | 'few_here'
   | 'hold_offline'
@@ -91,7 +92,8 @@ export function findDisabledReason({
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const cartEvent of cartEvents) {
     const stock = stockLevel(cartEvent);
-    if (offline && stock === 'sold_out') return cartEvents.length > 1 ? 'line_not_here' : 'none_here';
+    if (offline && stock === 'sold_out')
+      return cartEvents.length > 1 ? 'line_not_here' : lacksReserve(view, cartEvent.id) ? 'no_reserve' : 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
   }
   if (cart.length === 0) return 'no_quantity';

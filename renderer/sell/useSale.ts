@@ -185,8 +185,6 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     dismiss: () => canBeginSale(state) && transition({ kind: 'idle' }),
     /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
     async undo(sale: string) {
-      // While offline, open the refund dialog, which explains that refunds have to wait.
-      if (isOffline(view)) return true;
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';
       setUndoneSaleId(sale);

@@ -45,6 +45,8 @@ const STRUCTURED_KEYS = new Set([
   'errors.start_again',
   'errors.codes_uncheckable',
   'errors.page_not_taken',
+  'errors.note_admitted_twice',
+  'errors.note_admitted_invalid',
 ]);
 
 /** The codes of messages that quote untranslated text. By convention, that text is their last parameter and is named `detail`. */
@@ -89,7 +91,10 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   it('translate every message of the kiosk with all its values', () => {
     const { formatMessage } = CATALOGUES[language];
     const notSelling: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
+    const [evening, later] = [18, 19].map((hour) => ({ at: Date.UTC(2030, 0, 1, hour, 5), timeZone: 'Europe/Berlin' }));
     for (const [message, fragments] of [
+      [localized('note_admitted_twice', 7, 'Gala', '4.1', 2, evening!, 3, later!), ['7', 'Gala', '4.1', '2 um 19:05:00', '3 um 20:05:00']],
+      [localized('note_admitted_invalid', 7, 'Gala', '4.1', 2, evening!), ['7', 'Gala', '4.1', 'Kiosk 2', '19:05:00']],
       [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
       [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
       [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],

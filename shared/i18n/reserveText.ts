@@ -4,9 +4,9 @@ import { formatTicketRanges } from './ticketText';
 
 // This file imports no schemas, because the page loads it at start-up.
 
-/** Converts a note to a message. Scan times are formatted in `timeZone`. */
+/** Converts a note to a message. Scan times are shown in `timeZone`. */
 export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
-  const formatTime = ({ at }: { at: number }) => new Date(at).toLocaleTimeString('en-GB', { timeZone });
+  const zoned = ({ at }: { at: number }) => ({ at, timeZone });
   switch (note.kind) {
     case 'sold_twice':
       return localized('note_sold_twice', note.number, note.event, note.sale, note.other);
@@ -30,19 +30,10 @@ export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
       return localized('note_clerk_disabled', note.sale);
     case 'admitted_twice': {
       const [first, second] = note.scan.at < note.otherScan.at ? [note.scan, note.otherScan] : [note.otherScan, note.scan];
-      return localized(
-        'note_admitted_twice',
-        note.number,
-        note.event,
-        note.sale,
-        first.kiosk,
-        formatTime(first),
-        second.kiosk,
-        formatTime(second),
-      );
+      return localized('note_admitted_twice', note.number, note.event, note.sale, first.kiosk, zoned(first), second.kiosk, zoned(second));
     }
     case 'admitted_invalid':
-      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, formatTime(note.scan));
+      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, zoned(note.scan));
     case 'event_lost':
       return localized('note_event_lost', note.sale, note.event);
   }

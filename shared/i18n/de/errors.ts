@@ -2,7 +2,10 @@
 
 import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
+import type { Time } from '../en/errors';
 import type { FileWork, LocalizedMessage, NotDone, NotSelling } from '../messages';
+
+const formatTime = ({ at, timeZone }: Time) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
 
 function holders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1
@@ -145,9 +148,9 @@ export const errors: Catalogue['errors'] = {
     `für ${event} wurde inzwischen ein Kontingent gesetzt; Verkauf ${sale} überschreitet es und ist gültig`,
   note_clerk_disabled: (sale) => `der Zugang, mit dem Verkauf ${sale} gemacht wurde, wurde inzwischen gesperrt; der Verkauf ist gültig`,
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet oder ungültig, aber Kiosk ${kiosk} hat es um ${at} eingelassen, während er getrennt war; informieren Sie die Leitung`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war; informieren Sie die Leitung`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
 

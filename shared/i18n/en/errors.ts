@@ -31,6 +31,11 @@ export type NotSelling =
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
   | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
 
+/** A time in ms since 1970, and the time zone in which to show it. */
+export type Time = { readonly at: number; readonly timeZone: string };
+
+const formatTime = ({ at, timeZone }: Time) => new Date(at).toLocaleTimeString('en-US', { timeZone });
+
 /** Joins names with commas. `more` is the number of names that are left out. */
 function joinNames(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
@@ -157,10 +162,10 @@ export const errors = {
   note_event_closed: (sale: string, event: string) => `sales for ${event} were closed meanwhile; sale ${sale} is valid all the same`,
   note_quota_exceeded: (sale: string, event: string) => `a quota for ${event} was set meanwhile; sale ${sale} exceeds it, and is valid`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${sale} was disabled meanwhile; the sale is valid`,
-  note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: string, second: number, secondAt: string) =>
-    `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${firstAt}, and at kiosk ${second} at ${secondAt}`,
-  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: string) =>
-    `ticket ${number} of ${event} (sale ${sale}) is refunded or not valid, but kiosk ${kiosk} admitted it at ${at} while it was offline; a manager should know`,
+  note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: Time, second: number, secondAt: Time) =>
+    `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
+  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: Time) =>
+    `ticket ${number} of ${event} (sale ${sale}) is refunded or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline; a manager should know`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
 
