@@ -5,6 +5,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
 import { commandsIn } from '../log/values';
+import { SerialQueue } from '../serialQueue';
 import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
 import { logEntryView } from './logEntryView';
@@ -32,8 +33,8 @@ export interface SnapshotBase {
  */
 export class History {
   private queue: AppliedEntry[] = [];
-  /** The tail of the promise chain that serializes writes to the archive. */
-  private lastWrite: Promise<void> = Promise.resolve();
+  /** Serializes the writes to the archive. */
+  private readonly writes = new SerialQueue();
   private timer: NodeJS.Timeout | null = null;
   private failed = false;
 
@@ -56,7 +57,7 @@ export class History {
 
   /** Resolves once everything added is in the archive. */
   flush(): Promise<void> {
-    return this.serialize(() => this.write());
+    return this.writes.run(() => this.write());
   }
 
   get last(): Slot {
@@ -118,7 +119,7 @@ export class History {
       if (hash !== expectedHash) return false;
     }
     if (!(await this.isHashBefore(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
-    await this.serialize(() => this.archive.insert(entries));
+    await this.writes.run(() => this.archive.insert(entries));
     return true;
   }
 
@@ -145,12 +146,6 @@ export class History {
     }
     const next = (result.at(-1)?.slot ?? from - 1) + 1;
     result.push(...this.queue.filter(({ slot }) => slot >= next && slot <= to));
-    return result;
-  }
-
-  private serialize(work: () => Promise<void>): Promise<void> {
-    const result = this.lastWrite.then(work);
-    this.lastWrite = result.catch(() => {});
     return result;
   }
 

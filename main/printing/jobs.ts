@@ -1,5 +1,6 @@
 import { isInProgress, needsClerk, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { SerialQueue } from '../serialQueue';
 import type { PrintJob, PrintQueueStore } from './records';
 
 /** An index of the jobs that meet a condition, grouped by sale, in the order in which the sales were added. `Jobs` keeps it up to date. */
@@ -49,7 +50,7 @@ export class Jobs {
   readonly needClerk = this.group('need a clerk', needsClerk);
   /** Jobs that have been added but are not durable yet. */
   private unsavedJobs: readonly PrintJob[] = [];
-  private lastChange: Promise<unknown> = Promise.resolve();
+  private readonly changes = new SerialQueue();
 
   constructor(
     private readonly records: PrintQueueStore,
@@ -102,7 +103,7 @@ export class Jobs {
 
   /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
   update(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
-    return this.enqueue(async () => {
+    return this.changes.run(async () => {
       const current = this.ofSale(job.sale).find(({ id }) => id === job.id);
       if (current === undefined) return { ...job, ...change };
       const updated = { ...current, ...change };
@@ -126,7 +127,7 @@ export class Jobs {
 
   /** Removes the job from disk only. It stays in memory, so the clerk can still see it in the queue. */
   removeFromDisk(job: PrintJob): Promise<void> {
-    return this.enqueue(() => this.records.remove(job.id));
+    return this.changes.run(() => this.records.remove(job.id));
   }
 
   private append(jobs: readonly PrintJob[]): void {
@@ -138,12 +139,6 @@ export class Jobs {
 
   private store(sale: string, jobs: readonly PrintJob[]): void {
     for (const group of [this.all, ...this.groups.values()]) group.update(sale, jobs);
-  }
-
-  private enqueue<T>(change: () => Promise<T>): Promise<T> {
-    const result = this.lastChange.then(change);
-    this.lastChange = result.catch(() => undefined);
-    return result;
   }
 }
 

@@ -19,7 +19,7 @@ export async function writeWithUniqueName(folder: string, name: string, contents
     const { name: base, ext } = path.parse(path.basename(name));
     for (let copy = 1; copy <= SAME_NAME_FILES_MAX; copy += 1) {
       const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
-      if (await createIfAbsent(file, contents)) return file;
+      if ((await createDurably(file, contents).catch(nullIfTaken)) !== null) return file;
     }
   } catch (error) {
     throw appError('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
@@ -27,12 +27,8 @@ export async function writeWithUniqueName(folder: string, name: string, contents
   throw appError('export_crowded', SAME_NAME_FILES_MAX, folder);
 }
 
-async function createIfAbsent(file: string, contents: string | Uint8Array): Promise<boolean> {
-  try {
-    await createDurably(file, contents);
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw error;
-  }
+/** A `catch` handler that returns null if the file already exists, and rethrows any other error. */
+function nullIfTaken(error: NodeJS.ErrnoException): null {
+  if (error.code !== 'EEXIST') throw error;
+  return null;
 }

@@ -1,12 +1,10 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
-import type { CodeCheck } from '../../shared/domain/codes';
 import type { ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
 import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
-import type { Tickets } from '../tickets';
 import { exportCsv } from './exports';
 import type { SalesTotals } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
@@ -14,11 +12,9 @@ import { type SearchDeps, searchSales } from './search';
 /** The maximum number of membership changes to list. A site has only a handful per season. */
 const CHANGES_MAX = 100;
 
-export interface ReportsDeps extends Pick<SearchDeps, 'unreported'> {
-  readonly tickets: () => Tickets;
+export interface ReportsDeps extends SearchDeps {
   readonly history: Pick<History, 'range'>;
   readonly salesTotals: SalesTotals;
-  readonly readCode: (text: string) => CodeCheck;
   readonly site: string;
   readonly locality: () => Locality;
 }

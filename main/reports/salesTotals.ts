@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import { SerialQueue } from '../serialQueue';
 import type { SaleFacts, Tickets } from '../tickets';
 import type { HourBuckets } from './hours';
 
@@ -46,21 +47,16 @@ export class SalesTotals {
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
-  private queue: Promise<void> = Promise.resolve();
+  private readonly queue = new SerialQueue();
 
   constructor(private readonly deps: TotalsDeps) {}
 
   /** Builds a report. It covers whole hours: those that begin within the requested period. */
   report(query: ReportQuery): Promise<SalesReport> {
-    const report = this.queue.then(async () => {
+    return this.queue.run(async () => {
       await this.catchUp();
       return this.buildReport(query);
     });
-    this.queue = report.then(
-      () => undefined,
-      () => undefined,
-    );
-    return report;
   }
 
   private async catchUp(): Promise<void> {
@@ -237,25 +233,19 @@ function selectLines(lines: SaleFacts['lines'], isSelected: (index: number) => b
   return selectedLines.filter(({ tickets }) => tickets > 0);
 }
 
-class FiguresByKey<K> {
-  private readonly byKey = new Map<K, MutableFigures>();
-
+class FiguresByKey<K> extends Map<K, MutableFigures> {
   /** Returns the figures for a key, and creates them on first use. */
   getOrCreate(key: K): MutableFigures {
-    const existing = this.byKey.get(key);
+    const existing = this.get(key);
     if (existing !== undefined) return existing;
     const figures = zeroFigures();
-    this.byKey.set(key, figures);
+    this.set(key, figures);
     return figures;
-  }
-
-  get(key: K): Figures | undefined {
-    return this.byKey.get(key);
   }
 
   /** Returns the groups that have sales or refunds, sorted by key. */
   list(compare: (a: K, b: K) => number): [K, Figures][] {
-    return [...this.byKey].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => compare(a, b));
+    return [...this].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => compare(a, b));
   }
 }
 

@@ -1,11 +1,11 @@
-import { type FileHandle, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Slot } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, nullIfMissing, readFileUnpooled, syncFolder, TEMP_SUFFIX, writeDurably } from './files';
+import { FILE_MODE, FOLDER_MODE, nullIfMissing, syncFolder, TEMP_SUFFIX, writeDurably } from './files';
 import { encodeLines, escapeNonAscii, lineBytes, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
@@ -53,7 +53,8 @@ class OpenFile {
     const startOffset = this.length;
     let count = 0;
     for (; count < entries.length && entries[count]!.slot === this.last + 1 && !this.isFull; count += 1) this.add(entries[count]!);
-    await writeBytes(this.handle, this.bytes.subarray(startOffset, this.length));
+    // Write asynchronously, because when a disk hangs, even writes to the page cache block after a few seconds.
+    await this.handle.writeFile(this.bytes.subarray(startOffset, this.length));
     return count;
   }
 
@@ -232,7 +233,7 @@ export class Archive {
   private async sealLeftover(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_NAME.exec(name)![1]);
-    const entries = decodeEntries(await readFileUnpooled(file), first);
+    const entries = decodeEntries(await readFile(file), first);
     if (entries.length > 0) await this.insert(entries);
     await rm(file, { force: true });
   }
@@ -242,7 +243,7 @@ export class Archive {
     const filePath = path.join(this.folder, sealedName(file));
     const cached = this.cache.get(filePath);
     if (cached !== undefined) return cached;
-    const entries = await readEntries(filePath, file.first);
+    const entries = decodeEntries(await readFile(filePath).catch(emptyIfLost), file.first);
     if (entries.length !== file.last - file.first + 1) {
       this.sealedFiles = this.sealedFiles.filter((other) => other !== file);
       await rename(filePath, `${filePath}.damaged`).catch(nullIfMissing);
@@ -269,20 +270,10 @@ function decodeEntries(bytes: Buffer, first: Slot): AppliedEntry[] {
   return entries;
 }
 
-/** Reads the entries of an archive file. Returns none if the file is missing or the disk reports an I/O error. */
-async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
-  try {
-    return decodeEntries(await readFileUnpooled(file), first);
-  } catch (error) {
-    if (!DATA_LOSS_CODES.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
-    return [];
-  }
-}
-
-/** Writes asynchronously, because when a disk hangs, even writes to the page cache block after a few seconds. */
-async function writeBytes(handle: FileHandle, bytes: Buffer): Promise<void> {
-  for (let position = 0; position < bytes.length; )
-    position += (await handle.write(bytes, position, bytes.length - position, null)).bytesWritten;
+/** A `catch` handler that takes a file for empty if it is missing or the disk reports an I/O error, and rethrows any other error. */
+function emptyIfLost(error: NodeJS.ErrnoException): Buffer {
+  if (!DATA_LOSS_CODES.has(error.code ?? '')) throw error;
+  return Buffer.alloc(0);
 }
 
 /** Returns the first entries that fit into `maxBytes`, but at least one. */
@@ -337,7 +328,7 @@ export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEn
       const laterStarts = files.map(({ first }) => first).filter((first) => first > nextSlot);
       return laterStarts.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...laterStarts) - 1 };
     }
-    const bytes = await readFileUnpooled(path.join(folder, file.name)).catch(nullIfMissing);
+    const bytes = await readFile(path.join(folder, file.name)).catch(nullIfMissing);
     // The file was sealed or replaced since the folder was listed.
     if (bytes === null) continue;
     let expectedSlot = file.first;

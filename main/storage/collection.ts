@@ -2,6 +2,7 @@ import { readdir, readFile, rm, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import type { z } from 'zod';
 import { tryParseJson } from '../json';
+import { SerialQueue } from '../serialQueue';
 import { DataFile, type Document } from './dataFile';
 import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, trackWrite, writeDurably } from './files';
 import { decodeLine, encodeLines, scan } from './line';
@@ -26,7 +27,7 @@ export interface CollectionOptions<T> {
 export class Collection<T> {
   private dataFile: DataFile | null = null;
   private compactAtBytes = 0;
-  private queue: Promise<unknown> = Promise.resolve();
+  private readonly queue = new SerialQueue();
 
   constructor(private readonly options: CollectionOptions<T>) {}
 
@@ -57,9 +58,7 @@ export class Collection<T> {
   }
 
   private enqueue<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
-    const result = this.queue.then(() => trackWrite(this.options.file, this.attempt(action)));
-    this.queue = result.catch(() => undefined);
-    return result;
+    return this.queue.run(() => trackWrite(this.options.file, this.attempt(action)));
   }
 
   private async attempt<R>(action: (data: DataFile) => Promise<R>): Promise<R> {

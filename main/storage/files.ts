@@ -25,24 +25,6 @@ export function nullIfMissing(error: NodeJS.ErrnoException): null {
   return null;
 }
 
-/** Reads a whole file into a buffer that shares no memory with Node's buffer pool. @throws the system's error */
-export async function readFileUnpooled(file: string): Promise<Buffer> {
-  const handle = await open(file, 'r');
-  try {
-    const { size } = await handle.stat();
-    const bytes = Buffer.from(new ArrayBuffer(size));
-    let offset = 0;
-    while (offset < size) {
-      const { bytesRead } = await handle.read(bytes, offset, size - offset, offset);
-      if (bytesRead === 0) break;
-      offset += bytesRead;
-    }
-    return offset === size ? bytes : bytes.subarray(0, offset);
-  } finally {
-    await handle.close();
-  }
-}
-
 async function withHandle(file: string, flags: string, use: (handle: FileHandle) => Promise<void>, mode = FILE_MODE): Promise<void> {
   const handle = await open(file, flags, mode);
   try {

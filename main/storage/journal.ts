@@ -105,7 +105,7 @@ export class JournalReader {
     const bytes = await readFile(file);
     const result = scan(bytes);
     const hasFault = result.tail !== 'whole';
-    if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.at}`);
+    if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.goodBytes}`);
     if (result.payloads.length === 0) {
       // Only the last segment may lack a complete head, which means that a crash interrupted its creation.
       if (!isLast || (this.head === null && hasMarker)) throw this.damagedError(file, 'is empty');

@@ -95,12 +95,10 @@ function readHeader(text: string): Header | null {
 
 export interface ScanResult {
   readonly payloads: readonly string[];
-  /** The offset at which the last complete line ends, including its newline if it has one. */
+  /** The offset at which the last complete line ends, including its newline if it has one. If the file has a fault, it begins here. */
   readonly goodBytes: number;
   /** How the file ends: `whole` if it has no fault, `torn` if only the last append group was cut short, and otherwise `damaged`. */
   readonly tail: 'whole' | 'torn' | 'damaged';
-  /** Offset of the first fault. */
-  readonly at: number;
 }
 
 /**
@@ -113,7 +111,7 @@ export function scan(bytes: Buffer): ScanResult {
   let offset = 0;
   /** End of the current append group; null between groups. */
   let groupEnd: number | null = null;
-  const stop = (isTorn: boolean): ScanResult => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged', at: offset });
+  const stop = (isTorn: boolean): ScanResult => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged' });
   while (offset < bytes.length) {
     const header = readHeader(bytes.toString('latin1', offset, offset + HEADER_BYTES));
     if (header === null) return stop(isTornHeader(bytes, offset, groupEnd));
@@ -128,7 +126,7 @@ export function scan(bytes: Buffer): ScanResult {
     offset = Math.min(end + 1, bytes.length);
     groupEnd = offset >= endOfGroup ? null : endOfGroup;
   }
-  return { payloads, goodBytes: offset, tail: 'whole', at: offset };
+  return { payloads, goodBytes: offset, tail: 'whole' };
 }
 
 /** Whether an unreadable header can come from a torn write: it is cut short, or in sectors that were never written. */

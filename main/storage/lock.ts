@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { realpath, rm } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
@@ -53,13 +54,9 @@ export function lockAddress(name: string): string {
   return process.platform === 'win32' ? `\\\\.\\pipe\\${name}` : path.join('/tmp', name);
 }
 
-function isListening(file: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = net.connect(file);
-    socket.once('connect', () => {
-      socket.destroy();
-      resolve(true);
-    });
-    socket.once('error', () => resolve(false));
-  });
+async function isListening(file: string): Promise<boolean> {
+  const socket = net.connect(file);
+  const connection = await once(socket, 'connect').catch(() => null);
+  socket.destroy();
+  return connection !== null;
 }

@@ -1,4 +1,4 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
@@ -6,7 +6,7 @@ import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 import { newerFormatError, StorageError } from './errors';
-import { FOLDER_MODE, nullIfMissing, readFileUnpooled, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, nullIfMissing, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';
 
 const FOLDER = 'snapshot';
@@ -87,7 +87,7 @@ export class SnapshotFolder {
       .at(-1);
     if (name === undefined) return null;
     const file = path.join(this.folder, name);
-    const { payloads, tail } = scan(await readFileUnpooled(file));
+    const { payloads, tail } = scan(await readFile(file));
     if (tail !== 'whole' || payloads[0] === undefined) throw damagedError(file);
     const parsed = manifestSchema.safeParse((JSON.parse(payloads[0]) as { m?: unknown }).m);
     if (!parsed.success) throw newerFormatError(file);
@@ -105,7 +105,7 @@ export class SnapshotFolder {
 
   private async readPart(part: Manifest['parts'][number]): Promise<SnapshotPart> {
     const file = path.join(this.folder, part.file);
-    const bytes = await readFileUnpooled(file).catch(nullIfMissing);
+    const bytes = await readFile(file).catch(nullIfMissing);
     if (bytes === null || bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damagedError(file);
     this.storedParts.set(bytes, part);
     return { kind: part.kind, bytes };

@@ -36,22 +36,20 @@ async function cutPower(): Promise<void> {
   await rm(options.marksFolder, { recursive: true });
 }
 
-async function reopen(): Promise<{ records: readonly JournalRecord[]; notes: readonly string[]; incarnation: string }> {
-  const store = await Store.open(options);
-  const { notes, incarnation } = store;
-  const { records } = store.takeState();
+async function reopen(overrides: Partial<StoreOptions> = {}) {
+  const store = await Store.open({ ...options, ...overrides });
+  const { notes, incarnation, rejoins } = store;
+  const { records, snapshot } = store.takeState();
   await store.close();
-  return { records, notes, incarnation };
+  return { records, snapshot, notes, incarnation, rejoins };
 }
 
 /** Expects that the damaged data are quarantined, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
 async function expectRejoin(oldIncarnation: string, reason: RegExp): Promise<void> {
-  const store = await Store.open(options);
+  const store = await reopen();
   expect(store.notes.join()).toMatch(reason);
-  expect(store.rejoins).toBe(true);
+  expect(store).toMatchObject({ rejoins: true, snapshot: null, records: [] });
   expect(store.incarnation).not.toBe(oldIncarnation);
-  expect(store.takeState()).toMatchObject({ snapshot: null, records: [] });
-  await store.close();
   const quarantineFolders = await readdir(path.join(options.folder, 'aside'));
   expect(quarantineFolders.length).toBeGreaterThan(0);
   const reopened = await reopen();
@@ -68,20 +66,10 @@ function journalFile(number = 1): string {
 
 describe('the journal', () => {
   it('returns every record in order, with the same incarnation', async () => {
-    const store = await Store.open(options);
-    await store.append([{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')]);
-    await store.append([{ t: 'chosen', slot: 2 }]);
-    const { incarnation } = store;
-    await store.close();
-    const reopened = await reopen();
-    expect(reopened.incarnation).toBe(incarnation);
-    expect(reopened.records).toEqual([
-      { t: 'promise', ballot: ballot(3) },
-      accept(1),
-      accept(2, 'line\u2028end \u0085 Käthe'),
-      { t: 'chosen', slot: 2 },
-    ]);
-    expect(reopened.notes).toEqual([]);
+    const firstGroup: JournalRecord[] = [{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')];
+    const records = await writeJournal([firstGroup, [{ t: 'chosen', slot: 2 }]]);
+    const incarnation = await readIncarnation();
+    expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, rejoins: false });
   });
 
   it('continues over several segments, and checks that none is missing', async () => {
@@ -247,10 +235,9 @@ describe('a damaged journal (S13)', () => {
       const flippedBytes = Buffer.from(bytes);
       flippedBytes[bit >> 3]! ^= 1 << (bit & 7);
       await writeFile(journalFile(), flippedBytes);
-      const store = await Store.open(options);
+      const store = await reopen();
       expect({ bit, rejoins: store.rejoins, same: store.incarnation === incarnation }).toEqual({ bit, rejoins: true, same: false });
-      expect(store.takeState().records).toEqual([]);
-      await store.close();
+      expect(store.records).toEqual([]);
     }
     expect(flipCount).toBe(500);
   });
@@ -445,14 +432,11 @@ describe('a data folder', () => {
     await storeWithoutSales.close();
     await rm(options.folder, { recursive: true });
     for (const kiosk of [1, 2]) {
-      const store = await Store.open({ ...options, folder: tempPath(`new-${kiosk}`), kiosk });
+      const store = await reopen({ folder: tempPath(`new-${kiosk}`), kiosk });
       expect(store.notes.join()).toMatch(/were sold on this machine before/);
       expect(store.rejoins).toBe(true);
-      await store.close();
     }
-    const otherSiteStore = await Store.open({ ...options, uid: 'uid00001' });
-    expect(otherSiteStore.rejoins).toBe(false);
-    await otherSiteStore.close();
+    expect((await reopen({ uid: 'uid00001' })).rejoins).toBe(false);
   });
 
   it('that an initial member gives up before the site is open leaves it an initial member', async () => {
@@ -464,9 +448,7 @@ describe('a data folder', () => {
     expect(reopened.rejoins).toBe(false);
     await reopened.append([{ t: 'learn', slot: 1, ballot: ballot(1), value: { kind: 'no-op' } }]);
     await reopened.close();
-    const rejoinedStore = await Store.open({ ...options, rejoin: true });
-    expect(rejoinedStore.rejoins).toBe(true);
-    await rejoinedStore.close();
+    expect((await reopen({ rejoin: true })).rejoins).toBe(true);
   });
 
   it('that must not vote again is quarantined at the next start', async () => {

@@ -276,10 +276,6 @@ export class Disk {
     });
   }
 
-  readAt(descriptor: number, buffer: Buffer, position: number): number {
-    return (this.getOpenFile(descriptor).node as File).bytes.copy(buffer, 0, position);
-  }
-
   private getOpenFile(descriptor: number): OpenFile {
     const openFile = this.openFiles.get(descriptor);
     if (openFile === undefined) throw systemError('EBADF');
@@ -325,8 +321,6 @@ function createHandle(descriptor: number): object {
     datasync: () => disk.sync(fd),
     stat: () => call(() => disk.stat(fd)),
     truncate: (length: number) => call(() => disk.truncate(fd, length)),
-    read: (buffer: Buffer, offset: number, length: number, position: number) =>
-      call(() => ({ bytesRead: disk.readAt(fd, buffer.subarray(offset, offset + length), position) })),
     write: (bytes: Buffer, offset: number, length: number, position: number | null) =>
       call(() => ({ bytesWritten: disk.write(fd, bytes.subarray(offset, offset + length), position) })),
     writeFile: (data: string | Uint8Array) => call(() => writeAll(fd, Buffer.from(data as Uint8Array))),
