@@ -1,3 +1,5 @@
+import { escapeXml } from '../main/printing/svg';
+
 /** One measured figure. Its bound applies to the median ratio if there is a reference, else to the median sample. */
 export interface Row {
   /** The figure's label in the table. */
@@ -95,10 +97,6 @@ const LABEL_WIDTH = 250;
 const BAR_WIDTH = 400;
 const ROW_HEIGHT = 46;
 const TOP_MARGIN = 58;
-
-function escapeXml(text: string): string {
-  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
-}
 
 /** Draws the rows that have a bound relative to etcd as an SVG chart, for light and dark pages. */
 export function drawChart(rows: readonly Row[], caption: string): string {

@@ -33,15 +33,15 @@ describe('a real CUPS', () => {
     return (await spooler.printers())?.find((view) => view.name === name);
   }
 
-  async function submit(printerName = 'front'): Promise<string> {
+  async function submit(): Promise<string> {
     jobCount += 1;
     const name = `test-${jobCount}`;
-    expect(await spooler.submit({ name, printer: printerName, paper: 'ticket', document: PDF })).toEqual({ kind: 'taken' });
+    expect(await spooler.submit({ name, printer: 'front', paper: 'ticket', document: PDF })).toEqual({ kind: 'taken' });
     return name;
   }
 
-  async function waitForJobState(name: string, state: SpooledState, printerName = 'front'): Promise<void> {
-    await vi.waitFor(async () => expect((await spooler.find(printerName, [name]))?.get(name)).toEqual(state), WAIT);
+  async function waitForJobState(name: string, state: SpooledState): Promise<void> {
+    await vi.waitFor(async () => expect((await spooler.find('front', [name]))?.get(name)).toEqual(state), WAIT);
   }
 
   it('lists printers by name, with the default one', async () => {
@@ -57,24 +57,6 @@ describe('a real CUPS', () => {
       // A space shows that the detail is CUPS's own message. The fallback is a status code, which has no spaces.
       detail: expect.stringContaining(' '),
     });
-  });
-
-  it('stops when the printer says so, and prints once it is enabled again', async () => {
-    await cups.setMode('stop');
-    const name = await submit();
-    await vi.waitFor(async () => expect(await findPrinter('front')).toMatchObject({ state: 'stopped', detail: 'the cover is open' }), WAIT);
-    await cups.setMode('ok');
-    await cups.enablePrinter('front');
-    await waitForJobState(name, { state: 'done' });
-  });
-
-  it('reports a failed job, and one that was cancelled at the printer', async () => {
-    await cups.setMode('fail');
-    const failedJob = await submit('back');
-    await waitForJobState(failedJob, { state: 'failed', reason: 'aborted', detail: expect.stringContaining('fire') as string }, 'back');
-    await cups.setMode('cancel');
-    const cancelledJob = await submit();
-    await waitForJobState(cancelledJob, { state: 'failed', reason: 'cancelled', detail: null });
   });
 
   it('cancels a job by its name', async () => {

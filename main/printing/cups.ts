@@ -34,16 +34,13 @@ export class CupsSpooler implements Spooler {
   readonly tracksJobs = true;
 
   async printers(): Promise<readonly PrinterView[] | null> {
-    try {
-      const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
-      if (!isSuccessful(response)) return [];
-      const defaultResponse = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
-      const defaultName = toGroups(defaultResponse['printer-attributes-tag'])[0]?.['printer-name'];
-      return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
-    } catch (error) {
-      if (error instanceof NoResponseError) return null;
-      throw error;
-    }
+    const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES }).catch(nullIfSilent);
+    if (response === null) return null;
+    if (!isSuccessful(response)) return [];
+    const defaultResponse = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] }).catch(nullIfSilent);
+    if (defaultResponse === null) return null;
+    const defaultName = toGroups(defaultResponse['printer-attributes-tag'])[0]?.['printer-name'];
+    return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
   }
 
   async submit({ name, printer, paper, document }: Submission): Promise<SubmitResult> {
@@ -71,33 +68,33 @@ export class CupsSpooler implements Spooler {
   async cancel(printer: string, name: string): Promise<void> {
     const id = (await this.findJobs(printer, [name]))?.get(name)?.['job-id'];
     if (typeof id !== 'number') return;
-    await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch((error: unknown) => {
-      if (!(error instanceof NoResponseError)) throw error;
-    });
+    await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch(nullIfSilent);
   }
 
   /** Looks up jobs by name. Active jobs are queried first, because there are few of them and they usually contain every match. */
   private async findJobs(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, Group> | null> {
     const jobsByName = new Map<string, Group>();
-    try {
-      for (const jobFilter of ['not-completed', 'completed']) {
-        const response = await sendRequest('Get-Jobs', printerPath(printer), {
-          limit: JOBS_MAX,
-          'which-jobs': jobFilter,
-          'requested-attributes': JOB_ATTRIBUTES,
-        });
-        for (const group of isSuccessful(response) ? toGroups(response['job-attributes-tag']) : []) {
-          const name = group['job-name'];
-          if (typeof name === 'string' && names.includes(name) && !jobsByName.has(name)) jobsByName.set(name, group);
-        }
-        if (jobsByName.size === names.length) break;
+    for (const jobFilter of ['not-completed', 'completed']) {
+      const response = await sendRequest('Get-Jobs', printerPath(printer), {
+        limit: JOBS_MAX,
+        'which-jobs': jobFilter,
+        'requested-attributes': JOB_ATTRIBUTES,
+      }).catch(nullIfSilent);
+      if (response === null) return null;
+      for (const group of isSuccessful(response) ? toGroups(response['job-attributes-tag']) : []) {
+        const name = group['job-name'];
+        if (typeof name === 'string' && names.includes(name) && !jobsByName.has(name)) jobsByName.set(name, group);
       }
-      return jobsByName;
-    } catch (error) {
-      if (error instanceof NoResponseError) return null;
-      throw error;
+      if (jobsByName.size === names.length) break;
     }
+    return jobsByName;
   }
+}
+
+/** A `catch` handler that returns null if the spooler did not respond, and rethrows any other error. */
+function nullIfSilent(error: unknown): null {
+  if (!(error instanceof NoResponseError)) throw error;
+  return null;
 }
 
 function printerPath(printer: string): string {

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import http from 'node:http';
 import os from 'node:os';
 import type { Group, Response } from '@sealsystems/ipp';
@@ -113,47 +114,35 @@ function userName(): string {
  */
 async function post(address: Address, path: string, body: Buffer, timeoutMs: number): Promise<Buffer> {
   let wasSent = false;
-  const abortController = new AbortController();
-  const responseBody = new Promise<Buffer>((resolve, reject) => {
-    const request = http.request(
-      {
-        ...address,
-        method: 'POST',
-        path,
-        headers: { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length },
-        agent: false,
-        signal: abortController.signal,
-      },
-      (response) => {
-        const chunks: Buffer[] = [];
-        let byteCount = 0;
-        response.on('data', (chunk: Buffer) => {
-          chunks.push(chunk);
-          byteCount += chunk.length;
-          if (byteCount > RESPONSE_BYTES_MAX) request.destroy(new Error('EMSGSIZE'));
-        });
-        response.on('error', reject);
-        response.on('end', () => {
-          if (response.statusCode !== 200) return reject(new Error(`HTTP ${response.statusCode}`));
-          resolve(Buffer.concat(chunks));
-        });
-      },
-    );
-    request.on('error', reject);
-    request.on('socket', (socket) => {
-      const onConnect = () => {
-        wasSent = true;
-      };
-      if (socket.connecting) socket.once('connect', onConnect);
-      else onConnect();
-    });
-    request.end(body);
+  const headers = { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length };
+  const request = http.request({ ...address, method: 'POST', path, headers, agent: false });
+  // An error after the response has begun also ends the response, which reports it.
+  request.on('error', () => {});
+  request.on('socket', (socket) => {
+    const onConnect = () => {
+      wasSent = true;
+    };
+    if (socket.connecting) socket.once('connect', onConnect);
+    else onConnect();
   });
   try {
-    return await withTimeout(responseBody, timeoutMs, 'the spooler');
+    return await withTimeout(readResponse(request.end(body)), timeoutMs, 'the spooler');
   } catch (error) {
-    abortController.abort();
+    request.destroy();
     const { code, message } = error as NodeJS.ErrnoException;
     throw new NoResponseError(code ?? message, wasSent);
   }
+}
+
+async function readResponse(request: http.ClientRequest): Promise<Buffer> {
+  const [response] = (await once(request, 'response')) as [http.IncomingMessage];
+  const chunks: Buffer[] = [];
+  let byteCount = 0;
+  for await (const chunk of response) {
+    chunks.push(chunk);
+    byteCount += chunk.length;
+    if (byteCount > RESPONSE_BYTES_MAX) throw new Error('EMSGSIZE');
+  }
+  if (response.statusCode !== 200) throw new Error(`HTTP ${response.statusCode}`);
+  return Buffer.concat(chunks);
 }

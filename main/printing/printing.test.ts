@@ -8,7 +8,7 @@ import { layOutSheets, renderJob } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { measureText } from './svg';
-import { makeJob as queuedJob } from './testing/job';
+import { makeItem, makeSale, makeJob as queuedJob } from './testing/job';
 import { ticketSvg } from './ticket';
 
 const DEPS: PageDeps = {
@@ -17,43 +17,18 @@ const DEPS: PageDeps = {
   language: 'en',
 };
 const SALE: SaleView = {
-  sale: '7.1',
-  requestId: 'r1',
-  slot: 7,
-  kiosk: 2,
-  clerk: 'ann',
-  at: Date.parse('2026-11-20T18:30:00Z'),
-  status: 'live',
-  total: 2400,
+  ...makeSale([4, 5]),
   payment: { kind: 'cash', given: 5000, change: 2600, rounding: 0 },
-  shift: null,
-  receipts: 0,
-  reversals: [],
   items: [
     {
+      ...makeItem([4, 5]),
       event: 'ucla',
       eventName: 'UCSB <Gauchos> & "friends" v UCLA',
       starts: '2026-11-28T19:00:00-08:00',
-      category: 'adult',
-      categoryName: 'Adult',
-      price: 1200,
-      tickets: [4, 5],
       printed: [0, 2],
       confirmed: [false, true],
-      states: ['good', 'good'],
     },
-    {
-      event: 'ucla',
-      eventName: 'UCSB v UCLA',
-      starts: null,
-      category: 'child',
-      categoryName: 'Child',
-      price: 0,
-      tickets: [6],
-      printed: [0],
-      confirmed: [false],
-      states: ['good'],
-    },
+    { ...makeItem([6]), event: 'ucla', eventName: 'UCSB v UCLA', category: 'child', categoryName: 'Child', price: 0 },
   ],
 };
 

@@ -16,8 +16,8 @@ import type { QueueDeps } from './deps';
 import { PrintQueue } from './queue';
 import { PrintQueueStore } from './records';
 import type { Spooler, SubmitResult } from './spooler';
-import { cupsSkipReason, TestCupsServer } from './testing/cups';
-import { makeJob as queuedJob } from './testing/job';
+import { cupsSkipReason, type PrinterMode, TestCupsServer } from './testing/cups';
+import { makeSale, makeJob as queuedJob } from './testing/job';
 
 const execFileAsync = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
@@ -49,31 +49,7 @@ class FakeLog {
   private readonly responses = new Map<string, Response>();
 
   constructor(ticketCount: number) {
-    const numbers = Array.from({ length: ticketCount }, (_, index) => index + 1);
-    const line = { event: 'match', eventName: 'Match', starts: null, category: 'adult', categoryName: 'Adult', price: 1200 };
-    this.sale = {
-      sale: '7.1',
-      requestId: 'r1',
-      slot: 7,
-      kiosk: 1,
-      clerk: 'ann',
-      at: 0,
-      status: 'live',
-      total: 1200 * ticketCount,
-      payment: { kind: 'card', given: 1200 * ticketCount, change: 0, rounding: 0 },
-      shift: null,
-      receipts: 0,
-      reversals: [],
-      items: [
-        {
-          ...line,
-          tickets: numbers,
-          printed: numbers.map(() => 0),
-          confirmed: numbers.map(() => false),
-          states: numbers.map(() => 'good' as const),
-        },
-      ],
-    };
+    this.sale = makeSale(Array.from({ length: ticketCount }, (_, index) => index + 1));
   }
 
   get item() {
@@ -475,8 +451,14 @@ describe('the print queue with a real CUPS', () => {
   });
 
   const open = (render = async (job: PrintJobView) => makePdf(describeTickets(job))) => openQueue({ spooler: new CupsSpooler(), render });
-  const waitForPrinter = (printer: string, state: PrinterState) =>
-    vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)?.state).toBe(state), WAIT);
+  /** Opens the queue while the printers are in this mode, and orders the first ticket. */
+  const orderFirstTicket = async (mode: PrinterMode, printer = 'front') => {
+    await cups.setMode(mode);
+    await open();
+    await add(printer, [1]);
+  };
+  const waitForPrinter = (printer: string, state: PrinterState, fields = {}) =>
+    vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)).toMatchObject({ state, ...fields }), WAIT);
   const printedTexts = async () => {
     const pages: string[] = [];
     for (const page of await cups.printedPages()) pages.push((await execFileAsync('pdftotext', [page, '-'])).stdout.trim());
@@ -530,10 +512,8 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('stopped: nothing is claimed until the queue runs again, and the waiting page is then printed', async () => {
-    await cups.setMode('stop');
-    await open();
-    await add('front', [1]);
-    await waitForPrinter('front', 'stopped');
+    await orderFirstTicket('stop');
+    await waitForPrinter('front', 'stopped', { detail: 'the cover is open' });
     await add('front', [2]);
     await waitForStates('submitted', 'queued');
     expect(log.item.printed).toEqual([1, 0, 0]);
@@ -544,9 +524,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('failed or cancelled: the clerk is asked, and a page printed again is a copy', async () => {
-    await cups.setMode('fail');
-    await open();
-    await add('back', [1]);
+    await orderFirstTicket('fail', 'back');
     await waitForStates('failed');
     const [failedJob] = jobs();
     expect(failedJob).toMatchObject({ reason: 'aborted', detail: expect.stringContaining('fire') });
@@ -559,14 +537,13 @@ describe('the print queue with a real CUPS', () => {
     await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
     const cancelledJob = jobs().find(({ reason }) => reason === 'cancelled')!;
+    expect(cancelledJob.detail).toBeNull();
     await queue.decide(cancelledJob.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, false]), WAIT);
   });
 
   it('a printer that fails half-way prints the whole page once when it is back', async () => {
-    await cups.setMode('half');
-    await open();
-    await add('front', [1]);
+    await orderFirstTicket('half');
     await waitForPrinter('front', 'stopped');
     expect(await printedTexts()).toEqual([]);
     await cups.setMode('ok');
@@ -576,9 +553,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('if the kiosk dies while its pages are at the printer, it finds them by name and sends nothing again', async () => {
-    await cups.setMode('paper');
-    await open();
-    await add('front', [1]);
+    await orderFirstTicket('paper');
     await waitForStates('printing');
     await queue.stop();
     await cups.setMode('ok');
@@ -590,9 +565,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('if both die and the spooler has forgotten the page, only a clerk can print it again', async () => {
-    await cups.setMode('paper');
-    await open();
-    await add('front', [1]);
+    await orderFirstTicket('paper');
     await waitForStates('printing');
     await queue.stop();
     await cups.kill();
@@ -686,9 +659,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('the clerk is no longer asked about tickets that another kiosk has printed', async () => {
-    await cups.setMode('fail');
-    await open();
-    await add('back', [1]);
+    await orderFirstTicket('fail', 'back');
     await waitForStates('failed');
     log.claim(1);
     log.change({ confirmed: [true, false, false] });

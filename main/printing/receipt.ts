@@ -4,12 +4,8 @@ import type { Language } from '../../shared/i18n/languages';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { formatAmount, formatDate, formatTime, type PrintTexts } from './format';
 import { box, fitText, INK, line, measureText, PAPER, text } from './svg';
-import { drawFittedText, drawVoidStamp, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite } from './ticket';
+import { CONTENT_WIDTH, drawFittedText, drawPage, HEIGHT, MARGIN, type TicketSite, WIDTH } from './ticket';
 
-const WIDTH = TICKET_WIDTH_MM * 10;
-const HEIGHT = TICKET_HEIGHT_MM * 10;
-const MARGIN = 50;
-const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
 const GAP = 20;
 const ITEM_HEIGHT = 122;
 const ITEMS_PER_PAGE = 5;
@@ -20,16 +16,13 @@ export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language
   const pageCount = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));
   return Array.from({ length: pageCount }, (_, page) => {
     const items = sale.items.slice(page * ITEMS_PER_PAGE, (page + 1) * ITEMS_PER_PAGE);
-    const parts = [
-      box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
+    return drawPage(sale, texts, '', [
       drawHeader(sale, site, texts, copy),
       ...items.map((item, index) => drawItem(item, 400 + index * ITEM_HEIGHT, site, texts)),
       page === pageCount - 1 ? drawTotals(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
       text(MARGIN, HEIGHT - 44, 20, texts.noTaxInvoice, { weight: 400 }),
       pageCount === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, texts.page(page + 1, pageCount), { anchor: 'end', weight: 500 }),
-      sale.status === 'live' ? '' : drawVoidStamp(texts),
-    ];
-    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${parts.join('')}</svg>`;
+    ]);
   });
 }
 

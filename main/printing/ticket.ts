@@ -6,10 +6,10 @@ import { box, drawQrCode, escapeXml, fitText, INK, line, measureText, PAPER, typ
 
 export const TICKET_WIDTH_MM = 80;
 export const TICKET_HEIGHT_MM = 127;
-const WIDTH = TICKET_WIDTH_MM * 10;
-const HEIGHT = TICKET_HEIGHT_MM * 10;
-const MARGIN = 50;
-const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
+export const WIDTH = TICKET_WIDTH_MM * 10;
+export const HEIGHT = TICKET_HEIGHT_MM * 10;
+export const MARGIN = 50;
+export const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
 /** The vertical position of the tear line. The customer keeps the part above it. */
 const TEAR_Y = 700;
 const QR_SIZE = 400;
@@ -40,15 +40,14 @@ export function ticketSvg(drawing: TicketRenderOptions): string {
   const texts = CATALOGUES[drawing.language].paper;
   const { item, number } = drawing;
   const label = escapeXml(`${texts.ticket} ${number}, ${item.eventName}`);
-  const parts = [
-    box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
-    drawHeader(drawing, texts),
-    drawDetails(drawing, texts),
-    drawTearLine(),
-    drawStub(drawing, texts),
-    drawing.sale.status === 'live' ? '' : drawVoidStamp(texts),
-  ];
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${parts.join('')}</svg>`;
+  const parts = [drawHeader(drawing, texts), drawDetails(drawing, texts), drawTearLine(), drawStub(drawing, texts)];
+  return drawPage(drawing.sale, texts, ` role="img" aria-label="${label}"`, parts);
+}
+
+/** Draws the parts on a ticket-sized page, which is stamped if the sale was undone. `attributes` is appended to the `svg` tag. */
+export function drawPage({ status }: SaleView, texts: PrintTexts, attributes: string, parts: readonly string[]): string {
+  const content = [box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`), ...parts, status === 'live' ? '' : drawVoidStamp(texts)];
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm"${attributes}>${content.join('')}</svg>`;
 }
 
 /** Draws the black header with the event's name, large enough to be read across a counter. */
@@ -127,7 +126,7 @@ function drawStub({ sale, item, number, code, copy }: TicketRenderOptions, texts
 }
 
 /** Draws VOID across the whole page, so that nobody mistakes it for a valid ticket. */
-export function drawVoidStamp(texts: PrintTexts): string {
+function drawVoidStamp(texts: PrintTexts): string {
   const { size, content } = fitText(texts.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
   return `<g transform="rotate(-32 ${WIDTH / 2} ${HEIGHT / 2})">${box(-40, HEIGHT / 2 - 130, WIDTH + 80, 200, `fill="${PAPER}" stroke="${INK}" stroke-width="10"`)}${text(WIDTH / 2, HEIGHT / 2 - 30 + size * 0.36, size, content, { anchor: 'middle', weight: 800, spacing: STAMP_SPACING })}</g>`;
 }
