@@ -27,3 +27,9 @@ export function batch(requestId: string): Value {
 export function bootstrap(...kiosks: number[]): Value {
   return { kind: 'founding', uid: '', members: kiosks.map((kiosk) => member(kiosk)) };
 }
+
+/** Returns an entry that sets the members to `kiosks` by adding the last of them. */
+export function change(requestId: string, ...kiosks: number[]): Value {
+  const command = { op: 'change', requestId, kiosk: 1, change: { kind: 'add', kiosk: kiosks.at(-1)! } } as const;
+  return { kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) };
+}

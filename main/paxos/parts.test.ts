@@ -7,18 +7,13 @@ import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey }
 import type { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import type { Election } from './election';
-import { ballot, batch, bootstrap, member, PAGE_BYTES } from './fixtures';
+import { ballot, batch, bootstrap, change, member, PAGE_BYTES } from './fixtures';
 import { type JournalRecord, replayJournal } from './journal';
 import { Log } from './log';
 import { entryBytes, type PeerStatus, takePage } from './messages';
 import { ObservedVotes } from './peerMemory';
 import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
-
-function change(...kiosks: number[]): Value {
-  const command = { op: 'change', requestId: 'c', kiosk: 1, change: { kind: 'add', kiosk: 4 } } as const;
-  return { kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) };
-}
 
 const ballotArbitrary = fc.record({ round: fc.nat(3), priority: fc.nat(2), kiosk: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
 
@@ -116,27 +111,27 @@ describe('configurations', () => {
     const configurations = new Configurations();
     expect(configurations.governing(1)).toBeNull();
     learn(configurations, 1, bootstrap(1, 2, 3));
-    learn(configurations, 5, change(1, 2, 3, 4));
+    learn(configurations, 5, change('c', 1, 2, 3, 4));
     expect(configurations.governing(4 + ALPHA)?.members).toHaveLength(3);
     expect(configurations.governing(5 + ALPHA)?.members).toHaveLength(4);
     expect(configurations.governingFrom(6).map(({ from }) => from)).toEqual([1, 5 + ALPHA]);
     expect(configurations.removedFrom(member(3))).toBeNull();
     expect(configurations.removedFrom(member(3, 'another0'))).toBeNull();
-    learn(configurations, 30, change(1, 2));
+    learn(configurations, 30, change('c', 1, 2));
     expect(configurations.removedFrom(member(3))).toBe(30 + ALPHA);
   });
 
   it('come one at a time, and the bootstrap first', () => {
     const configurations = new Configurations();
-    learn(configurations, 3, change(1));
+    learn(configurations, 3, change('c', 1));
     expect(configurations.newest).toBeNull();
     learn(configurations, 1, bootstrap(1));
-    learn(configurations, 2, change(1, 2));
-    learn(configurations, 1 + ALPHA, change(1));
+    learn(configurations, 2, change('c', 1, 2));
+    learn(configurations, 1 + ALPHA, change('c', 1));
     expect(configurations.newest).toMatchObject({ slot: 2, from: 2 + ALPHA });
     const membership = { kind: 'configuration', members: [member(1)], generation: 1 } as const;
     expect(() => configurations.add({ ...membership, slot: 1 + ALPHA })).toThrow(/not yet in force/);
-    learn(configurations, 2 + ALPHA, change(1));
+    learn(configurations, 2 + ALPHA, change('c', 1));
     expect(configurations.newest).toMatchObject({ slot: 2 + ALPHA, members: [member(1)] });
     expect(() => learn(configurations, 4, bootstrap(1))).toThrow(/only slot 1/);
   });
@@ -144,7 +139,7 @@ describe('configurations', () => {
   it('are replaced by a recovery from the next slot on, even pending ones', () => {
     const configurations = new Configurations();
     learn(configurations, 1, bootstrap(1, 2, 3));
-    learn(configurations, 5, change(1, 2, 3, 4));
+    learn(configurations, 5, change('c', 1, 2, 3, 4));
     learn(configurations, 9, { kind: 'recovery', generation: 2, members: [member(2)], at: 0 });
     expect(configurations.governing(9)?.members).toHaveLength(3);
     for (const slot of [10, 5 + ALPHA, 1_000]) expect(configurations.governing(slot)?.members).toEqual([member(2)]);

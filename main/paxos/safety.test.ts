@@ -1,16 +1,10 @@
 /** Tests the safety rules by sending one replica hand-written messages. S1, S2 and so on refer to the scenarios in docs/protocol.md. */
 import { describe, expect, it } from 'vitest';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, snapshotPage, TestReplica } from './cluster.fixtures';
-import { ballot, batch, buy, cancel, member } from './fixtures';
+import { ballot, batch, buy, cancel, change, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { ALPHA } from './timing';
 import { NO_OP, type Value } from './values';
-
-/** Returns an entry that sets the members to `kiosks` by adding the last of them. */
-function change(requestId: string, ...kiosks: number[]): Value {
-  const command = { op: 'change', requestId, kiosk: 1, change: { kind: 'add', kiosk: kiosks.at(-1)! } } as const;
-  return { kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) };
-}
 
 /** Returns the entries of the Accepts that a kiosk has sent to kiosk 2. */
 function listProposals(node: TestReplica): readonly { readonly slot: number; readonly value: Value }[] {

@@ -73,13 +73,7 @@ export class Checker {
     const activeConfigurations = this.configurations.filter(
       (_, index) => (this.configurations[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length,
     );
-    return (
-      this.length > 0 &&
-      activeConfigurations.every(({ members }) => {
-        const presentMembers = members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`));
-        return 2 * presentMembers.length > members.length;
-      })
-    );
+    return this.length > 0 && activeConfigurations.every(({ members }) => hasMajority(members, voters));
   }
 
   onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void {
@@ -359,9 +353,7 @@ export class Checker {
     if (kiosk === this.recoveringKiosk) return;
     const members = [...this.configurations].reverse().find(({ from }) => from <= slot)?.members ?? [];
     for (const [key, voters] of this.acceptances.get(slot) ?? []) {
-      if (!key.endsWith(` ${value}`)) continue;
-      const voteCount = members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length;
-      if (voteCount >= Math.floor(members.length / 2) + 1) return;
+      if (key.endsWith(` ${value}`) && hasMajority(members, voters)) return;
     }
     throw new Violation(
       `quorum: kiosk ${kiosk.id} applies slot ${slot} (${value.slice(0, 160)}), which no majority of its members ${members.map((member) => member.kiosk).join(' ')} has accepted in one ballot`,
@@ -399,6 +391,10 @@ export class Checker {
     }
     this.model.check(slot, value, results);
   }
+}
+
+function hasMajority(members: readonly Member[], voters: ReadonlySet<string>): boolean {
+  return 2 * members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length > members.length;
 }
 
 function maxBallot(a: Ballot, b: Ballot): Ballot {

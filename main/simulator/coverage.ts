@@ -1,15 +1,4 @@
-import { Session } from 'node:inspector';
-
-interface Range {
-  readonly startOffset: number;
-  readonly endOffset: number;
-  readonly count: number;
-}
-
-interface Script {
-  readonly url: string;
-  readonly functions: readonly { readonly functionName: string; readonly ranges: readonly Range[] }[];
-}
+import { Session } from 'node:inspector/promises';
 
 export interface Coverage {
   /** The number of branches (V8 blocks) that ran. */
@@ -22,18 +11,15 @@ export interface Coverage {
 export class BranchCoverage {
   private readonly session = new Session();
 
-  start(): void {
+  async start(): Promise<void> {
     this.session.connect();
-    this.session.post('Profiler.enable');
-    this.session.post('Profiler.startPreciseCoverage', { callCount: false, detailed: true });
+    await this.session.post('Profiler.enable');
+    await this.session.post('Profiler.startPreciseCoverage', { callCount: false, detailed: true });
   }
 
   /** @param folder a part of the files' path, for example `/main/paxos/` */
-  take(folder: string): Coverage {
-    let scripts: readonly Script[] = [];
-    this.session.post('Profiler.takePreciseCoverage', (error, report) => {
-      if (error === null) scripts = (report as unknown as { result: readonly Script[] }).result;
-    });
+  async take(folder: string): Promise<Coverage> {
+    const { result: scripts } = await this.session.post('Profiler.takePreciseCoverage');
     this.session.disconnect();
     let executedCount = 0;
     let total = 0;

@@ -28,11 +28,7 @@ function simulate(options: Options): number {
   }
   const crashCounts = new Map<string, number>();
   const messageCounts = new Map<string, number>();
-  let steps = 0;
-  let slots = 0;
-  let soldOffline = 0;
-  let recalls = 0;
-  let servedOffline = 0;
+  const totals = { steps: 0, slots: 0, soldOffline: 0, recalls: 0, servedOffline: 0 };
   let completedRuns = 0;
   for (; completedRuns < runs && performance.now() < deadline; completedRuns += 1) {
     const seed = firstSeed + completedRuns;
@@ -44,11 +40,7 @@ function simulate(options: Options): number {
     const kioskCount = kiosks ?? pickSiteSize(seed);
     try {
       const result = runRandomSimulation({ seed, kiosks: kioskCount, reserves, trace });
-      steps += result.steps;
-      soldOffline += result.soldOffline;
-      recalls += result.recalls;
-      servedOffline += result.servedOffline;
-      slots += result.slots;
+      for (const key of Object.keys(totals) as (keyof typeof totals)[]) totals[key] += result[key];
       for (const [point, { crashed }] of result.crashPoints) crashCounts.set(point, (crashCounts.get(point) ?? 0) + crashed);
       for (const [type, count] of result.messages) messageCounts.set(type, (messageCounts.get(type) ?? 0) + count);
     } catch (error) {
@@ -59,6 +51,7 @@ function simulate(options: Options): number {
       return 1;
     }
   }
+  const { steps, slots, soldOffline, recalls, servedOffline } = totals;
   process.stdout.write(`${completedRuns} runs from seed ${firstSeed}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
   if (reserves)
     process.stdout.write(`${soldOffline} sales from reserves, ${servedOffline} other requests served offline, ${recalls} recalls\n`);

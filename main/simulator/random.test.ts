@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { messageSchema } from '../log/messages';
 import { BranchCoverage } from './coverage';
+import type { CrashPoint } from './kiosk';
 import { Random } from './random';
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? 100);
@@ -9,40 +10,41 @@ const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 const MESSAGE_TYPE_COUNT = messageSchema.options.length - 4;
 const SITE_SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
+/** Runs `count` consecutive seeds. An error says how to replay the seed that failed. */
+async function runSeeds(count: number, reserves: boolean) {
+  const { runRandomSimulation } = await import('./run');
+  const results = Array.from({ length: count }, (_, index) => {
+    const seed = FIRST_SEED + index;
+    const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
+    try {
+      return runRandomSimulation({ seed, kiosks, reserves });
+    } catch (cause) {
+      throw new Error(`replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks}${reserves ? ' --reserves' : ''}`, { cause });
+    }
+  });
+  const sum = (pick: (result: (typeof results)[number]) => number) => results.reduce((total, result) => total + pick(result), 0);
+  return { results, sum, countCrashes: (point: CrashPoint) => sum(({ crashPoints }) => crashPoints.get(point)!.crashed) };
+}
+
 describe('random runs', () => {
   it(`keep every rule in ${SEED_COUNT} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
-    let steps = 0;
-    let slots = 0;
-    const seenTypes = new Set<string>();
-    const crashCounts = new Map<string, number>();
     // Start before importing the code under test. For code that is already loaded, V8 counts only whole functions, not branches.
     const coverage = new BranchCoverage();
-    coverage.start();
-    const { runRandomSimulation } = await import('./run');
+    await coverage.start();
     const { CRASH_POINTS } = await import('./kiosk');
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
-      const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
-      try {
-        const result = runRandomSimulation({ seed, kiosks });
-        steps += result.steps;
-        slots += result.slots;
-        for (const type of result.messages.keys()) seenTypes.add(type);
-        for (const [point, { crashed }] of result.crashPoints) crashCounts.set(point, (crashCounts.get(point) ?? 0) + crashed);
-      } catch (error) {
-        throw new Error(
-          `seed ${seed} with ${kiosks} kiosks; replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks}\n${(error as Error).stack}`,
-        );
-      }
-    }
+    const { results, sum, countCrashes } = await runSeeds(SEED_COUNT, false);
+    const steps = sum((result) => result.steps);
+    const slots = sum((result) => result.slots);
+    const seenTypes = new Set(results.flatMap(({ messages }) => [...messages.keys()]));
     console.log(
       `simulated ${SEED_COUNT} seeds from ${FIRST_SEED}: ${steps} steps, ${slots} slots chosen; messages seen: ${[...seenTypes].sort().join(' ')}`,
     );
-    const branches = coverage.take('/main/paxos/');
+    const branches = await coverage.take('/main/paxos/');
     console.log(
-      `crash points used: ${[...crashCounts].map(([point, times]) => `${point} ${times}`).join(', ')}\n` +
+      `crash points used: ${CRASH_POINTS.map((point) => `${point} ${countCrashes(point)}`).join(', ')}\n` +
         `branches of main/paxos run: ${branches.run} of ${branches.total}; functions never run: ${branches.uncalledFunctions.join(', ') || 'none'}`,
     );
-    for (const point of CRASH_POINTS) expect(crashCounts.get(point), `no crash at "${point}"`).toBeGreaterThan(0);
+    for (const point of CRASH_POINTS) expect(countCrashes(point), `no crash at "${point}"`).toBeGreaterThan(0);
     expect(branches.total).toBeGreaterThan(250);
     expect(branches.run / branches.total).toBeGreaterThan(0.75);
     expect(slots).toBeGreaterThan(SEED_COUNT * 10);
@@ -50,25 +52,11 @@ describe('random runs', () => {
   });
 
   it(`keep every rule with reserves in ${SEED_COUNT / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
-    const { runRandomSimulation } = await import('./run');
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
-    const results = Array.from({ length: SEED_COUNT / 4 }, (_, index) => {
-      const seed = FIRST_SEED + index;
-      const kiosks = SITE_SIZES[seed % SITE_SIZES.length]!;
-      try {
-        return runRandomSimulation({ seed, kiosks, reserves: true });
-      } catch (cause) {
-        throw new Error(`replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks} --reserves`, { cause });
-      }
-    });
-    const sum = (count: (result: (typeof results)[number]) => number) => results.reduce((total, result) => total + count(result), 0);
+    const { results, sum, countCrashes } = await runSeeds(SEED_COUNT / 4, true);
     expect(sum(({ soldOffline }) => soldOffline)).toBeGreaterThan(2 * results.length);
     expect(sum(({ recalls }) => recalls)).toBeGreaterThan(results.length);
-    for (const point of LEDGER_CRASH_POINTS)
-      expect(
-        sum(({ crashPoints }) => crashPoints.get(point)!.crashed),
-        point,
-      ).toBeGreaterThan(0);
+    for (const point of LEDGER_CRASH_POINTS) expect(countCrashes(point), point).toBeGreaterThan(0);
   });
 
   it('repeat exactly with the same seed', async () => {

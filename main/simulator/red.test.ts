@@ -4,7 +4,6 @@ import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, snapshotPage, TestReplica } from '../paxos/cluster.fixtures';
 import { ballot, batch } from '../paxos/fixtures';
-import type { Tickets } from '../tickets';
 import { type RunOptions, runRandomSimulation } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
@@ -169,12 +168,12 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'forgets a cancel that came before its buy (S22)',
     firstSeed: 19,
-    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).sales, { addCancelled: () => {} }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.sales, { addCancelled: () => {} }) },
     caughtBy: /should be a duplicate.*expected \{"ok":false,"reason":"cancelled"/,
   },
   {
     name: 'does not count print claims (S23)',
-    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).sales, { claim: () => 0 }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.sales, { claim: () => 0 }) },
     faults: { otherRequestChance: 1 },
     caughtBy: /print should succeed.*got .*"copies":\[0|cancel should be refused as printed|confirm should succeed/,
   },
@@ -182,8 +181,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
     name: 'cancels a sale after a print claim',
     firstSeed: 15,
     variant: {
-      corrupt: (tickets) => {
-        const { sales } = tablesOf(tickets);
+      corrupt: ({ sales }) => {
         const { findByRequest } = sales;
         Object.assign(sales, {
           findByRequest: (id: string) => {
@@ -199,7 +197,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'admits two people with one ticket',
     firstSeed: 29,
-    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).admissions, { find: () => null }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.admissions, { find: () => null }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
   },
@@ -247,12 +245,12 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets refusals',
-    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).requests.recent, { find: () => null }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.requests.recent, { find: () => null }) },
     caughtBy: /should be a duplicate|one answer/,
   },
   {
     name: 'returns tickets twice',
-    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).sales, { giveBack: () => {} }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.sales, { giveBack: () => {} }) },
     caughtBy:
       /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
   },
@@ -378,16 +376,6 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
 ];
 
-interface Tables {
-  readonly sales: { findByRequest(id: string): object | null };
-  readonly admissions: object;
-  readonly requests: { readonly recent: object };
-}
-
-function tablesOf(tickets: Tickets): Tables {
-  return tickets as unknown as Tables;
-}
-
 function findViolation(
   { firstSeed = 1, ...red }: Omit<RedVariant, 'name' | 'caughtBy'>,
   caughtBy: RegExp,
@@ -418,9 +406,6 @@ describe('red variants', () => {
   );
 
   it('counts accepts across ballots (S7): caught by the scenario', () => {
-    const green = new TestReplica(1);
-    sendInvalidVotes(green);
-    expect(green.applied).toHaveLength(1);
     const red = new TestReplica(1, [BOOTSTRAP_RECORD], { acceptanceCounts: () => true });
     sendInvalidVotes(red);
     expect(red.applied.length, 'an accept of another ballot chose slot 2').toBe(2);

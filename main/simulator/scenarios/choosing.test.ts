@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALPHA } from '../../paxos';
 import { NO_FAULTS } from '../faults';
-import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('choosing values, seed %i', (seed) => {
   it('S1: a new leader that is behind learns the chosen slots before it proposes', () => {
@@ -74,8 +74,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
 
   it('S5: a gap is filled with a no-op only if nobody in the majority has a value for it', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const others = [1, 2, 3].filter((kiosk) => kiosk !== leader);
+    const [leader, ...others] = leaderFirst(site);
     // Some Accepts are lost while the leader has several in flight. Then the leader crashes.
     site.faults = { ...site.faults, loss: 0.4 };
     const sales = Array.from({ length: 12 }, () => {

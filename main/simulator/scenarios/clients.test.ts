@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('clients, seed %i', (seed) => {
   it('S18: a request is sold once, at whichever kiosk the clerk repeats it', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const [follower = 0, otherFollower = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
+    const [leader, follower, otherFollower] = leaderFirst(site);
     const sale = site.buy(leader, 3);
     // The followers accept the sale, and the leader crashes before it answers.
     site.run(4);

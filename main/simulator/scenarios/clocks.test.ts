@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EPOCH_MS } from '../kiosk';
-import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, execute, openSite, SEEDS } from './harness';
 
 const HOUR_MS = 60 * 60 * 1_000;
 
@@ -25,9 +25,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     const site = openSite(seed);
     const skewedKiosk = site.leader()!;
     const salesEnd = new Date(EPOCH_MS + 5 * HOUR_MS).toISOString();
-    expect(awaitResult(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({
-      ok: true,
-    });
+    execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });
     site.kiosk(skewedKiosk).clockOff = hours * HOUR_MS;
     expect(site.runUntil(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
     const result = awaitResult(site, site.buy(skewedKiosk, 1));
@@ -41,9 +39,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     for (const kiosk of [1, 2, 3]) site.kiosk(kiosk).clockOff = kiosk === 2 ? 5 * HOUR_MS : 0;
     site.run(1_000);
     const salesEnd = new Date(EPOCH_MS + site.now + 20_000).toISOString();
-    expect(awaitResult(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({
-      ok: true,
-    });
+    execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });
     site.run(10_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
     const isClosed = (kiosk: number) => !site.kiosk(kiosk).tickets.events()[0]!.open;

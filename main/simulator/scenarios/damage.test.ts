@@ -1,23 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { Site } from '../site';
-import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
-
-/** Returns the leader and one follower. The distinction matters because only the leader receives a follower's votes. */
-function findRoles(site: Site) {
-  const leader = site.awaitLeader();
-  return { leader, follower: leader === 2 ? 1 : 2 };
-}
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('lost data, seed %i', (seed) => {
-  it('S13: peers notice when a disk has lost synced records, and the kiosk does not vote', () => {
+  it.each(['memory', 'journals'])('S13: peers notice from their %s that a disk has lost records, and the kiosk does not vote', (source) => {
     const site = openSite(seed);
-    const { leader, follower } = findRoles(site);
+    // The distinction between the roles matters because only the leader receives a follower's votes.
+    const leader = site.awaitLeader();
+    const follower = leader === 2 ? 1 : 2;
     for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
     // Wait for the peers to journal the votes that they have seen, which they do once a second.
     site.run(2_500);
-    site.crash(follower);
+    const restarted = source === 'memory' ? [follower] : [...[1, 2, 3].filter((kiosk) => kiosk !== follower), follower];
+    for (const kiosk of restarted) site.crash(kiosk);
     site.loseRecords(follower, 14);
-    site.start(follower);
+    for (const kiosk of restarted) site.start(kiosk);
     expect(site.runUntil(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
     expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
     site.wipe(follower, true);
@@ -28,24 +24,9 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('S13: peers still notice it after a restart, from their journals', () => {
-    const site = openSite(seed, { snapshotEvery: 1_000 });
-    const { leader, follower } = findRoles(site);
-    for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
-    site.run(2_500);
-    for (const kiosk of [1, 2, 3]) site.crash(kiosk);
-    site.loseRecords(follower, 14);
-    for (const kiosk of [1, 2, 3]) if (kiosk !== follower) site.start(kiosk);
-    site.start(follower);
-    expect(site.runUntil(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
-    expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
-  });
-
   it('S14: a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const victim = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    const other = [1, 2, 3].find((kiosk) => kiosk !== leader && kiosk !== victim)!;
+    const [leader, victim, other] = leaderFirst(site);
     awaitResult(site, site.buy(leader, 2));
     site.crash(victim);
     site.wipe(victim, true);
@@ -84,10 +65,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       for (let sale = 0; sale < 8; sale += 1) awaitResult(site, site.buy(others[sale % 2]!, 1));
       expect(site.kiosk(victim).isAlive).toBe(false);
       site.start(victim);
-      expect(
-        site.runUntil(() => !site.kiosk(victim).isAlive, 2_000),
-        'a disk that keeps failing',
-      ).toBe(true);
+      waitUntil(site, () => !site.kiosk(victim).isAlive, 2_000, 'a disk that keeps failing');
       site.repairDisk(victim);
       awaitConvergence(site);
       // The repaired kiosk's vote counts again, so the site can sell without one of the others.

@@ -1,6 +1,5 @@
 import { expect } from 'vitest';
-import type { ClientRequest } from '../site';
-import { Site, type SiteOptions } from '../site';
+import { type ClientRequest, type CommandContents, Site, type SiteOptions } from '../site';
 
 /** Every scenario runs with several seeds, which change the delays. */
 export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
@@ -11,26 +10,48 @@ export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site
   return site;
 }
 
+/** Returns the ids of all kiosks: the leader's first, and then the others in ascending order. */
+export function leaderFirst(site: Site) {
+  const leader = site.leader()!;
+  return [leader, ...[...site.kiosks.keys()].filter((id) => id !== leader)] as [number, number, number, ...number[]];
+}
+
+/** Runs the site until the condition holds, and fails the test if it does not hold in time. */
+export function waitUntil(site: Site, condition: () => boolean, withinMs = 15_000, failure = String(condition)): void {
+  expect(site.runUntil(condition, withinMs), failure).toBe(true);
+}
+
 export function awaitResult(site: Site, request: ClientRequest, withinMs = 10_000) {
-  expect(
-    site.runUntil(() => request.result !== null, withinMs),
-    `${request.command.requestId} has no answer within ${withinMs} ms`,
-  ).toBe(true);
+  waitUntil(site, () => request.result !== null, withinMs, `${request.command.requestId} has no answer within ${withinMs} ms`);
   return request.result!;
 }
 
+/** Buys `n` tickets at a kiosk, and returns the sale with its ticket numbers. Throws if the buy is refused. */
+export function sell(site: Site, id: number, n = 1, requestId?: string) {
+  const result = awaitResult(site, site.buy(id, n, requestId));
+  if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
+  return { ...result, tickets: result.items[0]!.tickets };
+}
+
+/** Sends a command, and expects it to succeed. */
+export function execute(site: Site, id: number, command: CommandContents): void {
+  expect(awaitResult(site, site.submit(id, command))).toMatchObject({ ok: true });
+}
+
 export function awaitConvergence(site: Site, withinMs = 10_000): void {
-  expect(
-    site.runUntil(() => site.hasConverged(), withinMs),
-    'the kiosks have not converged',
-  ).toBe(true);
+  waitUntil(site, () => site.hasConverged(), withinMs, 'the kiosks have not converged');
+}
+
+/** Restarts a kiosk while it is cut off from all others. */
+export function restartOffline(site: Site, id: number): void {
+  site.crash(id);
+  site.isolate(id, true);
+  site.start(id);
 }
 
 export function addKiosks(site: Site, viaKiosk: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
     expect(awaitResult(site, site.changeMembership(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });
-    expect(
-      site.runUntil(() => site.view(viaKiosk).inForce && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk), 10_000),
-    ).toBe(true);
+    waitUntil(site, () => site.view(viaKiosk).inForce && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk), 10_000);
   }
 }

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('leading, seed %i', (seed) => {
   it('change leader hands over without a pause: with a sale every 10 ms at each kiosk, none waits', () => {
     const site = openSite(seed);
     for (let round = 0; round < 3; round += 1) {
-      const leader = site.leader()!;
-      const successor = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
+      const [leader, successor] = leaderFirst(site);
       const sales: { at: number; done: () => boolean }[] = [];
       const change = site.changeMembership(leader, 'leader', successor);
       for (let tick = 0; tick < 30; tick += 1) {
@@ -29,8 +28,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
 
   it('a hand-over to a dead kiosk or one far behind is refused; if the successor dies on the way, another kiosk leads', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const successor = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
+    const [leader, successor] = leaderFirst(site);
     site.crash(successor);
     site.run(1_000);
     expect(awaitResult(site, site.changeMembership(leader, 'leader', successor))).toMatchObject({ ok: false, reason: 'not_allowed' });
@@ -71,8 +69,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   it('S32: a removed leader hands over, and no sale waits for an election', () => {
     const site = openSite(seed, { kiosks: 4 });
     addKiosks(site, 1, [4]);
-    const leader = site.leader()!;
-    const follower = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
+    const [leader, follower] = leaderFirst(site);
     const removal = site.changeMembership(follower, 'remove', leader);
     let longestWaitMs = 0;
     for (let sale = 0; sale < 40; sale += 1) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
-import { awaitResult } from './harness';
+import { awaitResult, restartOffline } from './harness';
 import { loseCounter } from './lostCounter';
 
 const escrow = (site: Site) => site.kiosk(3).engine!.escrow;
@@ -15,9 +15,7 @@ describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) =
     const { site, highest } = loseCounter(seed, 'intact');
     expect(site.soldCount(1)).toBe(3);
     writeOff(site, highest);
-    site.crash(3);
-    site.isolate(3, true);
-    site.start(3);
+    restartOffline(site, 3);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true, unreported: true });
   });
 

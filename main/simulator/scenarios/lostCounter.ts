@@ -1,5 +1,5 @@
 import type { Site, SiteOptions } from '../site';
-import { awaitResult, openSite } from './harness';
+import { awaitResult, openSite, sell } from './harness';
 
 /**
  * Kiosk 3 sells two tickets offline, prints the first, and restarts without its ledger's counter. A third customer asks for a ticket,
@@ -10,25 +10,20 @@ import { awaitResult, openSite } from './harness';
 export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Partial<SiteOptions> = {}): { site: Site; highest: number } {
   const site = openSite(seed, { keep: 10, capacity: 100, ...options });
   const kiosk = site.kiosk(3);
-  const sell = () => {
-    const result = awaitResult(site, site.buy(3, 1));
-    if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
-    return { sale: result.sale, number: result.items[0]!.tickets[0]! };
-  };
   site.run(5_000);
   site.isolate(3, true);
   site.run(3_000);
-  const firstSale = sell();
+  const firstSale = sell(site, 3);
   const oldLength = kiosk.disk.ledger.length;
-  awaitResult(site, site.print(3, firstSale.sale, [firstSale.number]));
-  const highest = sell().number;
+  awaitResult(site, site.print(3, firstSale.sale, firstSale.tickets));
+  const highest = sell(site, 3).tickets[0]!;
 
   site.crash(3);
   kiosk.loseCounter(ledger === 'old' ? oldLength : kiosk.disk.ledger.length);
   site.start(3);
   const thirdRequest = site.buy(3, 1);
   site.run(3_000);
-  awaitResult(site, site.print(3, firstSale.sale, [firstSale.number]));
+  awaitResult(site, site.print(3, firstSale.sale, firstSale.tickets));
 
   site.crash(2);
   site.heal();

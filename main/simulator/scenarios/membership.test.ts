@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientRequest, Site } from '../site';
-import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
   it('S14: nobody votes before all initial members have signed the same list', () => {
@@ -136,9 +136,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
   it('S31: a kiosk removed while it was away disturbs nobody, and learns that it was removed', () => {
     const site = openSite(seed, { kiosks: 4 });
     addKiosks(site, 1, [4]);
-    const leader = site.leader()!;
-    const offlineKiosk = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
-    const follower = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== offlineKiosk)!;
+    const [leader, offlineKiosk, follower] = leaderFirst(site);
     site.crash(offlineKiosk);
     awaitResult(site, site.changeMembership(follower, 'remove', offlineKiosk));
     expect(site.runUntil(() => site.view(follower).inForce, 10_000)).toBe(true);

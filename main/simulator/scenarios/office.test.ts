@@ -1,26 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { PIN } from '../../tickets/fixtures';
-import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell } from './harness';
 
 describe.each(SEEDS)('the box office, seed %i', (seed) => {
   it('admits one person with a ticket that two doors scan at once, also if the leader dies meanwhile', () => {
     const site = openSite(seed);
-    const buyResult = awaitResult(site, site.buy(1, 1));
-    const sale = buyResult.ok && buyResult.op === 'buy' ? buyResult.sale : '';
+    const { sale } = sell(site, 1);
     awaitConvergence(site);
-    const leader = site.leader()!;
-    const others = [1, 2, 3].filter((kiosk) => kiosk !== leader);
-    const scans = others.map((kiosk) => site.submit(kiosk, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' }));
+    const [leader, ...others] = leaderFirst(site);
+    const scan = (kiosk: number) => site.submit(kiosk, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' });
+    const scans = others.map(scan);
     site.run(4);
     site.crash(leader);
-    const results = scans.map((scan) => awaitResult(site, scan));
+    const results = scans.map((request) => awaitResult(site, request));
     expect(results.filter(({ ok }) => ok)).toHaveLength(1);
     expect(results.find(({ ok }) => !ok)).toMatchObject({ reason: 'already_used', first: { slot: expect.any(Number) } });
     site.start(leader);
     awaitConvergence(site);
-    expect(
-      awaitResult(site, site.submit(leader, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' })),
-    ).toMatchObject({ reason: 'already_used' });
+    expect(awaitResult(site, scan(leader))).toMatchObject({ reason: 'already_used' });
   });
 
   it('either counts a sale in the Z report or refuses it', () => {
@@ -43,11 +40,10 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
 
   it('is complete in the snapshot for a kiosk that was away', () => {
     const site = openSite(seed, { snapshotEvery: 5, keptSlots: 2 });
-    const leader = site.leader()!;
-    const offlineKiosk = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
+    const [leader, offlineKiosk] = leaderFirst(site);
     site.isolate(offlineKiosk);
     const clerk = { target: 'ann', name: 'Ann', permissions: ['clerks' as const], pin: PIN };
-    expect(awaitResult(site, site.submit(leader, { op: 'clerk', action: { kind: 'add', ...clerk } }))).toMatchObject({ ok: true });
+    execute(site, leader, { op: 'clerk', action: { kind: 'add', ...clerk } });
     awaitResult(site, site.submit(leader, { op: 'shift', action: { kind: 'open', float: 500 } }));
     awaitResult(site, site.submit(leader, { op: 'event', action: { kind: 'change', event: 'demo', capacity: 50 } }));
     for (let round = 0; round < 20; round += 1) awaitResult(site, site.buy(leader, 1));
@@ -60,9 +56,7 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     expect(tickets.clerks.all()).toMatchObject([{ id: 'ann', active: true }]);
     expect(tickets.shifts.view(1)).toMatchObject({ closed: { z: 1 } });
     expect(tickets.events()[0]).toMatchObject({ capacity: 50, sold: 20 });
-    expect(awaitResult(site, site.submit(offlineKiosk, { op: 'event', action: { kind: 'close', event: 'demo' } }))).toMatchObject({
-      ok: true,
-    });
+    execute(site, offlineKiosk, { op: 'event', action: { kind: 'close', event: 'demo' } });
     expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: false, reason: 'closed' });
     awaitConvergence(site);
   });

@@ -5,15 +5,13 @@ import type { Tickets } from '../../tickets';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
 import type { Site, SiteOptions } from '../site';
-import { awaitResult, openSite, SEEDS } from './harness';
+import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
 
 /** Opens a site of three up-to-date kiosks, and sells tickets 1 to 3 at kiosk 3. There are no reserves unless `options` sets `keep`. */
 function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   const site = openSite(seed, { supports: new Map([1, 2, 3].map((id) => [id, COMMANDS_VERSION])), ...options });
   site.run(1_000);
-  const result = awaitResult(site, site.buy(3, 3, 'sold'));
-  if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
-  const { sale } = result;
+  const { sale } = sell(site, 3, 3, 'sold');
   site.run(200);
   awaitResult(site, site.buy(1));
   site.run(1_000);
@@ -21,12 +19,6 @@ function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   const scan = (id: number, number = 1, action: GateAction = 'in', saleId = sale) =>
     awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), 1_000);
   return { site, sale, print, scan };
-}
-
-function restart(site: Site, id: number): void {
-  site.crash(id);
-  site.isolate(id, true);
-  site.start(id);
 }
 
 function reconnect(site: Site): void {
@@ -45,7 +37,7 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     site.isolate(3);
     site.run(1_000);
     expect([print(3), print(3, 2), print(1, 2)]).toMatchObject([{ copies: [1] }, { copies: [0], offline: true }, { copies: [1] }]);
-    restart(site, 3);
+    restartOffline(site, 3);
     expect(print(3, 2)).toMatchObject({ copies: [1] });
     reconnect(site);
     expect([print(3, 2), print(3, 3)]).toMatchObject([{ copies: [4] }, { copies: [0] }]);
@@ -70,10 +62,9 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     const { site, sale, scan } = sellThree(seed);
     site.isolate(3);
     expect([scan(3), scan(3, 2), scan(3, 3)]).toMatchObject([{ offline: true }, { ok: true }, { ok: true }]);
-    restart(site, 3);
+    restartOffline(site, 3);
     expect(scan(3)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
-    const laterSale = awaitResult(site, site.buy(1));
-    expect(scan(3, 5, 'in', 'sale' in laterSale ? laterSale.sale! : '')).toMatchObject({ ok: true, unreported: true });
+    expect(scan(3, 5, 'in', sell(site, 1).sale)).toMatchObject({ ok: true, unreported: true });
     expect(scan(1, 2)).toMatchObject({ ok: true });
     awaitResult(site, site.void(1, sale, { tickets: [{ event: 'demo', number: 3 }] }));
     reconnect(site);
@@ -100,11 +91,11 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
 
   it('opens a shift, and all its sales count in that drawer', () => {
     const { site } = sellThree(seed, { keep: 10 });
-    restart(site, 3);
+    restartOffline(site, 3);
     const openShift = () => awaitResult(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 1_000 } }));
     expect([openShift(), openShift()]).toMatchObject([{ ok: true, shift: 0 }, { reason: 'not_allowed' }]);
     awaitResult(site, site.buy(3));
-    restart(site, 3);
+    restartOffline(site, 3);
     expect(site.kiosk(3).engine!.findOpenShift('ann')).toMatchObject({ float: 1_000 });
     site.heal();
     expect(awaitResult(site, site.buy(3))).toMatchObject({ shift: 1 });
@@ -120,7 +111,7 @@ it('a claim that was answered just before a power cut still counts, because it w
       site.slowDisk(3, 300);
       print(3);
       site.slowDisk(3, 0);
-      restart(site, 3);
+      restartOffline(site, 3);
       print(3);
     }
   };

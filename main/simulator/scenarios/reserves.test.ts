@@ -2,14 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { NO_FAULTS } from '../faults';
 import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
-import { awaitConvergence, awaitResult, openSite } from './harness';
+import { awaitConvergence, awaitResult, openSite, restartOffline, sell, waitUntil } from './harness';
 
 const reserves = (site: Site, id = 1) => site.kiosk(id).tickets.reserves;
 const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
-
-function waitUntil(site: Site, condition: () => boolean): void {
-  expect(site.runUntil(condition, 15_000), String(condition)).toBe(true);
-}
 
 /** Opens a site with 100 tickets, and waits until each of its three kiosks has a reserve, by default of ten tickets. */
 function openSiteWithReserves(seed: number, options: Partial<SiteOptions> = {}): Site {
@@ -26,12 +22,6 @@ function cutOff(site: Site, id: number): void {
 function reconnect(site: Site, id: number): void {
   site.heal();
   waitUntil(site, () => escrowView(site, id).unreported.length === 0 && escrowView(site, id).left.length > 0 && site.hasConverged());
-}
-
-function sell(site: Site, id: number, n = 1, requestId?: string) {
-  const result = awaitResult(site, site.buy(id, n, requestId));
-  if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
-  return { ...result, tickets: result.items[0]!.tickets };
 }
 
 describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
@@ -80,9 +70,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const site = openSiteWithReserves(seed);
     const { sale } = sell(site, 3, 2, 'x');
     site.run(100);
-    site.crash(3);
-    site.isolate(3, true);
-    site.start(3);
+    restartOffline(site, 3);
     const retry = site.buy(3, 2, 'x');
     sell(site, 3);
     reconnect(site, 3);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NO_FAULTS } from '../faults';
 import { type ClientRequest, Site } from '../site';
-import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 /** All ways to divide n kiosks into two groups. */
 function listSplits(n: number): { left: number[]; right: number[] }[] {
@@ -21,34 +21,18 @@ function expectNoSales(site: Site, group: readonly number[], requests: readonly 
 describe.each([3, 5])('S25: every split of %i', (n) => {
   const half = n / 2;
 
-  it('in both directions: a majority sells, a minority does not, and nothing is lost when it heals', () => {
+  it.each(['both ways', 'one way'])('cut %s: a majority sells, and every request is sold once when it heals', (direction) => {
     for (const [index, { left, right }] of listSplits(n).entries()) {
       const site = openSite(index + 1, { initialMembers: n });
-      site.partition(left, right, index % 2 === 0);
+      if (direction === 'both ways') site.partition(left, right, index % 2 === 0);
+      else for (const from of left) for (const to of right) site.cutOneWay(from, to);
       site.run(1_000);
       const requests = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
       site.run(1_500);
       const [minorityGroup, majorityGroup] = left.length < half ? [left, right] : [right, left];
       for (const sale of requests) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
       site.run(1_500);
-      expectNoSales(site, minorityGroup, requests);
-      site.heal();
-      for (const sale of requests) awaitResult(site, sale);
-      awaitConvergence(site);
-      expect(site.soldCount(1)).toBe(n);
-    }
-  });
-
-  it('in one direction: a majority sells, nothing is sold twice, and every request is sold once it heals', () => {
-    for (const [index, { left, right }] of listSplits(n).entries()) {
-      const site = openSite(index + 1, { initialMembers: n });
-      for (const from of left) for (const to of right) site.cutOneWay(from, to);
-      site.run(1_000);
-      const requests = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
-      site.run(1_500);
-      const majorityGroup = left.length < half ? right : left;
-      for (const sale of requests) if (majorityGroup.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
-      site.run(1_500);
+      if (direction === 'both ways') expectNoSales(site, minorityGroup, requests);
       site.heal();
       for (const sale of requests) awaitResult(site, sale);
       awaitConvergence(site);
@@ -70,10 +54,7 @@ describe('S24: a duel', () => {
       });
       const leader = site.awaitLeader(6_000);
       site.crash(leader);
-      expect(
-        site.runUntil(() => site.leader() !== null && site.leader() !== leader, 4_000),
-        `seed ${seed}: no leader`,
-      ).toBe(true);
+      waitUntil(site, () => site.leader() !== null && site.leader() !== leader, 4_000, `seed ${seed}: no leader`);
     }
   });
 });
@@ -81,8 +62,7 @@ describe('S24: a duel', () => {
 describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
   it('S26: the only one of five that reaches all others takes over from a leader without a majority', () => {
     const site = openSite(seed, { initialMembers: 5 });
-    const leader = site.leader()!;
-    const [hub = 0, ...rest] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
+    const [leader, hub, ...rest] = leaderFirst(site);
     for (const a of rest) {
       site.cut(a, leader);
       for (const b of rest) if (a < b) site.cut(a, b);
@@ -93,8 +73,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
 
   it('S27: the only kiosk that reaches a majority wins, even if its log is behind', () => {
     const site = openSite(seed, { initialMembers: 5 });
-    const leader = site.leader()!;
-    const [hub = 0, ...rest] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
+    const [leader, hub, ...rest] = leaderFirst(site);
     site.isolate(hub);
     for (let sale = 0; sale < 5; sale += 1) awaitResult(site, site.buy(leader, 1));
     site.heal();
@@ -107,8 +86,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
 
   it('S28: in a chain there is at most one change of leader, and each kiosk sells', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const [middle = 0, far = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
+    const [leader, middle, far] = leaderFirst(site);
     const round = site.view(middle).ballot.round;
     site.cut(leader, far);
     site.run(5_000);
@@ -133,8 +111,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
 
   it('S28: over a bridge there is at most one change of leader, and each of the five sells', () => {
     const site = openSite(seed, { initialMembers: 5 });
-    const leader = site.leader()!;
-    const [bridge = 0, ...others] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
+    const [leader, bridge, ...others] = leaderFirst(site);
     const left = [leader, others[0]!];
     const right = others.slice(1);
     const round = site.view(bridge).ballot.round;

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, sell } from './harness';
 
 describe.each(SEEDS)('undoing, seed %i', (seed) => {
   it('S22: a sale cancelled during a partition stays cancelled after it heals, and its tickets go to someone else', () => {
     const site = openSite(seed, { capacity: 5 });
-    const kiosk = site.leader()!;
-    const other = [1, 2, 3].find((id) => id !== kiosk)!;
+    const [kiosk, other] = leaderFirst(site);
     site.isolate(kiosk);
     const unknownSale = site.buy(kiosk, 4, 'ghost');
     site.run(2_000);
@@ -22,9 +21,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
 
   it('S22: a cancel survives a crash of its kiosk and takes effect afterwards', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const kiosk = [1, 2, 3].find((id) => id !== leader)!;
-    const otherFollower = [1, 2, 3].find((id) => id !== leader && id !== kiosk)!;
+    const [, kiosk, otherFollower] = leaderFirst(site);
     // The kiosk is cut off right after this buy, so it does not learn whether the sale went through.
     const unknownSale = site.buy(kiosk, 2, 'ghost');
     site.run(1);
@@ -45,8 +42,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
 
   it('S19: a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
     const site = openSite(seed);
-    const leader = site.leader()!;
-    const kiosk = [1, 2, 3].find((id) => id !== leader)!;
+    const [, kiosk] = leaderFirst(site);
     const sale = site.buy(kiosk, 2, 'in-flight');
     site.run(12);
     site.isolate(kiosk);
@@ -64,8 +60,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
 
   it('S23: the first claim at any kiosk prints the original, later ones print copies; then only void undoes the sale', () => {
     const site = openSite(seed, { capacity: 10 });
-    const sale = awaitResult(site, site.buy(1, 2, 'sale'));
-    if (!sale.ok || sale.op !== 'buy') throw new Error('not sold');
+    const sale = sell(site, 1, 2, 'sale');
     // The power fails between the claim and the answer: nobody knows whether a page was printed.
     const lostClaim = site.print(1, sale.sale, [1, 2], 'claim');
     site.run(6);
