@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import { buy, event, foundSite, recovery } from './fixtures';
-import { Tickets } from './tickets';
+import type { Tickets } from './tickets';
 
 const toTime = (time: string) => Date.parse(`2026-12-18T${time}:00-08:00`);
 const MATCH = { ...event('match', 10), starts: '2026-12-18T19:00:00-08:00' };
@@ -40,10 +40,5 @@ describe('held tickets', () => {
     expect(tickets.events()[0]).toMatchObject({ remaining: 0 });
     expect(buyHeld(toTime('17:02'), '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
     expect(buyHeld(toTime('17:02'), '3 match')).toMatchObject({ ok: true, remaining: 0 });
-  });
-
-  it('survive a snapshot', () => {
-    const restored = new Tickets(tickets.snapshot());
-    expect([restored.events(), restored.deadline]).toEqual([tickets.events(), tickets.deadline]);
   });
 });

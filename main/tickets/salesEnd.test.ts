@@ -46,11 +46,6 @@ describe('sales end by themselves', () => {
     expect([copy.hash, copy.now, copy.deadline, copy.events()]).toEqual([tickets.hash, MATCH_END, tickets.deadline, tickets.events()]);
   });
 
-  it('in their own last minute', () => {
-    change(DURING_MATCH - 1, { kind: 'change', event: 'match', salesEnd: '2026-12-18T19:15:00-08:00' });
-    expect(canSell(DURING_MATCH)).toBe(false);
-  });
-
   it('not again after a manager has reopened them', () => {
     applyAt(MATCH_END);
     expect(change(MATCH_END + 1, { kind: 'open', event: 'match' })).toMatchObject({ ok: true });
@@ -61,7 +56,7 @@ describe('sales end by themselves', () => {
     expect(canSell(toTime('19T12:00:00'))).toBe(false);
   });
 
-  it('when the event is over, if they were reopened before that', () => {
+  it('in their own last minute, and again when the event is over if they were reopened before that', () => {
     change(DURING_MATCH - 1, { kind: 'change', event: 'match', salesEnd: '2026-12-18T19:15:00-08:00' });
     expect(canSell(DURING_MATCH)).toBe(false);
     change(DURING_MATCH, { kind: 'open', event: 'match' });
