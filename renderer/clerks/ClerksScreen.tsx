@@ -35,9 +35,9 @@ export function ClerksScreen({ view }: { view: KioskView }) {
             data-active={clerk.active}
           >
             <UserRound aria-hidden="true" className="clerk-card-mark" />
-            <div className="clerk-card-text">
+            <div className="fill">
               <h3>{clerk.name}</h3>
-              <p>{clerk.active ? permissionsText(clerk) : messages.clerks.inactive}</p>
+              <p className="hint">{clerk.active ? permissionsText(clerk) : messages.clerks.inactive}</p>
             </div>
             <Button icon={KeyRound} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
               {messages.common.edit}

@@ -52,7 +52,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
   };
 
   return (
-    <div className="console flex-column">
+    <div className="console pane stack-wide">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <div ref={output} className="console-output" role="log" aria-label={messages.nav.console} tabIndex={0}>
         {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}
@@ -68,7 +68,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
           {choices.join('  ')}
         </p>
       )}
-      <form className="console-form" onSubmit={submit}>
+      <form className="console-form strip" onSubmit={submit}>
         <input
           className="console-input"
           ref={input}

@@ -99,7 +99,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           />
         </div>
         {event !== null && event.sold > 0 && <p className="hint">{messages.events.soldHint(event.sold)}</p>}
-        <fieldset className="category-rows flex-column">
+        <fieldset className="stack">
           <legend className="label">{messages.events.categories(currency)}</legend>
           {form.categories.map((category, index) => (
             <div key={category.key} className="category-row">

@@ -120,11 +120,11 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
   const stock = stockLevel(event);
   return (
     <li
-      className={`card event-card flex-column ${stock === 'closed' ? 'card-quiet' : ''}`}
+      className={`card event-card stack ${stock === 'closed' ? 'card-quiet' : ''}`}
       data-testid={`event-${event.id}`}
       data-open={event.open}
     >
-      <header>
+      <header className="strip">
         <h3>{event.name}</h3>
         <span className={`chip ${stock === 'closed' ? 'chip-closed' : stock === 'plenty' ? 'chip-member' : 'chip-low'}`}>
           {stock === 'plenty' || stock === 'closed' ? messages.events.phases[phase] : messages.events.stocks[stock]}
@@ -145,14 +145,14 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
         aria-label={messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}
       />
       {event.keep ? <p className="hint">{messages.reserve.kept(event.keep)}</p> : null}
-      <ul className="event-card-prices">
+      <ul className="event-card-prices cluster">
         {event.categories.map(({ id, name, price }) => (
           <li key={id} className="chip">
             {name} <strong>{price === 0 ? messages.sell.free : formatMoney(price, site.currency)}</strong>
           </li>
         ))}
       </ul>
-      <div className="event-card-actions">
+      <div className="event-card-actions strip">
         <Button icon={Pencil} aria-label={messages.common.editThis(event.name)} onClick={onEdit}>
           {messages.common.edit}
         </Button>

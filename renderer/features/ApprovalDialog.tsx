@@ -51,7 +51,7 @@ export function ApprovalDialog({ request, needs, texts = messages.approval, onEn
       ) : (
         <DialogForm onSubmit={submit}>
           <div className="form-pair">
-            <div className="form-side flex-column">
+            <div className="stack-wide">
               <p>{texts.text}</p>
               <SelectField
                 label={messages.approval.who}

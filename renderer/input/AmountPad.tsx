@@ -79,7 +79,14 @@ export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
     <div className="amount flex-column">
       <div className="field" ref={field}>
         <span>{label}</span>
-        <NumberField label={label} value={cents} text={text} className="amount-value flex-row numeric" onValue={onCents} onKey={onKey}>
+        <NumberField
+          label={label}
+          value={cents}
+          text={text}
+          className="amount-value control flex-row numeric"
+          onValue={onCents}
+          onKey={onKey}
+        >
           {text}
         </NumberField>
       </div>

@@ -39,13 +39,11 @@ export function useTouchInput(): void {
       }
       previousDialog = dialog;
     };
-    document.addEventListener('click', onClick, true);
-    document.addEventListener('mousedown', onMouseDown, true);
-    document.addEventListener('keydown', onKeyDown, true);
-    return () => {
-      document.removeEventListener('click', onClick, true);
-      document.removeEventListener('mousedown', onMouseDown, true);
-      document.removeEventListener('keydown', onKeyDown, true);
-    };
+    const listeners = new AbortController();
+    const options = { capture: true, signal: listeners.signal };
+    document.addEventListener('click', onClick, options);
+    document.addEventListener('mousedown', onMouseDown, options);
+    document.addEventListener('keydown', onKeyDown, options);
+    return () => listeners.abort();
   }, []);
 }

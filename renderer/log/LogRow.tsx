@@ -146,7 +146,7 @@ export function LogDetails({ entry, terms, onPrint, onClose }: LogDetailsProps) 
         {entry.commands.map((command, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: an entry never changes, and may hold one request twice
           <li key={index} className="details-row flex-row">
-            <span className="log-text flex-column">
+            <span className="log-text flex-column fill">
               <CommandText command={command} terms={terms} />
               <span className="quiet request">
                 {messages.common.kiosk(command.kiosk)} · {formatTimestamp(command.at, terms.timeZone)} · {command.requestId} ·{' '}

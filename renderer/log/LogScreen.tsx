@@ -116,7 +116,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const error = failure && toDisplayError(failure);
 
   return (
-    <div className="log">
+    <div className="log pane stack-wide">
       <LogState view={view} freshness={freshness} />
       <LogTools
         events={view.events}
@@ -141,7 +141,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
           <Button onClick={pages.error === null ? filter.retry : pages.retry}>{messages.log.retry}</Button>
         </StatusLine>
       )}
-      <div className="log-table">
+      <div className="log-table flex-column">
         {/* Each row has a complete label, so the column heads are only visual. */}
         <div className="log-head note" aria-hidden="true">
           {COLUMNS.map((column) => (
@@ -187,7 +187,7 @@ function LogState({ view, freshness }: { view: KioskView; freshness: Freshness |
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
   const onSaleEvents = eventsOnSale(view.events, siteTime());
   return (
-    <section className="log-state" aria-label={messages.log.state}>
+    <section className="log-state cluster" aria-label={messages.log.state}>
       <span className="chip">{messages.log.members(members.join(' '))}</span>
       <span className="chip">{messages.log.leader(view.leader)}</span>
       <span className="chip">{messages.log.applied(view.applied)}</span>
@@ -199,8 +199,9 @@ function LogState({ view, freshness }: { view: KioskView; freshness: Freshness |
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <ul className="log-stock" aria-label={messages.events.title} tabIndex={0}>
         {[...onSaleEvents, ...view.events.filter((event) => !onSaleEvents.includes(event))].map(({ id, name, remaining, capacity }) => (
-          <li key={id}>
-            <span>{name}</span> <strong>{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>
+          <li key={id} className="strip">
+            <span className="truncate">{name}</span>{' '}
+            <strong className="semibold">{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>
           </li>
         ))}
       </ul>
@@ -227,7 +228,7 @@ function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToo
     if (isValid) onJump(slot);
   };
   return (
-    <form className="log-tools" onSubmit={jump}>
+    <form className="log-tools cluster" onSubmit={jump}>
       <Picker
         label={messages.sales.event}
         value={event ?? ALL}

@@ -136,24 +136,15 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
             {receiptCount === 0 ? messages.print.receipt : messages.print.receiptCopy(receiptCount)}
           </Button>
         )}
-        {isFinished ? (
+        {isFinished || stage === 'look' ? (
           <>
-            {stage === 'printed' && (
+            {stage !== 'under_way' && (
               <Button disabled={selection.length === 0} onClick={print}>
                 {messages.print.again}
               </Button>
             )}
-            <Button kind="primary" ref={mainButton} onClick={onClose}>
-              {messages.common.done}
-            </Button>
-          </>
-        ) : stage === 'look' ? (
-          <>
-            <Button disabled={selection.length === 0} onClick={print}>
-              {messages.print.again}
-            </Button>
-            <Button kind="primary" ref={mainButton} onClick={confirmAllPrinted}>
-              {messages.print.allPrinted}
+            <Button kind="primary" ref={mainButton} onClick={isFinished ? onClose : confirmAllPrinted}>
+              {isFinished ? messages.common.done : messages.print.allPrinted}
             </Button>
           </>
         ) : (

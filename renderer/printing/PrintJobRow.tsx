@@ -80,7 +80,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
             <ErrorText error={problem} />
           </span>
         )}
-        {job.file !== null && <span className="quiet print-file">{messages.exports.saved(job.file)}</span>}
+        {job.file !== null && <span className="quiet">{messages.exports.saved(job.file)}</span>}
         {error !== null && (
           <span className="open-warning" role="alert">
             <ErrorText error={error} />
@@ -113,19 +113,11 @@ function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
   if (job.state === 'queued') return actionButton('drop', messages.print.drop);
   if (isInProgress(job)) return job.printer === null ? null : actionButton('drop', messages.print.cancelJob);
   if (!needsClerk(job)) return null;
-  if (job.kind === 'receipt') {
-    return (
-      <>
-        {actionButton('copy', messages.print.printAgain, true)}
-        {actionButton('drop', messages.print.drop)}
-      </>
-    );
-  }
   return (
     <>
       {actionButton('copy', claimed ? messages.print.printCopy : messages.print.printAgain, true)}
       {claimed && actionButton('printed', messages.print.alreadyPrinted)}
-      <Button onClick={onVoid}>{messages.common.refund}</Button>
+      {job.kind === 'receipt' ? actionButton('drop', messages.print.drop) : <Button onClick={onVoid}>{messages.common.refund}</Button>}
     </>
   );
 }

@@ -64,9 +64,9 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
 
 function Section({ title, children }: { title: string; children: ReactNode }) {
   return (
-    <section className="printing-part">
+    <section className="stack">
       <h3>{title}</h3>
-      <ul>{children}</ul>
+      <ul className="stack">{children}</ul>
     </section>
   );
 }
@@ -74,7 +74,7 @@ function Section({ title, children }: { title: string; children: ReactNode }) {
 function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
   const savePrinter = useCall('printChoice');
   return (
-    <section className="printing-part" aria-label={messages.print.printers}>
+    <section className="stack" aria-label={messages.print.printers}>
       <ul className="printer-list">
         {printers.map((printer) => {
           const { name, state, detail } = printer;
@@ -91,7 +91,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
               <Icon aria-hidden="true" />
               <div className="open-text">
                 <strong>{printerName(printer)}</strong>
-                <span className="printer-state">{messages.print.printerStates[state]}</span>
+                <span className="printer-state semibold">{messages.print.printerStates[state]}</span>
               </div>
               <Button
                 kind={isSelected ? 'primary' : undefined}

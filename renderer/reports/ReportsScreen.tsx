@@ -43,7 +43,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           all={messages.sales.all}
           options={eventOptions(view.events)}
         />
-        <div className="page-actions">
+        <div className="page-actions cluster">
           <CsvButton query={{ what: 'report', query }} />
           <PdfButton name={`report-${query.from === undefined ? period.span : toDateInput(query.from, timeZone)}`} />
         </div>
@@ -51,7 +51,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       <ErrorLine error={error} />
       {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
       {report !== null && (
-        <ScrollRegion className="reports-body printable" aria-label={messages.nav.reports} data-testid="report">
+        <ScrollRegion className="reports-body flex-column printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
               {messages.reports.heading}: {query.from === undefined ? messages.reports.allTime : formatDate(query.from, timeZone)}
@@ -175,7 +175,7 @@ function ShareTable({ title, currency, rows, left }: ShareTableProps) {
             return (
               <tr key={row.key}>
                 <th scope="row">
-                  <span className="share-name">{row.name}</span>
+                  {row.name}
                   <span className="share-bar" aria-hidden="true">
                     <span style={{ width: `${Math.max(0, 100 * share)}%` }} />
                   </span>

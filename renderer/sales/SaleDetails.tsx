@@ -33,13 +33,13 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         </h3>
         <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
       </header>
-      <ul className="details-items flex-column">
+      <ul className="details-items stack">
         {sale.items.map((item) => {
           const printCount = Math.max(...item.printed);
           return (
             <li key={`${item.event}/${item.category}`}>
               <strong>{lineText(item.tickets.length, item.eventName, item.categoryName)}</strong>
-              <span>
+              <span className="hint">
                 {messages.sales.tickets(formatTicketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(printCount)}
                 {(['used', 'void'] as const).map((state) => {
                   const numbers = item.tickets.filter((_, index) => item.states[index] === state);
@@ -89,7 +89,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         ))}
       </dl>
       {sale.status === 'live' && (
-        <div className="details-actions">
+        <div className="details-actions cluster">
           <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
             {messages.common.print}
           </Button>
@@ -108,7 +108,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
 function Fact({ label, wide = false, children }: { label: string; wide?: boolean; children: ReactNode }) {
   return (
     <div className={wide ? 'fact fact-wide' : 'fact'}>
-      <dt>{label}</dt>
+      <dt className="note">{label}</dt>
       <dd>{children}</dd>
     </div>
   );

@@ -84,8 +84,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
     <div className="page sales">
       <h2 className="visually-hidden">{messages.nav.sales}</h2>
       <div className="sales-tools">
-        <div className="sales-find">
-          <label className="field sales-text">
+        <div className="sales-find strip">
+          <label className="field sales-text fill">
             <span>{messages.sales.text}</span>
             <span className="search-box">
               <SearchIcon aria-hidden="true" />
@@ -139,7 +139,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         <ScrollRegion className="sales-list scroll" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.keepRows}>
           {search.sales === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
           {search.sales?.length === 0 && <EmptyState title={messages.sales.none} hint={messages.sales.noneHint} />}
-          <ul>
+          <ul className="stack">
             {search.sales?.map((sale) => (
               <SaleRow
                 key={sale.sale}
@@ -207,7 +207,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
         <span className="row-amount flex-column numeric">
           <span>{formatMoney(sale.total, view.site.currency)}</span>
           {sale.status === 'live' ? (
-            <span className="row-kind note">
+            <span className="quiet">
               {messages.payment.kinds[sale.payment.kind]}
               {refundedCount > 0 && ` · ${messages.sales.partly(refundedCount)}`}
             </span>

@@ -27,9 +27,9 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
     list.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, selection.event, selection.category]);
   return (
-    <section className="cart" aria-label={messages.cart.title} data-testid="cart">
+    <section className="cart flex-column scroll" aria-label={messages.cart.title} data-testid="cart">
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for)}</h2>}
-      <ul className="cart-lines flex-column" ref={list}>
+      <ul className="cart-lines stack" ref={list}>
         {cart.map((line) => {
           const { event: eventId, category: categoryId, n, price: quotedPrice } = line;
           const event = events.find(({ id }) => id === eventId);
@@ -38,13 +38,13 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
           const price = event !== undefined && canBeSold(event) ? findPrice(line, events) : null;
           const isSelected = selection.event === eventId && selection.category === categoryId;
           return (
-            <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isSelected}>
+            <li key={`${eventId}/${categoryId}`} className="cart-line strip" data-chosen={isSelected}>
               <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => onChoose(eventId, categoryId)}>
                 <span className="cart-what flex-column">
                   <strong>{messages.sell.order(n, categoryName)}</strong>
                   <span className="truncate note">{eventName}</span>
                 </span>
-                <span className="cart-price numeric">
+                <span className="cart-price bold numeric">
                   {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
                   {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
                 </span>

@@ -60,7 +60,7 @@ function Stub({ starts, timeZone, phaseLabel }: { starts: string | undefined; ti
   return (
     <span className="event-stub flex-column">
       <span className="visually-hidden">{formatFullDate(starts, timeZone)}</span>
-      <span className="event-month note" aria-hidden="true">
+      <span className="event-month bold note" aria-hidden="true">
         {month}
       </span>
       <span className="event-day numeric" aria-hidden="true">

@@ -36,7 +36,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   const isCustomAmount = givenCents !== null && !cashAmounts.includes(givenCents);
   return (
     <div className="payment flex-column">
-      <fieldset className="payment-kinds" disabled={total === 0}>
+      <fieldset className="payment-kinds strip" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
         <ToggleButton className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>
           <Banknote aria-hidden="true" />
@@ -124,7 +124,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
       </p>
       <DialogForm className="form-beside" onSubmit={() => isValid && onCents(cents)}>
         <AmountPad label={title} cents={cents} currency={currency} onCents={setCents} />
-        <p className="given-change">{kind === 'cash' ? changeText : charge(remainder)}</p>
+        <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.take} disabled={!isValid} />
     </Dialog>

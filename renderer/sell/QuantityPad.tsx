@@ -10,8 +10,8 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
   const [keypadOpen, setKeypadOpen] = useState(false);
   const maxQuantity = Math.min(MAX_TICKETS_PER_BUY, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
   return (
-    <section className="quantity" aria-label={messages.sell.quantity}>
-      <div className="quantity-head">
+    <section className="quantity stack" aria-label={messages.sell.quantity}>
+      <div className="quantity-head strip">
         <h2 className="label">{messages.sell.quantity}</h2>
         <span className="note">{maxQuantity > 0 && messages.sell.range(maxQuantity)}</span>
         <output className="quantity-value numeric" data-testid="quantity" data-none={quantity.value === 0}>

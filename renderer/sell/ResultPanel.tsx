@@ -43,7 +43,7 @@ interface ResultPanelProps {
 export function ResultPanel(props: ResultPanelProps) {
   return (
     <section
-      className={`result result-${props.state.kind}`}
+      className={`result stack result-${props.state.kind}`}
       aria-live="polite"
       aria-label={messages.result.title}
       data-testid="result"
@@ -58,7 +58,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
   const { currency } = view.site;
   const offline = isOffline(view);
   const renderOrder = ({ order }: PendingSale) => (
-    <p className="result-quiet">
+    <p className="semibold">
       {orderText(order.items, view.events)} · {formatMoney(order.expects, currency)}
     </p>
   );
@@ -135,9 +135,9 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
             ) : (
               <ul className="result-items">
                 {sold.items.map((item) => (
-                  <li key={`${item.event}/${item.category}`}>
-                    <span>{orderText([item], view.events)}</span>{' '}
-                    <strong>{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
+                  <li key={`${item.event}/${item.category}`} className="strip">
+                    <span className="truncate">{orderText([item], view.events)}</span>{' '}
+                    <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
                   </li>
                 ))}
               </ul>

@@ -132,7 +132,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   });
 
   return (
-    <div className="sell" ref={screen}>
+    <div className="sell pane" ref={screen}>
       <section className="events" aria-label={messages.events.title}>
         {event === null && (
           <div className="empty">
@@ -161,7 +161,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
               onClick={() => order.chooseCategory(other.id)}
             >
               <span className="choice-name clamp">{other.name}</span>
-              <span className="choice-price numeric">
+              <span className="choice-price bold numeric">
                 {other.price === 0 ? messages.sell.free : formatNarrowMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>

@@ -46,18 +46,18 @@ export function Till({
   const warning =
     disabledReason === null ? (reserveWarning ?? (understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining))) : null;
   return (
-    <section className="till flex-column" aria-label={messages.sell.title}>
+    <section className="till stack" aria-label={messages.sell.title}>
       <p className="till-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
         <span className="till-order flex-column">
           {ticketCount === 0 ? (
             <>
-              <strong>{event?.name}</strong>
-              <span>{category?.name}</span>
+              <strong className="truncate">{event?.name}</strong>
+              <span className="truncate">{category?.name}</span>
             </>
           ) : (
             <>
-              <span className="label">{messages.sell.total}</span>
-              <span>{messages.common.tickets(ticketCount)}</span>
+              <span className="label truncate">{messages.sell.total}</span>
+              <span className="truncate">{messages.common.tickets(ticketCount)}</span>
             </>
           )}
         </span>
@@ -72,11 +72,17 @@ export function Till({
       )}
       <div className="till-sell">
         {disabledReason === 'no_shift' ? (
-          <button type="button" className="sell-button" onClick={onShift}>
+          <button type="button" className="sell-button button-primary" onClick={onShift}>
             {messages.shift.open}
           </button>
         ) : (
-          <button type="button" className="sell-button" disabled={disabledReason !== null} aria-describedby="sell-why" onClick={onSell}>
+          <button
+            type="button"
+            className="sell-button button-primary"
+            disabled={disabledReason !== null}
+            aria-describedby="sell-why"
+            onClick={onSell}
+          >
             {messages.sell.sell}
           </button>
         )}

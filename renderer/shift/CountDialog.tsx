@@ -139,7 +139,7 @@ function CashCount({ faceValues, currency, counts, onCounts }: CashCountProps) {
               label={label}
               value={n}
               text={value}
-              className={`count-cell flex-row numeric ${index === activeCell ? 'count-chosen' : ''}`}
+              className={`count-cell control flex-row numeric ${index === activeCell ? 'count-chosen' : ''}`}
               onValue={(count, restored) => setCount(index, count, restored)}
               onKey={onKey(index)}
               onFocus={() => setActiveCell(index)}

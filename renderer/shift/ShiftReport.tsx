@@ -20,7 +20,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
   const formatCash = (cents: number) => formatMoney(cents, currency);
   const { sold, back, cashIn, cashOut, rounding } = shift.totals;
   return (
-    <section className="shift-report" aria-label={reportTitle(shift)} data-testid="shift-report">
+    <section className="shift-report stack-wide" aria-label={reportTitle(shift)} data-testid="shift-report">
       <header>
         <h3>{reportTitle(shift)}</h3>
         <p>
@@ -30,7 +30,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
         </p>
       </header>
       {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
-      <dl className="sums flex-column">
+      <dl className="flex-column">
         <Sum label={messages.shift.expected} strong>
           {formatCash(shift.expected)}
         </Sum>
@@ -66,7 +66,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           ))}
         </tbody>
       </table>
-      <dl className="sums flex-column">
+      <dl className="flex-column">
         <Sum label={messages.shift.float}>{formatCash(shift.float)}</Sum>
         <Sum label={messages.shift.cashSold}>{formatCash(sold.cash.cents)}</Sum>
         <Sum label={messages.shift.cashBack}>{formatCash(0 - back.cash.cents)}</Sum>
@@ -154,7 +154,7 @@ interface SumProps {
 function Sum({ label, strong = false, tone, children }: SumProps) {
   return (
     <div className={`sum ${strong ? 'sum-strong' : ''} ${tone === undefined ? '' : `sum-${tone}`}`}>
-      <dt>{label}</dt>
+      <dt className="note">{label}</dt>
       <dd>{children}</dd>
     </div>
   );

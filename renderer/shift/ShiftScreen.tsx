@@ -65,7 +65,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       </PageHeader>
       <ErrorLine error={error} />
       <div className="shift-columns">
-        <div className="card shift-shown printable">
+        <div className="card shift-shown stack-wide scroll printable">
           {shiftToCount !== null ? null : report === null ? (
             <EmptyState title={messages.shift.none} hint={messages.shift.noneHint} />
           ) : (
@@ -83,11 +83,11 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           )}
         </div>
         {mayListShifts && (
-          <ScrollRegion className="card shift-list" aria-label={messages.shift.list}>
+          <ScrollRegion className="card shift-list stack-wide scroll" aria-label={messages.shift.list}>
             <h3>{messages.shift.list}</h3>
             {shifts === null && error === null && <p className="empty">{messages.common.wait}</p>}
             {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
-            <ul>
+            <ul className="stack">
               {shifts?.map((shift) => (
                 <li key={shift.shift}>
                   <button

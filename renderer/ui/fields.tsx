@@ -27,7 +27,7 @@ interface CheckboxProps {
   readonly onChecked: (checked: boolean) => void;
 }
 
-export function Checkbox({ label, className = 'check', checked, onChecked }: CheckboxProps) {
+export function Checkbox({ label, className = 'check control flex-row', checked, onChecked }: CheckboxProps) {
   return (
     <label className={className}>
       <input type="checkbox" checked={checked} onChange={({ target }) => onChecked(target.checked)} />
@@ -67,12 +67,12 @@ export function SelectField<V extends string>({
 export function SegmentedControl<V extends string>({ label, value, options, onChange }: ChoiceProps<V>) {
   const name = useId();
   return (
-    <fieldset className="segmented">
+    <fieldset className="segmented cluster">
       <legend className="label">{label}</legend>
       {options.map((option) => (
         <label key={option.value} className="segment">
           <input type="radio" name={name} checked={option.value === value} onChange={() => onChange(option.value)} />
-          <span>{option.label}</span>
+          <span className="control">{option.label}</span>
         </label>
       ))}
     </fieldset>

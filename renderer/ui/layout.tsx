@@ -5,7 +5,7 @@ export function PageHeader({ title, children }: { title: string; children: React
   return (
     <div className="page-head">
       <h2>{title}</h2>
-      <div className="page-actions">{children}</div>
+      <div className="page-actions cluster">{children}</div>
     </div>
   );
 }

@@ -40,12 +40,10 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
       lastKeyAt = timeStamp;
       setField(null);
     };
-    window.addEventListener('click', onClick);
-    window.addEventListener('keydown', onKey, true);
-    return () => {
-      window.removeEventListener('click', onClick);
-      window.removeEventListener('keydown', onKey, true);
-    };
+    const listeners = new AbortController();
+    window.addEventListener('click', onClick, { signal: listeners.signal });
+    window.addEventListener('keydown', onKey, { capture: true, signal: listeners.signal });
+    return () => listeners.abort();
   }, []);
   const focusField = (next: HTMLElement | null) => {
     next?.focus();
