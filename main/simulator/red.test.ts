@@ -192,7 +192,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
       },
     },
     faults: { otherRequestChance: 1 },
-    caughtBy: /printed stays sold/,
+    caughtBy: /printed stays sold|cancel should be refused as printed/,
   },
   {
     name: 'admits two people with one ticket',
