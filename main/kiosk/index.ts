@@ -133,6 +133,7 @@ class Kiosk implements DriverListener {
     this.files = new SiteFiles(options.sitePath, siteFiles, {
       onRenewed: (bundle) => this.links.setCertificate(bundle),
       onRevoked: () => this.links.relink(),
+      onKeyring: () => this.links.tick(),
       onSite: (site) => this.links.learnSite(site),
       log,
     });

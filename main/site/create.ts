@@ -2,12 +2,17 @@ import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import { readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
-import { writeDurably } from '../storage/files';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import { type EventSpec, type KioskSpec, listPins, parseSite, type SiteFile } from '../../shared/domain/site';
+import { FOLDER_MODE, writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
 import { makeSiteFolder, writeKey } from './files';
 import { kiosksInUse, recordIssued } from './issued';
+import { type KioskKeys, readKeys, writeKeyring, writeKeys } from './keyFiles';
+import { Keyring, type SavedKeyring } from './keyring';
+import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { authorityFolder, BUNDLE_FILES, bundleFolder, loadSite, type Result, readSerial, refused, siteFileIn, subjectField } from './load';
+import { newCode } from './seal';
 import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey, ticketPublicFile } from './ticketKeys';
 
 const UID_BYTES = 12;
@@ -56,9 +61,49 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   for (const { id, host } of parsed.site.kiosks) await writeBundle(folder, authority, id, host);
   await makeTicketKey(folder, authorityFolder(folder), await listBundleFolders(folder, parsed.site));
   // Write this file last: a folder with a site file is complete.
-  await writeSite(file, parsed.site);
+  const root = { ...generateKeys(), backupCode: newCode() };
+  let site = pin(parsed.site, enrolRoot(draft.uid, 1, root));
+  await writeKeys(folder, 1, root, new Keyring(site.uid, listPins(site)));
+  for (const { id } of parsed.site.kiosks.slice(1)) site = await makeKeys(folder, site, id, 1, root);
+  await writeSite(file, site);
   await rm(markerFile);
-  return { ok: true, value: { site: parsed.site } };
+  return { ok: true, value: { site } };
+}
+
+/** Returns the site with a kiosk's keys pinned. */
+export function pin(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile {
+  return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
+}
+
+/** Makes and writes the keys of a kiosk, enrolled by kiosk `by`. Returns the site with these keys pinned. */
+async function makeKeys(
+  folder: string,
+  site: SiteFile,
+  kiosk: KioskId,
+  by: KioskId,
+  signer: Omit<KioskKeys, 'certificate'>,
+): Promise<SiteFile> {
+  const keys = { ...generateKeys(), backupCode: signer.backupCode };
+  const pinnedSite = pin(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by }, signer.signing));
+  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(pinnedSite)));
+  return pinnedSite;
+}
+
+/** What a machine needs to be a kiosk of a site that it has created, joined or restored. */
+export interface KioskFiles {
+  /** It lists this kiosk, with its keys pinned. */
+  readonly site: SiteFile;
+  readonly kiosk: KioskId;
+  readonly keys: Omit<KioskKeys, 'certificate'>;
+  readonly keyring: SavedKeyring;
+}
+
+/** Writes a kiosk's keys, its keyring and, last, the site file into a site's folder. @throws the system's error */
+export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyring }: KioskFiles): Promise<void> {
+  await makeSiteFolder(folder, FOLDER_MODE);
+  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(site), keyring));
+  await writeKeyring(folder, kiosk, keyring);
+  await writeSite(siteFileIn(folder), site);
 }
 
 /** Creates a new key for signing tickets or, with `dropOldKeys`, invalidates the old keys instead. Returns the number of valid keys. */
@@ -115,7 +160,9 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
   if (!parsed.ok) return refused(`kiosk ${kiosk} can't be added: ${parsed.message}`);
   await writeBundle(folder, authority, kiosk, spec.host);
-  await writeSite(file, parsed.site);
+  const signer = readKeys(folder, 1);
+  if (!signer.ok) return signer;
+  await writeSite(file, await makeKeys(folder, parsed.site, kiosk, 1, signer.value));
   return { ok: true, value: spec };
 }
 

@@ -1,10 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import type { KioskSpec, SiteFile } from '../../shared/domain/site';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import { type KioskSpec, listPins, type SiteFile } from '../../shared/domain/site';
 import type { TicketKey } from '../signing/code';
 import { withTimeout } from '../timeout';
 import { Credentials } from './credentials';
+import { type KioskKeys, readKeyring, readKeys, writeKeyring } from './keyFiles';
+import { Keyring } from './keyring';
 import { type Bundle, findKiosk, loadBundle, loadSite, parseSiteText, type Result } from './load';
 import { loadTicketKey, ticketKeyFiles } from './ticketKeys';
 import { FileWatcher } from './watched';
@@ -15,6 +18,8 @@ const READ_TIMEOUT_MS = 2_000;
 export interface LoadedSiteFiles {
   readonly site: SiteFile;
   readonly self: KioskSpec;
+  readonly keys: KioskKeys;
+  readonly keyring: Keyring;
   readonly bundle: Bundle;
   /** The key for signing tickets, or the reason why there is none. Without a key, the kiosk can sell but can't print tickets. */
   readonly ticketKey: Result<TicketKey>;
@@ -32,13 +37,20 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
     loadTicketKey(folder, kiosk, site.value.uid),
   ]);
   if (!bundle.ok) return bundle;
-  return { ok: true, value: { site: site.value, self: self.value, bundle: bundle.value, ticketKey } };
+  const keys = readKeys(folder, kiosk);
+  if (!keys.ok) return keys;
+  const saved = readKeyring(folder, kiosk);
+  if (!saved.ok) return saved;
+  const keyring = new Keyring(site.value.uid, listPins(site.value), saved.value);
+  return { ok: true, value: { site: site.value, self: self.value, keys: keys.value, keyring, bundle: bundle.value, ticketKey } };
 }
 
 export interface SiteFilesDeps {
   readonly onRenewed: (bundle: Bundle) => void;
   /** Called when the site file has changed and revokes additional certificates. */
   readonly onRevoked: () => void;
+  /** Called when the keyring has new pins or new stolen kiosks. */
+  readonly onKeyring: () => void;
   readonly onSite: (site: SiteFile) => void;
   readonly log: (line: string) => void;
 }
@@ -51,6 +63,7 @@ export class SiteFiles {
   private isChecking = false;
   private latestReadId = 0;
   private appliedReadId = 0;
+  private keyringWrite: Promise<void> = Promise.resolve();
   private pendingRefresh: Promise<void> | null = null;
 
   constructor(
@@ -66,6 +79,25 @@ export class SiteFiles {
 
   get site(): SiteFile {
     return this.files.site;
+  }
+
+  get keys(): KioskKeys {
+    return this.files.keys;
+  }
+
+  get keyring(): Keyring {
+    return this.files.keyring;
+  }
+
+  /** Adds to the keyring at once, and resolves when it is saved. A failed write is only logged, because the log has the same facts. */
+  learnKeys(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
+    const { keyring, self } = this.files;
+    if (![keyring.learnFromLog(enrolments), keyring.markStolen(stolen)].includes(true)) return this.keyringWrite;
+    this.deps.onKeyring();
+    this.keyringWrite = this.keyringWrite
+      .then(() => writeKeyring(path.dirname(this.sitePath), self.id, keyring.save()))
+      .catch((error: Error) => this.deps.log(`the other kiosks' keys could not be saved: ${error.message}`));
+    return this.keyringWrite;
   }
 
   get ticketKey(): Result<TicketKey> {
@@ -112,6 +144,7 @@ export class SiteFiles {
     const oldSerials = this.site.revoked ?? [];
     const site = siteResult.value;
     this.files = { ...this.files, site };
+    this.keyring.setSitePins(listPins(site));
     const newlyRevoked = (site.revoked ?? []).filter((serial) => !oldSerials.includes(serial));
     if (newlyRevoked.length > 0) {
       this.deps.log(`the site file revokes ${newlyRevoked.join(', ')}: all links are renewed without it`);

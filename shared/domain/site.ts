@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT, NAME_ID_PATTERN, PAGE_BYTES } from '../constants';
+import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
 
 export const nameIdSchema = z.string().regex(NAME_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
 
@@ -48,6 +49,8 @@ const kioskSpecSchema = z.strictObject({
   port: portSchema,
   /** The kiosk's priority in leader elections. The kiosk with the highest priority is the first to take over. */
   priority: z.int().min(0).max(255).default(0),
+  /** The kiosk's pinned keys. A site file of version 0.1.0 has none, and neither has one that only serves as a template. */
+  keys: enrolmentSchema.omit({ kiosk: true }).optional(),
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 
@@ -103,6 +106,8 @@ export const siteSchema = z
     kiosks: z.array(kioskSpecSchema).min(1).max(255),
     members: z.array(kioskIdSchema).min(1).max(9),
     events: z.array(eventSchema).min(1).max(200),
+    /** The public keys that signed the tickets of version 0.1.0, if the site was restored from that version. */
+    oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
     /** Serial numbers of revoked certificates. */
     revoked: z.array(z.string().regex(/^[0-9A-F]{1,40}$/, "must be a certificate's serial number")).optional(),
   })
@@ -134,6 +139,11 @@ export const siteSchema = z
   });
 /** The site file, which lists the kiosks that sell from one pool. `members`, `events` and the locality are used only for bootstrap. */
 export type SiteFile = z.infer<typeof siteSchema>;
+
+/** Returns the enrolments that a site file pins. */
+export function listPins({ kiosks }: SiteFile): readonly Enrolment[] {
+  return kiosks.flatMap(({ id, keys }) => (keys === undefined ? [] : [{ kiosk: id, ...keys }]));
+}
 
 export type SiteResult = { ok: true; site: SiteFile } | { ok: false; message: string };
 

@@ -1,0 +1,31 @@
+import 'reflect-metadata';
+import { createPublicKey, type KeyObject, webcrypto } from 'node:crypto';
+import * as x509 from '@peculiar/x509';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import { encodeChain } from './peerKey';
+
+const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
+
+/**
+ * Returns a self-signed certificate in PEM. TLS needs one, but kiosks use only its key and the chain in it, and ignore its dates.
+ * @param chain the kiosk's enrolment, its signer's, and so on; empty for a machine that has not joined yet
+ */
+export async function createCertificate(linkKey: KeyObject, chain: readonly Enrolment[]): Promise<string> {
+  const { subtle } = webcrypto;
+  const privateKey = await subtle.importKey('pkcs8', linkKey.export({ type: 'pkcs8', format: 'der' }), ALGORITHM, false, ['sign']);
+  const spki = createPublicKey(linkKey).export({ type: 'spki', format: 'der' });
+  const publicKey = await subtle.importKey('spki', spki, ALGORITHM, true, ['verify']);
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned(
+    {
+      name: [{ CN: ['Quorum Kiosk'] }],
+      notBefore: new Date(0),
+      // RFC 5280, 4.1.2.5: this date means that the certificate does not expire.
+      notAfter: new Date('9999-12-31T23:59:59Z'),
+      signingAlgorithm: ALGORITHM,
+      keys: { privateKey, publicKey } as unknown as CryptoKeyPair,
+      extensions: [new x509.SubjectAlternativeNameExtension([{ type: 'url', value: encodeChain(chain) }])],
+    },
+    webcrypto as unknown as Crypto,
+  );
+  return `${certificate.toString('pem')}\n`;
+}

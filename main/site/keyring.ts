@@ -1,0 +1,140 @@
+import { z } from 'zod';
+import { type KioskId, kioskIdSchema } from '../../shared/ballot';
+import { KIOSK_ID_MAX } from '../../shared/constants';
+import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
+import { verifyEnrolment } from './keys';
+
+/** What a kiosk has learned about the site's keys, beyond its site file. It is kept outside the data folder, so it survives a rejoin. */
+export const savedKeyringSchema = z.strictObject({
+  enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
+  stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
+  /** The kiosks that the site had before it was restored on a new machine. Their tickets stay valid, but they never link again. */
+  lost: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
+});
+export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
+
+export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
+
+/**
+ * How far a kiosk's keys are trusted. `pinned` keys are in the site file or the log. `vouched` keys are not, but a chain of enrolments
+ * leads from them to a pinned key, and none of its kiosks is stolen or lost.
+ */
+export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
+
+/** The public keys of a site's kiosks, as far as one kiosk knows them. It does no I/O. */
+export class Keyring {
+  private sitePins = new Map<KioskId, Enrolment>();
+  private readonly logPins: Map<KioskId, Enrolment>;
+  /** The enrolments that peers have shown. They are not saved, because a peer shows them again whenever it connects. */
+  private readonly vouched = new Map<KioskId, Enrolment>();
+  private readonly stolen: Set<KioskId>;
+  private readonly lost: Set<KioskId>;
+
+  constructor(
+    readonly uid: string,
+    sitePins: readonly Enrolment[],
+    saved: SavedKeyring = EMPTY_KEYRING,
+  ) {
+    this.setSitePins(sitePins);
+    this.logPins = byKiosk(saved.enrolments);
+    this.stolen = new Set(saved.stolen);
+    this.lost = new Set(saved.lost);
+  }
+
+  /** Returns a kiosk's enrolment, whether or not it is still trusted. */
+  get(kiosk: KioskId): Enrolment | undefined {
+    return this.getPinned(kiosk) ?? this.vouched.get(kiosk);
+  }
+
+  trust(kiosk: KioskId): Trust {
+    if (this.stolen.has(kiosk)) return 'stolen';
+    if (this.lost.has(kiosk)) return 'lost';
+    if (this.getPinned(kiosk) !== undefined) return 'pinned';
+    const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
+    const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
+    const isRevoked = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer);
+    return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(isRevoked) ? 'unknown' : 'vouched';
+  }
+
+  /** Returns a kiosk's enrolment, then its signer's, and so on up to a root. It ends early at an unknown signer or a bad signature. */
+  chain(kiosk: KioskId): readonly Enrolment[] {
+    const chain: Enrolment[] = [];
+    for (let next = this.get(kiosk); next !== undefined && !chain.includes(next); next = this.findSigner(next)) chain.push(next);
+    return chain;
+  }
+
+  /**
+   * Returns the kiosk that has a link key, or null if the key is not one of the site's. The caller must still check `trust`.
+   * @param chain the enrolments that the peer shows, its own first. Those that lead to a pinned key are remembered, but replace no pin
+   */
+  identify(link: string, chain: readonly Enrolment[]): KioskId | null {
+    const pinned = this.pinned().find((enrolment) => enrolment.link === link);
+    if (pinned !== undefined) return pinned.kiosk;
+    const [own] = chain;
+    const anchorIndex = chain.findIndex(({ by }) => by !== null && this.trust(by) === 'pinned');
+    const newEnrolments = chain.slice(0, anchorIndex + 1);
+    const isValid = (enrolment: Enrolment, index: number) => {
+      const signer = newEnrolments[index + 1] ?? this.getPinned(enrolment.by!)!;
+      const isNew = ['unknown', 'vouched'].includes(this.trust(enrolment.kiosk));
+      return isNew && enrolment.by === signer.kiosk && verifyEnrolment(this.uid, enrolment, signer);
+    };
+    if (own?.link !== link || anchorIndex < 0 || !newEnrolments.every(isValid)) return null;
+    for (const enrolment of newEnrolments) this.vouched.set(enrolment.kiosk, enrolment);
+    return own.kiosk;
+  }
+
+  /** Returns all pinned enrolments, including those of stolen and lost kiosks. */
+  pinned(): readonly Enrolment[] {
+    return [...new Map([...this.sitePins, ...this.logPins]).values()];
+  }
+
+  setSitePins(enrolments: readonly Enrolment[]): void {
+    this.sitePins = byKiosk(enrolments);
+  }
+
+  /**
+   * Pins the log's enrolments, in the order of the log, and returns whether any was new. One that its signer did not sign is skipped.
+   * After a recovery the log may give a number to other keys than a lost part of it did. Then the log wins.
+   */
+  learnFromLog(enrolments: readonly Enrolment[]): boolean {
+    let hasChanged = false;
+    for (const enrolment of enrolments) {
+      const previous = this.logPins.get(enrolment.kiosk);
+      if (previous?.signature === enrolment.signature || this.findSigner(enrolment) === undefined) continue;
+      this.logPins.set(enrolment.kiosk, enrolment);
+      if (previous !== undefined) this.stolen.delete(enrolment.kiosk);
+      hasChanged = true;
+    }
+    return hasChanged;
+  }
+
+  /** Refuses the keys of these kiosks from now on, and returns whether any of them was not known as stolen. */
+  markStolen(kiosks: readonly KioskId[]): boolean {
+    const previousCount = this.stolen.size;
+    for (const kiosk of kiosks) this.stolen.add(kiosk);
+    return this.stolen.size > previousCount;
+  }
+
+  /** Returns what this kiosk must remember. The pins of the site file are left out. */
+  save(): SavedKeyring {
+    return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
+  }
+
+  /** Returns all that another machine needs to know: a joiner, or the reader of a backup. */
+  export(): SavedKeyring {
+    return { ...this.save(), enrolments: [...this.pinned()] };
+  }
+
+  private getPinned(kiosk: KioskId): Enrolment | undefined {
+    return this.logPins.get(kiosk) ?? this.sitePins.get(kiosk);
+  }
+
+  private findSigner(enrolment: Enrolment): Enrolment | undefined {
+    const signer = enrolment.by === null ? undefined : this.get(enrolment.by);
+    return signer !== undefined && verifyEnrolment(this.uid, enrolment, signer) ? signer : undefined;
+  }
+}
+
+function byKiosk(enrolments: readonly Enrolment[]): Map<KioskId, Enrolment> {
+  return new Map(enrolments.map((enrolment) => [enrolment.kiosk, enrolment]));
+}

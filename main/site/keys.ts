@@ -1,0 +1,83 @@
+import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto';
+import type { KioskId } from '../../shared/ballot';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import { toBase32 } from '../signing/base32';
+
+/** The signing key also signs tickets and backups. This prefix keeps a signature of one kind from being valid as another. */
+const SIGNATURE_CONTEXT = 'quorum-kiosk enrolment 1';
+/** The length of a fingerprint. Finding another key with the same 15 bytes would take 2^120 attempts. */
+const FINGERPRINT_BYTES = 15;
+
+/** The keys that a machine makes for itself. They never leave it. */
+export interface PrivateKeys {
+  /** ECDSA P-256, for TLS. Electron's TLS library does not accept Ed25519 there. */
+  readonly link: KeyObject;
+  /** Ed25519, for tickets, backups and enrolments. */
+  readonly signing: KeyObject;
+}
+
+export type PublicKeys = Pick<Enrolment, 'link' | 'signing'>;
+
+export function generateKeys(): PrivateKeys {
+  return { link: generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey, signing: generateKeyPairSync('ed25519').privateKey };
+}
+
+export function derivePublicKeys({ link, signing }: PrivateKeys): PublicKeys {
+  return { link: hashLinkKey(createPublicKey(link)), signing: encodeSigningKey(createPublicKey(signing)) };
+}
+
+/** Returns the hash by which a public TLS key is pinned. */
+export function hashLinkKey(publicKey: KeyObject): string {
+  return createHash('sha256')
+    .update(publicKey.export({ type: 'spki', format: 'der' }))
+    .digest('base64url');
+}
+
+export function encodeSigningKey(publicKey: KeyObject): string {
+  return publicKey.export({ format: 'jwk' }).x!;
+}
+
+/** Reports whether `signature` was made of `message` with the private half of `signing`. A malformed key verifies nothing. */
+export function isSignedBy(signing: string, message: Uint8Array, signature: Uint8Array): boolean {
+  try {
+    return verify(null, message, createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x: signing }, format: 'jwk' }), signature);
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the enrolment of a kiosk in the site `uid`. `key` is the signing key of kiosk `by`, or the kiosk's own if `by` is null. */
+export function signEnrolment(uid: string, fields: Omit<Enrolment, 'signature'>, key: KeyObject): Enrolment {
+  const { kiosk, link, signing, by } = fields;
+  return { kiosk, link, signing, by, signature: sign(null, signedMessage(uid, fields), key).toString('base64url') };
+}
+
+/** Reports whether `signer` has signed an enrolment for the site `uid`. A root is its own signer. */
+export function verifyEnrolment(uid: string, enrolment: Enrolment, signer: PublicKeys): boolean {
+  return isSignedBy(signer.signing, signedMessage(uid, enrolment), Buffer.from(enrolment.signature, 'base64url'));
+}
+
+/** Makes the enrolment of a site's first kiosk, or of a kiosk that restores the site from a backup. */
+export function enrolRoot(uid: string, kiosk: KioskId, keys: PrivateKeys): Enrolment {
+  return signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: null }, keys.signing);
+}
+
+/** Returns the site's fingerprint as it is printed on the recovery sheet, for example `MZXW-6YTB-OI4D-K3TF-ON2A-7QRS`. */
+export function formatFingerprint(uid: string, root: Enrolment): string {
+  const hash = createHash('sha256').update(signedMessage(uid, root)).digest();
+  return toBase32(hash.subarray(0, FINGERPRINT_BYTES)).replace(/.{4}(?=.)/g, '$&-');
+}
+
+export function exportKeys({ link, signing }: PrivateKeys): Record<keyof PrivateKeys, string> {
+  const toPem = (key: KeyObject) => key.export({ type: 'pkcs8', format: 'pem' }).toString();
+  return { link: toPem(link), signing: toPem(signing) };
+}
+
+/** Reads keys that `exportKeys` has written. @throws if one is not a private key in PEM */
+export function importKeys({ link, signing }: Record<keyof PrivateKeys, string>): PrivateKeys {
+  return { link: createPrivateKey(link), signing: createPrivateKey(signing) };
+}
+
+function signedMessage(uid: string, { kiosk, link, signing, by }: Omit<Enrolment, 'signature'>): Buffer {
+  return Buffer.from(JSON.stringify([SIGNATURE_CONTEXT, uid, kiosk, link, signing, by]));
+}

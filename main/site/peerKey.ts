@@ -1,0 +1,34 @@
+import { X509Certificate } from 'node:crypto';
+import type { TLSSocket } from 'node:tls';
+import { z } from 'zod';
+import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
+import { tryParseJson } from '../json';
+import { hashLinkKey } from './keys';
+
+/** A certificate carries its kiosk's chain of enrolments as a URI among its alternative names, which Node reads without a library. */
+const CHAIN_SCHEME = 'quorum-kiosk:';
+const CHAIN_PATTERN = new RegExp(`^URI:${CHAIN_SCHEME}([\\w-]*)$`);
+/** A longer chain is cut after its newest enrolments. That limits the signatures that a stranger can make a kiosk verify. */
+const CHAIN_LENGTH_MAX = 16;
+const chainSchema = z.array(enrolmentSchema).max(CHAIN_LENGTH_MAX);
+
+/** What a peer has shown in the TLS handshake. The handshake proves that it has the link key. The chain is not verified yet. */
+export interface PeerKey {
+  readonly link: string;
+  readonly chain: readonly Enrolment[];
+}
+
+export function encodeChain(chain: readonly Enrolment[]): string {
+  return CHAIN_SCHEME + Buffer.from(JSON.stringify(chain.slice(0, CHAIN_LENGTH_MAX))).toString('base64url');
+}
+
+/** Returns the key of a connection's peer, or null if it has shown no usable certificate. Call it after the handshake. It never throws. */
+export function readPeerKey(socket: TLSSocket): PeerKey | null {
+  try {
+    const { publicKey, subjectAltName = '' } = new X509Certificate(socket.getPeerCertificate().raw);
+    const json = Buffer.from(CHAIN_PATTERN.exec(subjectAltName)?.[1] ?? '', 'base64url').toString();
+    return { link: hashLinkKey(publicKey), chain: chainSchema.safeParse(tryParseJson(json)).data ?? [] };
+  } catch {
+    return null;
+  }
+}
