@@ -19,7 +19,7 @@ export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 export const PAGE_BYTES = 256 * 1024;
 
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
-export const PROTOCOL_VERSION = 1;
+export const PROTOCOL_VERSION = 2;
 
 /** The newest command version that this program supports. The version that kiosks may actually use is recorded in the log. */
 export const COMMANDS_VERSION = 3;

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
+import { tlsOptions } from '../../main/mesh/tls';
 import type { Random } from '../../main/simulator/random';
 import { frame, OPCODES } from './frames';
 import { KioskLink, type LinkOptions } from './link';
@@ -31,12 +32,10 @@ function sendRaw({ port }: LinkOptions, data: Buffer | string, lingerMs = LINGER
 
 /** Sends the data over TLS, with or without a kiosk's certificate. */
 async function sendOverTls(target: LinkOptions, withCertificate: boolean, data: Buffer | string): Promise<void> {
-  const { key, cert, ca } = target.bundle;
   const socket = tls.connect({
     host: '127.0.0.1',
     port: target.port,
-    checkServerIdentity: () => undefined,
-    ...(withCertificate ? { key, cert, ca } : { rejectUnauthorized: false }),
+    ...(withCertificate ? tlsOptions(target.keys) : { rejectUnauthorized: false }),
   });
   await send(socket, data, TLS_LINGER_MS);
 }

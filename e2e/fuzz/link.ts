@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import tls from 'node:tls';
-import type { Bundle } from '../../main/site/load';
+import { type LinkKeys, tlsOptions } from '../../main/mesh/tls';
 import { FrameReader, frame } from './frames';
 
 export interface LinkOptions {
   readonly port: number;
   /** The certificate and key of the impersonated kiosk. */
-  readonly bundle: Bundle;
+  readonly keys: LinkKeys;
   /** The payload of the greeting that the impersonated kiosk sends. */
   readonly hello: object;
 }
@@ -23,8 +23,8 @@ export class KioskLink {
     this.closed = once(socket, 'close').catch(() => undefined);
   }
 
-  static async open({ port, bundle, hello }: LinkOptions, sendHello = true): Promise<KioskLink> {
-    const socket = tls.connect({ host: '127.0.0.1', port, ...bundle, checkServerIdentity: () => undefined });
+  static async open({ port, keys, hello }: LinkOptions, sendHello = true): Promise<KioskLink> {
+    const socket = tls.connect({ host: '127.0.0.1', port, ...tlsOptions(keys) });
     socket.on('error', () => undefined);
     const link = new KioskLink(socket);
     const timer = setTimeout(() => socket.destroy(), OPEN_TIMEOUT_MS);

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Hello } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
-import { loadBundle } from '../../main/site/load';
+import { readKeys } from '../../main/site/keyFiles';
 import type { Response } from '../../shared/api/responses';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { Site } from '../harness/site';
@@ -11,7 +11,7 @@ import { ATTACKS } from './attacks';
 import { KioskLink, type LinkOptions } from './link';
 import { randomMalformed } from './messages';
 
-/** The attacker uses the certificate of kiosk 1, which is not running. The other kiosks are the site's members. */
+/** The attacker uses the keys of kiosk 1, which is not running. The other kiosks are the site's members. */
 const ROGUE_KIOSK = 1;
 export const MEMBERS = [2, 3, 4] as const;
 /** At most one in this many attacks opens a new connection, because TLS handshakes slow down the fuzzer too. */
@@ -100,8 +100,8 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
 
 async function makeTarget(site: Site, kiosk: number): Promise<LinkOptions> {
   const file = await site.readSite();
-  const bundle = await loadBundle(site.siteFolder, ROGUE_KIOSK, file.uid);
-  if (!bundle.ok) throw new Error(bundle.message);
+  const keys = readKeys(site.siteFolder, ROGUE_KIOSK);
+  if (!keys.ok) throw new Error(keys.message);
   const hello: Hello = {
     site: file.site,
     uid: file.uid,
@@ -121,7 +121,7 @@ async function makeTarget(site: Site, kiosk: number): Promise<LinkOptions> {
     supports: 1,
     remembers: [],
   };
-  return { port: file.kiosks.find(({ id }) => id === kiosk)!.port, bundle: bundle.value, hello };
+  return { port: file.kiosks.find(({ id }) => id === kiosk)!.port, keys: keys.value, hello };
 }
 
 /** Sends the attacks. Malformed messages, which a kiosk just ignores, share one link. Every other attack opens its own connection. */

@@ -131,7 +131,7 @@ class Kiosk implements DriverListener {
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
 
     this.files = new SiteFiles(options.sitePath, siteFiles, {
-      onRenewed: (bundle) => this.links.setCertificate(bundle),
+      onRenewed: () => undefined,
       onRevoked: () => this.links.relink(),
       onKeyring: () => this.links.tick(),
       onSite: (site) => this.links.learnSite(site),

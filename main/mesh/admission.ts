@@ -1,60 +1,74 @@
-import type { PeerCertificate } from 'node:tls';
+import type { KioskId } from '../../shared/ballot';
 import { PROTOCOL_VERSION } from '../../shared/constants';
-import { certificateName } from '../../shared/domain/site';
 import { type Hello, helloSchema } from '../log/messages';
-import type { LinkRefusal } from './options';
+import type { PeerKey } from '../site/peerKey';
+import type { LinkRefusal, MeshOptions } from './options';
 import { sanitizeForLog } from './refusals';
 
-export type Admission = { readonly ok: true; readonly hello: Hello } | ({ readonly ok: false } & LinkRefusal);
+type Refused = { readonly ok: false } & LinkRefusal;
 
-/**
- * Decides whether to link with a peer. It must have the same protocol version, site and uid, and a certificate for the id that it claims.
- * Membership is checked elsewhere, where votes are counted.
- */
-export function admit(
-  self: Pick<Hello, 'kiosk' | 'site' | 'uid'>,
-  value: unknown,
-  certificate: PeerCertificate,
-  isRevoked: (serial: string) => boolean,
-): Admission {
-  const name = commonName(certificate);
-  if (isRevoked(readSerial(certificate)))
-    return {
-      ok: false,
-      isRevoked: true,
-      message: `the certificate of ${name} is revoked: to use that kiosk again, make it a new one where the site was made`,
-    };
-  // Check the protocol version before parsing, because another version's hello may have a different shape.
-  const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
-  if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION) {
+/** The kiosk that a key belongs to. A stolen one gets as far as the hello, so that it can be told to stop. */
+export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly isStolen: boolean } | Refused;
+
+export type Admission = { readonly ok: true; readonly hello: Hello } | Refused;
+
+type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKey'>;
+
+/** Decides, right after the TLS handshake, whether to exchange anything with a peer. */
+export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, peer: PeerKey | null): KeyCheck {
+  if (peer === null) return refused('it is not a kiosk: it shows no key');
+  const kiosk = keyring.identify(peer.link, peer.chain);
+  if (kiosk === null) {
     return refused(
-      `${name} speaks protocol version ${protocol}, ${certificateName(self.kiosk)} version ${PROTOCOL_VERSION}: update the older one`,
+      peer.chain.length === 0
+        ? 'it is not a kiosk, or one of version 0.1.0, which must be updated and join the site again'
+        : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
     );
   }
+  const trust = keyring.trust(kiosk);
+  if (trust === 'lost') {
+    onLostKey(kiosk);
+    return refused(`it is kiosk ${kiosk} from before the site was restored: switch it off, or let it leave the site`);
+  }
+  if (trust === 'vouched' && !acceptsVouched(kiosk))
+    return refused(`kiosk ${kiosk} is neither in the site file nor in the log: add it with add_kiosk ${kiosk}`);
+  return { ok: true, kiosk, isStolen: trust === 'stolen' };
+}
+
+/** Returns the reason why a peer's key may not link now, or null if it may. */
+export function findKeyRefusal(check: KeyCheck): Refused | null {
+  if (!check.ok) return check;
+  return check.isStolen ? { ...refused(`kiosk ${check.kiosk} was entered as stolen, so its keys are refused`), isRevoked: true } : null;
+}
+
+/**
+ * Decides whether to link with a peer. It must have the same protocol version, site and uid, and the key of the kiosk that it claims to
+ * be. Membership is checked elsewhere, where votes are counted.
+ */
+export function admit(self: Pick<Hello, 'kiosk' | 'site' | 'uid'>, value: unknown, check: KeyCheck): Admission {
+  if (!check.ok) return check;
+  const keyRefusal = findKeyRefusal(check);
+  if (keyRefusal !== null) return keyRefusal;
+  const { kiosk } = check;
+  // Check the protocol version before parsing, because another version's hello may have a different shape.
+  const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
+  if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION)
+    return refused(
+      `kiosk ${kiosk} speaks protocol version ${protocol}, kiosk ${self.kiosk} version ${PROTOCOL_VERSION}: update the older one`,
+    );
   const parsed = helloSchema.safeParse(value);
-  if (!parsed.success) return refused(`the greeting of ${name} could not be read`);
+  if (!parsed.success) return refused(`the greeting of kiosk ${kiosk} could not be read`);
   const hello = parsed.data;
-  if (name !== certificateName(hello.kiosk))
-    return refused(`${name} claims to be kiosk ${hello.kiosk}, but its certificate says otherwise`);
+  if (hello.kiosk !== kiosk) return refused(`kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
   if (hello.kiosk === self.kiosk) return refused(`kiosk ${self.kiosk} runs twice: end one of the two`);
   if (hello.uid !== self.uid || hello.site !== self.site) {
     return refused(
-      `${name} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), ${certificateName(self.kiosk)} to site ${self.site} (uid ${self.uid}): give both the same site file`,
+      `kiosk ${kiosk} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), kiosk ${self.kiosk} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
   return { ok: true, hello };
 }
 
-/** Returns a certificate's serial number in the format of the site file's revocation list. */
-export function readSerial(certificate: PeerCertificate): string {
-  return String(certificate.serialNumber).toUpperCase();
-}
-
-export function commonName(certificate: PeerCertificate): string {
-  const name: unknown = certificate.subject?.CN;
-  return typeof name === 'string' ? sanitizeForLog(name) : 'a certificate without a name';
-}
-
-function refused(message: string): Admission {
+function refused(message: string): Refused {
   return { ok: false, message };
 }

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
 
-/** A connection that has not presented a site certificate yet. */
+/** A connection that has not proved that it belongs to the site yet. */
 interface PendingConnection {
   readonly address: string;
   readonly socket: Socket;
@@ -69,7 +69,7 @@ export class ConnectionLimiter {
     return true;
   }
 
-  /** Stops counting a connection that has presented a valid certificate, and refunds its token. Accepts the TCP or the TLS socket. */
+  /** Stops counting a connection that has proved that it belongs to the site, and refunds its token. Accepts the TCP or the TLS socket. */
   markAuthenticated(socket: Socket): void {
     const address = peerAddress(socket);
     this.reserve(address);

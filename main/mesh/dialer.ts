@@ -1,19 +1,11 @@
 import net from 'node:net';
-import type { PeerCertificate } from 'node:tls';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
-import { certificateName } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { admit, commonName, readSerial } from './admission';
+import type { PeerKey } from '../site/peerKey';
+import { admit, checkKey, findKeyRefusal } from './admission';
 import type { HostResolver } from './names';
-import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress, TlsFiles } from './options';
-import {
-  describeCertificateFault,
-  describeOversizedMessage,
-  isCertificateFault,
-  isOutOfDate,
-  isTooLarge,
-  sanitizeForLog,
-} from './refusals';
+import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
+import { describeOversizedMessage, isTooLarge, sanitizeForLog } from './refusals';
 import {
   CHOSEN_EVENT,
   CONNECT_TIMEOUT_MS,
@@ -31,15 +23,9 @@ import {
   RECONNECT_MIN_MS,
   REFUSED_RETRY_MS,
 } from './settings';
+import { connectTls, createAgent, type TlsConnection } from './tls';
 
-/** Options that engine.io passes on to the WebSocket and its TLS socket, but that are missing from its type definitions. */
-interface TlsOptions {
-  readonly maxPayload: number;
-  readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
-}
-
-/** The address belongs to a different kiosk than the one that was dialled. */
-class IdentityError extends Error {}
+const OTHER_PROGRAM = 'the program that answers there is not a kiosk: correct the address, or end that program';
 
 /**
  * Dials a kiosk at one address until there is a link with it. It first probes the port with plain TCP connections, which are cheap enough
@@ -47,6 +33,8 @@ class IdentityError extends Error {}
  */
 export class Dialer {
   private activeSocket: Socket | null = null;
+  /** Aborts the TLS connection that is being opened, or over which `activeSocket` runs. */
+  private attempt: AbortController | null = null;
   private readonly probes = new Set<net.Socket>();
   private probeCount = 0;
   private wasLinked = false;
@@ -54,22 +42,18 @@ export class Dialer {
   private failureCount = 0;
   /** The number of consecutive connections that the peer closed right after the TLS handshake. */
   private hangUpCount = 0;
-  /** Whether the peer's certificate has expired or is not valid yet, according to the local clock. */
-  private isOutOfDate = false;
 
   constructor(
     private readonly peer: PeerAddress,
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
     private readonly resolver: HostResolver,
-    private readonly tls: () => TlsFiles,
   ) {}
 
-  /** The reason why dialling fails, if it is an unknown host name or an out-of-date certificate. */
+  /** The reason why dialling fails, if it is an unknown host name. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
-    if (this.resolver.isUnresolvable(host)) return localized('name_unknown', kiosk, host);
-    return this.isOutOfDate ? localized('not_valid_now', kiosk, new Date().toISOString().slice(0, 10)) : null;
+    return this.resolver.isUnresolvable(host) ? localized('name_unknown', kiosk, host) : null;
   }
 
   hasAddress({ host, port }: PeerAddress): boolean {
@@ -85,19 +69,24 @@ export class Dialer {
 
   /** Stops dialling once there is a link. If that link is this dialer's own socket, the mesh takes it over and it stays open. */
   onLinked(socket: LinkSocket): void {
-    if (this.activeSocket === socket) this.activeSocket = null;
+    if (this.activeSocket === socket) {
+      this.activeSocket = null;
+      this.attempt = null;
+    }
     this.stop();
     this.wasLinked = true;
     this.hangUpCount = 0;
-    this.isOutOfDate = false;
   }
 
   stop(): void {
-    const { activeSocket } = this;
+    const { activeSocket, attempt } = this;
     clearTimeout(this.timer);
     for (const probe of this.probes) probe.destroy();
     this.probes.clear();
     this.activeSocket = null;
+    this.attempt = null;
+    // Close an open WebSocket gracefully, so that a refusal that was just sent still arrives.
+    if (activeSocket?.connected !== true) attempt?.abort();
     activeSocket?.disconnect();
   }
 
@@ -111,6 +100,13 @@ export class Dialer {
     this.stop();
     this.failureCount += 1;
     this.dialAfter(retryMs * (1 + RECONNECT_JITTER * (2 * Math.random() - 1)));
+  }
+
+  /** Logs the cause, unless it is null because the peer is merely unreachable, and dials again later. */
+  private failBecause(cause: string | null, retryMs?: number): void {
+    const { kiosk, host, port } = this.peer;
+    if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`);
+    this.fail(retryMs);
   }
 
   private failAfter(ms: number): void {
@@ -141,32 +137,37 @@ export class Dialer {
     probe.on('connect', () => {
       this.stop();
       this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failureCount));
-      this.connect(address);
+      void this.connect(address);
     });
   }
 
-  private connect(address: string): void {
+  private async connect(address: string): Promise<void> {
+    const { kiosk, port } = this.peer;
+    const attempt = new AbortController();
+    this.attempt = attempt;
+    const { signal } = attempt;
+    const connection = await connectTls({ host: address, port, keys: this.options.keys, signal }).catch((error: Error) => error);
+    if (signal.aborted) return;
+    if (connection instanceof Error) return this.failBecause(isOtherProgram(connection) ? OTHER_PROGRAM : null);
+    const check = checkKey(this.options, connection.peer);
+    if (!check.ok) return this.failBecause(check.message);
+    if (check.kiosk !== kiosk) return this.failBecause(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
+    // The right kiosk has responded, so give a slow network more time.
+    this.failAfter(CONNECT_TIMEOUT_MS);
+    this.greet(connection, address);
+  }
+
+  /** Opens the WebSocket over a connection whose peer is identified, and sends the hello. */
+  private greet({ socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
     const { peer, options } = this;
     const { kiosk } = peer;
-    /** The peer's certificate, after its authority and name were checked. */
-    let certificate: PeerCertificate | null = null;
-    const settings: Partial<ManagerOptions & SocketOptions> & TlsOptions = {
+    // engine.io passes `agent` and `maxPayload` on to the WebSocket, but its type definitions do not allow them.
+    const settings: Partial<ManagerOptions & SocketOptions> & { readonly maxPayload: number } = {
       transports: ['websocket'],
       forceNew: true,
       autoConnect: false,
       reconnection: false,
-      ...this.tls(),
-      rejectUnauthorized: true,
-      // A kiosk is identified by its id in a certificate of the site, not by its address.
-      checkServerIdentity: (_host, peerCertificate) => {
-        const [name, expectedName] = [commonName(peerCertificate), certificateName(kiosk)];
-        if (name !== expectedName)
-          return new IdentityError(`${name} answers there, not ${expectedName}: correct the address of one of them`);
-        certificate = peerCertificate;
-        // The right kiosk has responded, so give a slow network more time.
-        if (this.activeSocket === socket) this.failAfter(CONNECT_TIMEOUT_MS);
-        return undefined;
-      },
+      agent: createAgent(tlsSocket) as never,
       auth: (done) => done({ ...options.hello, ...options.dynamicHello(kiosk) }),
       maxPayload: MESSAGE_BYTES_MAX,
     };
@@ -180,23 +181,19 @@ export class Dialer {
     socket.on('connect_error', (error) => {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
-      const wasRefused = !socket.active;
-      const cause = wasRefused ? `it refused: ${sanitizeForLog(error.message)}` : this.describeFailure(error, certificate !== null);
-      // Ignore the details of a refusal if the peer's certificate is revoked.
-      if (wasRefused && certificate !== null && !options.isRevoked(readSerial(certificate)))
-        this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
-      if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
-      this.fail(wasRefused ? REFUSED_RETRY_MS : undefined);
+      if (socket.active) return this.failBecause(this.describeFailure(error));
+      // Do not believe a stolen kiosk that says that this one was removed or stolen.
+      if (findKeyRefusal(checkKey(options, key)) === null) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
+      this.failBecause(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
-    // By the time a hello arrives, `checkServerIdentity` has set `certificate`.
-    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, certificate ?? ({} as PeerCertificate), address));
+    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, key, address));
     socket.connect();
   }
 
-  private onHello(socket: Socket, value: unknown, certificate: PeerCertificate, address: string): void {
+  private onHello(socket: Socket, value: unknown, key: PeerKey | null, address: string): void {
     if (this.activeSocket !== socket) return;
     const { options, callbacks } = this;
-    const admission = admit(options.hello, value, certificate, options.isRevoked);
+    const admission = admit(options.hello, value, checkKey(options, key));
     const refusal = admission.ok ? options.linkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
@@ -205,33 +202,21 @@ export class Dialer {
       return;
     }
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(CHOSEN_EVENT);
-    callbacks.onLink(socket, admission.hello, address);
+    callbacks.onLink(socket, admission.hello, address, key);
   }
 
-  /** Describes a connection error for the log. Returns null if the peer is merely unreachable. */
-  private describeFailure(error: Error, isIdentified: boolean): string | null {
+  /** Describes an error after the TLS handshake for the log. Returns null if the connection was merely lost. */
+  private describeFailure(error: Error): string | null {
     // Unwrap the original error of the `ws` library, which engine.io nests inside an event inside its own error.
-    const { description } = error as { readonly description?: { readonly error?: NodeJS.ErrnoException } };
-    const cause: NodeJS.ErrnoException = description?.error ?? error;
-    const code = cause.code ?? '';
-    this.isOutOfDate = isOutOfDate(code);
-    if (cause instanceof IdentityError) return cause.message;
-    if (isCertificateFault(code)) return describeCertificateFault(code);
-    if (code.startsWith('ERR_SSL') && code.includes('ALERT')) return "it refuses this kiosk's certificate";
-    if (
-      code === 'EPROTO' ||
-      code.startsWith('ERR_SSL') ||
-      code.startsWith('HPE_') ||
-      cause.message.startsWith('Unexpected server response')
-    ) {
-      return 'the program that answers there is not a kiosk: correct the address, or end that program';
-    }
-    if (isIdentified) {
-      // In TLS 1.3 the peer checks our certificate after our side of the handshake is done, so a rejection looks like a lost connection.
-      this.hangUpCount += 1;
-      if (this.hangUpCount >= HANG_UPS_BEFORE_LOG)
-        return "it closes the connection at once, perhaps because it refuses this kiosk's certificate: look at its log";
-    }
-    return null;
+    const { description } = error as { readonly description?: { readonly error?: Error } };
+    if (isOtherProgram(description?.error ?? error)) return OTHER_PROGRAM;
+    // The peer checks our key after the handshake, so a rejection looks like a lost connection.
+    this.hangUpCount += 1;
+    if (this.hangUpCount < HANG_UPS_BEFORE_LOG) return null;
+    return "it closes the connection at once, perhaps because it refuses this kiosk's key: look at its log";
   }
+}
+
+function isOtherProgram({ code = '', message }: NodeJS.ErrnoException): boolean {
+  return /^(EPROTO|ERR_SSL|HPE_)/.test(code) || message.startsWith('Unexpected server response');
 }

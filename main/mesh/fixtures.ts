@@ -3,17 +3,48 @@ import net from 'node:net';
 import { Transform } from 'node:stream';
 import { expect } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import type { Hello, Message } from '../log/messages';
-import { createAuthority, createKioskCertificate } from '../site/authority';
-import { type LinkRefusal, Mesh, type PeerAddress, type TlsFiles } from './index';
+import { createCertificate } from '../site/certificate';
+import { Keyring } from '../site/keyring';
+import { derivePublicKeys, enrolRoot, generateKeys, type PrivateKeys, signEnrolment } from '../site/keys';
+import { type LinkRefusal, Mesh, type PeerAddress } from './index';
+import type { PairingHandler } from './options';
+import type { LinkKeys } from './tls';
 
 export const UID = 'uid00000';
 const HOST = '127.0.0.1';
 
-export async function makeBundles(uid = UID): Promise<readonly [TlsFiles, TlsFiles, TlsFiles]> {
-  const authority = await createAuthority('one', uid);
-  const makeBundle = async (kiosk: number) => ({ ...(await createKioskCertificate(authority, kiosk, HOST)), ca: authority.cert });
-  return [await makeBundle(1), await makeBundle(2), await makeBundle(3)];
+export interface TestKeys extends PrivateKeys, LinkKeys {
+  readonly uid: string;
+  /** The kiosk's own enrolment, its signer's, and so on. */
+  readonly chain: readonly Enrolment[];
+  /** The enrolments that the kiosk's site file pins. */
+  readonly pins: readonly Enrolment[];
+}
+
+/** Makes the keys of kiosks 1 to 3 of a site, which pin each other. */
+export async function makeSiteKeys(uid = UID): Promise<readonly [TestKeys, TestKeys, TestKeys]> {
+  const keys = generateKeys();
+  const chain = [enrolRoot(uid, 1, keys)];
+  const one = { ...keys, uid, chain, pins: chain, certificate: await createCertificate(keys.link, chain) };
+  const two = await enrol(2, one);
+  const three = await enrol(3, one);
+  const pins = [one, two, three].map((kiosk) => kiosk.chain[0]!);
+  return [
+    { ...one, pins },
+    { ...two, pins },
+    { ...three, pins },
+  ];
+}
+
+/** Makes the keys of a kiosk that `signer` enrols. It pins itself and all that its signer pins. */
+export async function enrol(kiosk: number, signer: TestKeys): Promise<TestKeys> {
+  const { uid } = signer;
+  const keys = generateKeys();
+  const enrolment = signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: signer.chain[0]!.kiosk }, signer.signing);
+  const chain = [enrolment, ...signer.chain];
+  return { ...keys, uid, chain, pins: [...signer.pins, enrolment], certificate: await createCertificate(keys.link, chain) };
 }
 
 export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello {
@@ -54,6 +85,8 @@ export class TestMesh {
   readonly removed: number[] = [];
   /** The peers that have reported a different log. "2 of 3" means that kiosk 2 has a log of generation 3. */
   readonly otherLogs: string[] = [];
+  /** The kiosks from before a restore that have proved their keys. */
+  readonly lostKeys: number[] = [];
   private readonly waiters = new Set<() => void>();
 
   /** Resolves when the condition holds. It is checked after each callback, until the test times out. */
@@ -94,14 +127,16 @@ export class TestNetwork {
 
   async startMesh(
     kiosk: number,
-    tls: TlsFiles,
+    keys: TestKeys,
     options: {
       peers?: readonly PeerAddress[];
       hello?: Partial<Hello>;
       port?: number;
       host?: string;
       linkRefusal?: (hello: Hello) => LinkRefusal | null;
-      isRevoked?: (serial: string) => boolean;
+      keyring?: Keyring;
+      acceptsVouched?: () => boolean;
+      onPairing?: PairingHandler;
     } = {},
   ): Promise<TestMesh> {
     const node = new TestMesh();
@@ -109,13 +144,16 @@ export class TestNetwork {
       hello: makeHello(kiosk, options.hello),
       dynamicHello: () => makeHello(kiosk, options.hello),
       linkRefusal: options.linkRefusal ?? (() => null),
-      isRevoked: options.isRevoked ?? (() => false),
+      acceptsVouched: options.acceptsVouched ?? (() => true),
+      onLostKey: (other) => node.record(node.lostKeys, other),
+      onPairing: options.onPairing ?? ((socket) => socket.destroy()),
       onRevoked: () => node.record(node.refusals, 'told that it is revoked'),
       onDuplicateId: () => undefined,
       onRemoved: (slot) => node.record(node.removed, slot),
       onOtherLog: (other, { generation }) => node.record(node.otherLogs, `${other} of ${generation}`),
       listen: { host: options.host ?? HOST, port: options.port ?? 0 },
-      tls,
+      keys,
+      keyring: options.keyring ?? new Keyring(keys.uid, keys.pins),
       peers: options.peers ?? [],
       onConnected: (peer) => node.record(node.links, `+${peer.kiosk}`),
       onDisconnected: (other) => node.record(node.links, `-${other}`),

@@ -1,3 +1,3 @@
 export { MeshError } from './listener';
 export { Mesh } from './mesh';
-export type { LinkRefusal, MeshOptions, PeerAddress, TlsFiles } from './options';
+export type { LinkRefusal, MeshOptions, PeerAddress } from './options';

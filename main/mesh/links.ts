@@ -10,7 +10,6 @@ import type { Driver } from '../kiosk/driver';
 import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Value } from '../log/values';
 import type { Identity } from '../paxos';
-import { type Bundle, readSerial } from '../site/load';
 import type { SiteFiles } from '../site/siteFiles';
 import { ChosenPrinters } from '../status/chosenPrinters';
 import type { ViewFeed } from '../status/viewFeed';
@@ -18,6 +17,7 @@ import { APP_VERSION } from '../version';
 import { AddressBook, listenHost } from './addresses';
 import type { Discovery } from './discovery';
 import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './index';
+import type { PairingHandler } from './options';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
@@ -53,6 +53,8 @@ export class Links {
   /** Whether the demo has pulled the cable. Changes queue on `plugQueue`, because the port must be released before it is reopened. */
   isUnplugged = false;
   private plugQueue: Promise<void> = Promise.resolve();
+  /** Takes the connections of machines that want to join. */
+  onPairing: PairingHandler = (socket) => socket.destroy();
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, feed, log } = deps;
@@ -103,7 +105,9 @@ export class Links {
         this.reportLog(hello, hello);
         return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
-      isRevoked: (serial) => files.isRevoked(serial),
+      acceptsVouched: () => true,
+      onLostKey: () => undefined,
+      onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
       onRevoked: () => this.onRevoked(),
       onDuplicateId: () => {
@@ -112,7 +116,8 @@ export class Links {
       },
       onOtherLog: (kiosk, status) => this.reportLog({ kiosk, incarnation: '' }, status),
       listen: { port: self.port, ...(host === undefined ? {} : { host }) },
-      tls: files.credentials.bundle,
+      keys: files.keys,
+      keyring: files.keyring,
       peers: this.addresses.peers(),
       onConnected: (hello, address) => this.onConnected(hello, address),
       onDisconnected: (kiosk) => this.onDisconnected(kiosk),
@@ -135,14 +140,8 @@ export class Links {
   }
 
   get linkError(): LocalizedMessage | null {
-    const { files, engine, self } = this.deps;
-    return (
-      files.credentials.linkError ??
-      engine.fences.reason ??
-      (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ??
-      this.mesh?.linkError ??
-      null
-    );
+    const { engine, self } = this.deps;
+    return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
   }
 
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
@@ -159,14 +158,10 @@ export class Links {
     this.mesh?.relink();
   }
 
-  setCertificate(bundle: Bundle): void {
-    this.mesh?.setCertificate(bundle);
-  }
-
-  /** Closes links with kiosks that were removed, and checks that this kiosk's certificate is not revoked. Called regularly. */
+  /** Closes the links that are no longer allowed. Called regularly, and whenever the keyring changes. */
   tick(): void {
-    const { files } = this.deps;
-    if (this.closePromise === null && files.isRevoked(readSerial(files.credentials.bundle.cert))) this.onRevoked();
+    const { files, self } = this.deps;
+    if (this.closePromise === null && files.keyring.trust(self.id) === 'stolen') this.onRevoked();
     this.mesh?.closeDisallowedLinks();
   }
 

@@ -1,14 +1,15 @@
 import { once } from 'node:events';
-import https from 'node:https';
+import http from 'node:http';
 import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
-import type { TLSSocket } from 'node:tls';
+import tls, { type TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
-import { admit } from './admission';
+import { readPeerKey } from '../site/peerKey';
+import { admit, checkKey } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
-import type { LinkCallbacks, MeshOptions, TlsFiles } from './options';
-import { describeCertificateFault, describeOversizedMessage, isTooLarge } from './refusals';
+import type { LinkCallbacks, MeshOptions } from './options';
+import { describeOversizedMessage, isTooLarge } from './refusals';
 import {
   CHOSEN_EVENT,
   CLOSE_GRACE_MS,
@@ -23,18 +24,21 @@ import {
   REQUEST_CHECK_MS,
   REQUEST_HEADER_BYTES_MAX,
 } from './settings';
+import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 /** A permanent failure to listen, with a message for the operator. */
 export class MeshError extends Error {
   override readonly name = 'MeshError';
 }
 
-/** Accepts connections from other kiosks. Each must pass the limiter, present a site certificate, and send a valid hello. */
+/** Accepts connections from other kiosks. Each must pass the limiter, prove a key of the site, and send a valid hello. */
 export class Listener {
-  /** Accepts TCP connections, and hands those that pass the limiter to `https`. */
+  /** Accepts TCP connections, and hands those that pass the limiter to `tlsServer`. */
   private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
   private readonly limiter: ConnectionLimiter;
-  private readonly https: https.Server;
+  /** Does the handshakes, and hands the connections with a key of the site to `http`. */
+  private readonly tlsServer: tls.Server;
+  private readonly http: http.Server;
   private readonly server: Server;
   private readonly sockets = new Set<TcpSocket>();
   private boundPort = 0;
@@ -47,14 +51,19 @@ export class Listener {
   ) {
     this.limiter = new ConnectionLimiter(
       () => performance.now(),
-      (address) => callbacks.onRefused(`turned away connections from ${address}: too many at once that show no certificate of this site`),
+      (address) => callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`),
     );
-    this.https = https.createServer(
+    this.tlsServer = tls.createServer(
       {
-        ...secureContextOptions(options.tls),
+        ...tlsOptions(options.keys),
         requestCert: true,
-        rejectUnauthorized: true,
+        ALPNProtocols: ['http/1.1', PAIRING_PROTOCOL],
         handshakeTimeout: CONNECT_TIMEOUT_MS,
+      },
+      (socket) => this.onSecureConnection(socket),
+    );
+    this.http = http.createServer(
+      {
         maxHeaderSize: REQUEST_HEADER_BYTES_MAX,
         headersTimeout: CONNECT_TIMEOUT_MS,
         requestTimeout: CONNECT_TIMEOUT_MS,
@@ -64,7 +73,7 @@ export class Listener {
       // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
       (_request, response) => response.writeHead(404, { connection: 'close' }).end(),
     );
-    this.server = new Server(this.https, {
+    this.server = new Server(this.http, {
       transports: ['websocket'],
       allowUpgrades: false,
       serveClient: false,
@@ -74,7 +83,7 @@ export class Listener {
       connectTimeout: CONNECT_TIMEOUT_MS,
       perMessageDeflate: false,
     });
-    this.https.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.refuseHandshake(error, socket));
+    this.tlsServer.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.refuseHandshake(error, socket));
     this.server.use((socket, next) => this.authorize(socket, next));
     this.server.on('connection', (socket) => this.onSocket(socket));
   }
@@ -119,14 +128,9 @@ export class Listener {
     // Wait for the TCP server only if it is listening, because otherwise there is nothing to close.
     const tcpClosed = this.tcpServer.listening ? new Promise((resolve) => this.tcpServer.close(resolve)) : Promise.resolve();
     await this.server.close();
-    this.https.closeIdleConnections();
+    this.http.closeIdleConnections();
     await tcpClosed;
     clearTimeout(forceCloseTimer);
-  }
-
-  /** Uses this certificate for new connections. Existing ones are not affected. */
-  setCertificate(tls: TlsFiles): void {
-    this.https.setSecureContext(secureContextOptions(tls));
   }
 
   reserve(address: string): void {
@@ -137,7 +141,7 @@ export class Listener {
     socket.on('error', () => socket.destroy());
     this.limiter.admit(socket);
     this.sockets.add(socket);
-    // Node enforces its request timeouts only after `listen()`, which is never called on `this.https`, so we set our own.
+    // Node enforces its request timeouts only after `listen()`, which is never called on `this.http`, so we set our own.
     const idleTimer = setTimeout(() => socket.destroy(), FIRST_BYTE_TIMEOUT_MS);
     const authTimer = setTimeout(() => {
       if (this.limiter.isUnauthenticated(socket)) socket.destroy();
@@ -151,32 +155,37 @@ export class Listener {
     socket.once('readable', () => {
       clearTimeout(idleTimer);
       if (socket.readableLength === 0) socket.destroy();
-      else if (this.limiter.startHandshake(socket)) this.https.emit('connection', socket);
+      else if (this.limiter.startHandshake(socket)) this.tlsServer.emit('connection', socket);
     });
   }
 
-  private refuseHandshake(error: NodeJS.ErrnoException, socket: TLSSocket): void {
-    // When Node rejects a client certificate, it closes the socket itself and records the reason only in `authorizationError`.
-    const code: unknown = socket.authorizationError;
-    const fromClause = socket.remoteAddress === undefined ? '' : ` from ${socket.remoteAddress}`;
-    if (code !== null && code !== undefined) {
-      this.callbacks.onRefused(`refused a link${fromClause}: ${describeCertificateFault(String(code))}`);
-    } else if (error.code?.startsWith('ERR_SSL')) {
-      this.callbacks.onRefused(
-        `refused a link${fromClause}: the caller is not a kiosk, it shows no certificate of this site (${error.code})`,
-      );
+  private refuseHandshake({ code }: NodeJS.ErrnoException, socket: TLSSocket): void {
+    // Any other error means that the connection was lost.
+    if (code?.startsWith('ERR_SSL')) this.refuse(socket, `it is not a kiosk: it shows no key (${code})`);
+    else socket.destroy();
+  }
+
+  private onSecureConnection(socket: TLSSocket): void {
+    socket.on('error', () => socket.destroy());
+    const peer = readPeerKey(socket);
+    if (peer !== null && socket.alpnProtocol === PAIRING_PROTOCOL) {
+      this.options.onPairing(socket, peer, () => this.limiter.markAuthenticated(socket));
+      return;
     }
-    // Otherwise the connection was lost, or the peer refused our certificate and logs that itself.
+    const check = checkKey(this.options, peer);
+    if (check.ok) this.http.emit('connection', socket);
+    else this.refuse(socket, check.message);
+  }
+
+  private refuse(socket: TLSSocket, reason: string): void {
+    this.callbacks.onRefused(`refused a link from ${peerAddress(socket)}: ${reason}`);
+    socket.destroy();
   }
 
   private authorize(socket: Socket, next: (error?: Error) => void): void {
-    const { hello } = this.options;
-    const admission = admit(
-      hello,
-      socket.handshake.auth,
-      (socket.request.socket as TLSSocket).getPeerCertificate(),
-      this.options.isRevoked,
-    );
+    // Check the key again, because the keyring may have changed since the handshake.
+    const check = checkKey(this.options, readPeerKey(socket.request.socket as TLSSocket));
+    const admission = admit(this.options.hello, socket.handshake.auth, check);
     const refusal = admission.ok ? this.options.linkRefusal(admission.hello) : admission;
     if (admission.ok) socket.data = admission.hello;
     if (refusal === null) next();
@@ -201,16 +210,13 @@ export class Listener {
     socket.on(LINK_REFUSED_EVENT, (value: unknown) => this.callbacks.onRefusedBy(hello.kiosk, value));
     socket.emit(HELLO_EVENT, { ...ownHello, ...dynamicHello(hello.kiosk) });
     const link = () => {
-      this.limiter.markAuthenticated(socket.request.socket);
-      this.callbacks.onLink(socket, hello, peerAddress(socket.request.socket));
+      const tlsSocket = socket.request.socket as TLSSocket;
+      this.limiter.markAuthenticated(tlsSocket);
+      this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), readPeerKey(tlsSocket));
     };
     if (isDecider) link();
     else socket.once(CHOSEN_EVENT, link);
   }
-}
-
-function secureContextOptions({ key, cert, ca }: TlsFiles) {
-  return { key, cert, ca, minVersion: 'TLSv1.3' as const };
 }
 
 function listenErrorMessage(port: number, { code, message }: NodeJS.ErrnoException): string {

@@ -5,37 +5,37 @@ import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
-import { at, listen, makeBundles, makeMessage, type TestMesh, TestNetwork } from './fixtures';
-import { MeshError, type TlsFiles } from './index';
+import { at, listen, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
+import { MeshError } from './index';
 import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
-let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
+let keys: readonly [TestKeys, TestKeys, TestKeys];
 const network = new TestNetwork();
 
 beforeAll(async () => {
-  bundles = await makeBundles();
+  keys = await makeSiteKeys();
 });
 afterEach(() => network.closeAll());
 
 async function linkDirectly() {
-  const two = await network.startMesh(2, bundles[1]);
-  const one = await network.startMesh(1, bundles[0], { peers: [at(2, two)] });
+  const two = await network.startMesh(2, keys[1]);
+  const one = await network.startMesh(1, keys[0], { peers: [at(2, two)] });
   await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   return { one, two };
 }
 
 async function linkThroughProxy(delayMs = 0) {
-  const two = await network.startMesh(2, bundles[1]);
+  const two = await network.startMesh(2, keys[1]);
   const proxy = await network.startProxy(two.mesh.port, delayMs);
-  const one = await network.startMesh(1, bundles[0], { peers: [proxy.at(2)] });
+  const one = await network.startMesh(1, keys[0], { peers: [proxy.at(2)] });
   await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   return { one, two, proxy };
 }
 
 describe('links', () => {
   it.each(['lower', 'higher'])('can be dialled by the %s id; messages arrive in order both ways', async (dialer) => {
-    const one = await network.startMesh(1, bundles[0]);
-    const two = await network.startMesh(2, bundles[1]);
+    const one = await network.startMesh(1, keys[0]);
+    const two = await network.startMesh(2, keys[1]);
     if (dialer === 'lower') one.mesh.setPeers([at(2, two)]);
     else two.mesh.setPeers([at(1, one)]);
     await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
@@ -49,7 +49,7 @@ describe('links', () => {
 
   it('form one link when two kiosks dial each other at the same moment', async () => {
     const pairs = await Promise.all(
-      Array.from({ length: 24 }, async () => [await network.startMesh(1, bundles[0]), await network.startMesh(2, bundles[1])] as const),
+      Array.from({ length: 24 }, async () => [await network.startMesh(1, keys[0]), await network.startMesh(2, keys[1])] as const),
     );
     // The kiosk with the higher id waits before it dials. The other's delay varies, so that it dials before, during or after that.
     await Promise.all(
@@ -86,11 +86,11 @@ describe('links', () => {
   });
 
   it('are tried at each address of a kiosk, and by host name', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    const closedNode = await network.startMesh(3, bundles[2]);
+    const two = await network.startMesh(2, keys[1]);
+    const closedNode = await network.startMesh(3, keys[2]);
     const staleAddress = at(2, closedNode);
     await closedNode.mesh.close();
-    const one = await network.startMesh(1, bundles[0], {
+    const one = await network.startMesh(1, keys[0], {
       peers: [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }, { ...at(2, two), host: 'localhost' }],
     });
     await one.waitForLinks('+2');
@@ -99,15 +99,15 @@ describe('links', () => {
   });
 
   it('work over IPv6', async () => {
-    const two = await network.startMesh(2, bundles[1], { host: '::1' });
-    const one = await network.startMesh(1, bundles[0], { peers: [{ ...at(2, two), host: '::1' }] });
+    const two = await network.startMesh(2, keys[1], { host: '::1' });
+    const one = await network.startMesh(1, keys[0], { peers: [{ ...at(2, two), host: '::1' }] });
     await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   });
 
   it('connect each pair of three kiosks once', async () => {
-    const three = await network.startMesh(3, bundles[2]);
-    const two = await network.startMesh(2, bundles[1], { peers: [at(3, three)] });
-    const one = await network.startMesh(1, bundles[0], { peers: [at(2, two), at(3, three)] });
+    const three = await network.startMesh(3, keys[2]);
+    const two = await network.startMesh(2, keys[1], { peers: [at(3, three)] });
+    const one = await network.startMesh(1, keys[0], { peers: [at(2, two), at(3, three)] });
     await Promise.all([one, two, three].map((node) => node.until(() => node.links.length === 2)));
     expect([one, two, three].map((node) => node.mesh.linkedKiosks())).toEqual([
       [2, 3],
@@ -165,7 +165,7 @@ describe('links', () => {
     await one.waitForLinks('-2');
     expect(one.mesh.linkedKiosks()).toEqual([]);
     for (let slot = 1; slot <= 5; slot += 1) expect(one.mesh.send(2, makeMessage(slot))).toBe(false);
-    const restartedNode = await network.startMesh(2, bundles[1], { port });
+    const restartedNode = await network.startMesh(2, keys[1], { port });
     await one.waitForLinks('+2', '-2', '+2');
     one.mesh.send(2, makeMessage(99));
     await restartedNode.waitForMessages(1);
@@ -188,14 +188,14 @@ describe('links', () => {
 
   it('report two processes with one id', async () => {
     const { two } = await linkDirectly();
-    await network.startMesh(1, bundles[0], { peers: [at(2, two)], hello: { incarnation: 'another1' } });
+    await network.startMesh(1, keys[0], { peers: [at(2, two)], hello: { incarnation: 'another1' } });
     await two.waitForRefusal(/kiosk 1 runs twice/);
   });
 
   it('follow peers that are added, moved or removed', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    const three = await network.startMesh(3, bundles[2]);
-    const one = await network.startMesh(1, bundles[0]);
+    const two = await network.startMesh(2, keys[1]);
+    const three = await network.startMesh(3, keys[2]);
+    const one = await network.startMesh(1, keys[0]);
     one.mesh.setPeers([at(2, two)]);
     await one.waitForLinks('+2');
     one.mesh.setPeers([at(2, two), at(3, three)]);
@@ -213,7 +213,7 @@ describe('links', () => {
   });
 
   it('refuse a message to itself', async () => {
-    const one = await network.startMesh(1, bundles[0]);
+    const one = await network.startMesh(1, keys[0]);
     expect(() => one.mesh.send(1, makeMessage(1))).toThrow(/to itself/);
     expect(one.mesh.send(2, makeMessage(1))).toBe(false);
   });
@@ -247,18 +247,18 @@ describe('start and end', () => {
     const blocker = net.createServer();
     const port = await listen(blocker);
     network.onCleanup(() => blocker.close());
-    const one = await network.startMesh(1, bundles[0]);
-    const two = await network.startMesh(2, bundles[1], { port, peers: [at(1, one)] });
+    const one = await network.startMesh(1, keys[0]);
+    const two = await network.startMesh(2, keys[1], { port, peers: [at(1, one)] });
     expect(two.mesh.linkError).toEqual(localized('port_taken', port));
     await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
     blocker.close();
     await expect.poll(() => two.mesh.linkError, { timeout: 10_000 }).toBe(null);
-    const three = await network.startMesh(3, bundles[2], { peers: [at(2, two)] });
+    const three = await network.startMesh(3, keys[2], { peers: [at(2, two)] });
     await three.waitForLinks('+2');
   });
 
   it('fails with a remedy if it can never listen', async () => {
-    const starting = network.startMesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
+    const starting = network.startMesh(1, keys[0], { host: '203.0.113.7', port: 7401 });
     await expect(starting).rejects.toThrow(MeshError);
     await expect(starting).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
   });
@@ -285,8 +285,8 @@ describe('start and end', () => {
   });
 
   it('leaves nothing open after a failed start', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    await expect(network.startMesh(1, bundles[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
+    const two = await network.startMesh(2, keys[1]);
+    await expect(network.startMesh(1, keys[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
     expect(two.links).toEqual([]);
   });
 });

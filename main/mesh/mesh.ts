@@ -3,14 +3,23 @@ import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { type Hello, logStatusSchema, type Message, messageSchema } from '../log/messages';
+import type { PeerKey } from '../site/peerKey';
+import { checkKey, findKeyRefusal } from './admission';
 import { Dialer } from './dialer';
 import { Listener } from './listener';
 import { HostResolver } from './names';
-import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress, TlsFiles } from './options';
+import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { RefusalLog, sanitizeForLog } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
+
+interface Link {
+  readonly wire: LinkSocket;
+  readonly hello: Hello;
+  readonly key: PeerKey | null;
+  isSilent: boolean;
+}
 
 /**
  * Maintains one socket.io link per pair of kiosks. Either side may dial. If both do, the kiosk with the lower id picks the connection that
@@ -18,7 +27,7 @@ const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((opti
  * input and never throw, since an uncaught error would end the process.
  */
 export class Mesh {
-  private readonly links = new Map<KioskId, { readonly wire: LinkSocket; readonly hello: Hello; isSilent: boolean }>();
+  private readonly links = new Map<KioskId, Link>();
   private readonly dialers = new Map<KioskId, readonly Dialer[]>();
   private readonly listener: Listener;
   private readonly refusals: RefusalLog;
@@ -26,19 +35,17 @@ export class Mesh {
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
     onFound: (address) => this.listener.reserve(address),
-    onLink: (socket, hello, address) => this.link(socket, hello, address),
+    onLink: (socket, hello, address, key) => this.link(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.onRefusedBy(kiosk, value),
   };
   /** When each link was first found to be no longer allowed. It is closed `REMOVED_GRACE_MS` later. */
   private readonly disallowedSince = new WeakMap<LinkSocket, number>();
-  private tls: TlsFiles;
   private closed = false;
   private closePromise: Promise<void> | undefined;
 
   private constructor(private readonly options: MeshOptions) {
-    this.tls = options.tls;
     this.refusals = new RefusalLog(
       (message) => {
         if (!this.closed) options.onRefused(message);
@@ -68,7 +75,7 @@ export class Mesh {
     return this.listener.port;
   }
 
-  /** The reason why a link is missing, if it is a port in use, an unknown host name or an out-of-date certificate. */
+  /** The reason why a link is missing, if it is a port in use or an unknown host name. */
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {
@@ -100,7 +107,7 @@ export class Mesh {
       const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.hasAddress(address)));
       const newDialers = addresses
         .filter((address) => !oldDialers.some((dialer) => dialer.hasAddress(address)))
-        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, () => this.tls));
+        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver));
       const link = this.links.get(kiosk);
       for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.stop();
       if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.start();
@@ -128,24 +135,23 @@ export class Mesh {
     }
   }
 
-  /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery or a revocation. */
+  /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery. */
   relink(): void {
     for (const [kiosk, { wire: socket }] of [...this.links]) this.drop(kiosk, socket);
   }
 
-  setCertificate(tls: TlsFiles): void {
-    this.tls = tls;
-    this.listener.setCertificate(tls);
-  }
-
-  /** Closes links with kiosks that were removed from the site. Called regularly. */
+  /**
+   * Closes the links that are no longer allowed: at once if the peer's key is refused, and after `REMOVED_GRACE_MS` if the peer was removed.
+   * Call it regularly, and whenever the keyring changes.
+   */
   closeDisallowedLinks(): void {
     const now = performance.now();
-    for (const [kiosk, { wire: socket, hello }] of [...this.links]) {
-      const refusal = this.options.linkRefusal(hello);
+    for (const [kiosk, { wire: socket, hello, key }] of [...this.links]) {
+      const keyRefusal = findKeyRefusal(checkKey(this.options, key));
+      const refusal = keyRefusal ?? this.options.linkRefusal(hello);
       const since = this.disallowedSince.get(socket) ?? now;
       if (refusal === null) this.disallowedSince.delete(socket);
-      else if (now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);
+      else if (keyRefusal === null && now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
         socket.emit(LINK_REFUSED_EVENT, refusal);
@@ -186,7 +192,7 @@ export class Mesh {
   }
 
   /** Makes a connection the link with a kiosk. It replaces any old link, which may be dead without this side having noticed. */
-  private link(socket: LinkSocket, hello: Hello, address: string): void {
+  private link(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void {
     const oldLink = this.links.get(hello.kiosk);
     if (this.closed || oldLink?.wire === socket) return;
     if (oldLink !== undefined) {
@@ -197,7 +203,7 @@ export class Mesh {
       this.options.onDisconnected(hello.kiosk);
       oldLink.wire.disconnect(true);
     }
-    this.links.set(hello.kiosk, { wire: socket, hello, isSilent: false });
+    this.links.set(hello.kiosk, { wire: socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
     this.options.onConnected(hello, address);

@@ -1,5 +1,9 @@
+import type { TLSSocket } from 'node:tls';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Hello, LogStatus, Message } from '../log/messages';
+import type { Keyring } from '../site/keyring';
+import type { PeerKey } from '../site/peerKey';
+import type { LinkKeys } from './tls';
 
 /** An address at which a kiosk listens. A kiosk is identified by its id, because its address may change. */
 export interface PeerAddress {
@@ -10,17 +14,18 @@ export interface PeerAddress {
   readonly isUnverified?: boolean;
 }
 
-export interface TlsFiles {
-  readonly key: string;
-  readonly cert: string;
-  readonly ca: string;
-}
+/**
+ * Takes over a connection of a machine that wants to join. Nothing has been read from it. Until `onAuthenticated` is called, it counts
+ * against the limits on strangers, and is closed after `CONNECT_TIMEOUT_MS`.
+ */
+export type PairingHandler = (socket: TLSSocket, peer: PeerKey, onAuthenticated: () => void) => void;
 
 /** The reason for refusing a link. It is sent to the refused kiosk. */
 export interface LinkRefusal {
   readonly message: string;
   /** The slot from which the refused kiosk is no longer a member. */
   readonly removedFrom?: Slot;
+  /** True if the refused kiosk was entered as stolen. */
   readonly isRevoked?: boolean;
   /** True if another machine is already linked under the refused kiosk's id. */
   readonly isDouble?: boolean;
@@ -36,9 +41,14 @@ export interface MeshOptions {
   dynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   linkRefusal(hello: Hello): LinkRefusal | null;
-  isRevoked(serial: string): boolean;
+  /** Reports whether a kiosk whose key is vouched for, but not pinned, may link now. */
+  acceptsVouched(kiosk: KioskId): boolean;
+  /** Called whenever a kiosk from before a restore proves its key. */
+  onLostKey(kiosk: KioskId): void;
+  readonly onPairing: PairingHandler;
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
   onRemoved(slot: Slot): void;
+  /** Called when a peer reports that this kiosk was entered as stolen. */
   onRevoked(): void;
   /** Called when a peer reports that another machine is using this kiosk's id. */
   onDuplicateId(): void;
@@ -46,7 +56,8 @@ export interface MeshOptions {
   onOtherLog(kiosk: KioskId, status: LogStatus): void;
   /** Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
   readonly listen: { readonly host?: string; readonly port: number };
-  readonly tls: TlsFiles;
+  readonly keys: LinkKeys;
+  readonly keyring: Keyring;
   /** The other kiosks, each with one or more addresses. Kiosks that are not listed may dial us. */
   readonly peers: readonly PeerAddress[];
   /** Called when a link comes up. `address` is the peer's IP address. */
@@ -71,7 +82,7 @@ export interface LinkCallbacks {
   shouldAccept(hello: Hello): boolean;
   /** Called with each IP address that a peer's host name resolves to. */
   onFound(address: string): void;
-  onLink(wire: LinkSocket, hello: Hello, address: string): void;
+  onLink(wire: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
   onUnlink(kiosk: KioskId, wire: LinkSocket): void;
   onRefused(message: string): void;
   /** Called when the peer refuses the link. `value` is the `LinkRefusal` that it sent, not yet validated. */

@@ -21,7 +21,7 @@ export const RECONNECT_MIN_MS = 200;
 export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
 export const REFUSED_RETRY_MS = 2_000;
-/** Hang-ups are logged only after this many in a row. One may be a crash, but a peer that rejects our certificate hangs up every time. */
+/** Hang-ups are logged only after this many in a row. One may be a crash, but a peer that rejects our key hangs up every time. */
 export const HANG_UPS_BEFORE_LOG = 3;
 /** `close` waits at most this long for an unresponsive peer. The `ws` library alone would wait 30 s. */
 export const CLOSE_GRACE_MS = 500;

@@ -1,44 +1,43 @@
 import https from 'node:https';
 import net from 'node:net';
-import tls, { type PeerCertificate } from 'node:tls';
+import tls from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
-import { at, listen, makeBundles, makeHello, makeMessage, type TestMesh, TestNetwork } from './fixtures';
-import type { TlsFiles } from './index';
+import { at, listen, makeHello, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
 import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
+import { tlsOptions } from './tls';
 
-let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
-let foreignBundles: readonly [TlsFiles, TlsFiles, TlsFiles];
+let keys: readonly [TestKeys, TestKeys, TestKeys];
+let foreignKeys: readonly [TestKeys, TestKeys, TestKeys];
 const network = new TestNetwork();
 
 beforeAll(async () => {
-  [bundles, foreignBundles] = await Promise.all([makeBundles(), makeBundles('uid11111')]);
+  [keys, foreignKeys] = await Promise.all([makeSiteKeys(), makeSiteKeys('uid11111')]);
 });
 afterEach(() => network.closeAll());
 
-/** Connects a raw socket.io client with a kiosk's certificate, so that a test can send arbitrary messages. */
-function rogueClient(node: TestMesh, files: TlsFiles, hello: object): Socket {
+/** Connects a raw socket.io client with a kiosk's keys, so that a test can send arbitrary messages. */
+function rogueClient(node: TestMesh, files: TestKeys, hello: object): Socket {
   const settings = {
     transports: ['websocket'],
     forceNew: true,
     reconnection: false,
     auth: { ...hello },
-    checkServerIdentity: () => undefined,
   };
-  const socket = io(`https://127.0.0.1:${node.mesh.port}`, { ...settings, ...files });
+  const socket = io(`https://127.0.0.1:${node.mesh.port}`, { ...settings, ...tlsOptions(files) });
   network.onCleanup(() => socket.disconnect());
   // Choose this connection as the link, as the kiosk with the lower id does.
   socket.emit(CHOSEN_EVENT);
   return socket;
 }
 
-/** Starts a raw socket.io server with a kiosk's certificate, and returns its port. `onConnection` handles each connection. */
-async function rogueServer(files: TlsFiles, onConnection: (socket: ServerSocket) => void): Promise<number> {
-  const httpsServer = https.createServer({ ...files, requestCert: true, rejectUnauthorized: true });
+/** Starts a raw socket.io server with a kiosk's keys, and returns its port. `onConnection` handles each connection. */
+async function rogueServer(files: TestKeys, onConnection: (socket: ServerSocket) => void): Promise<number> {
+  const httpsServer = https.createServer(tlsOptions(files));
   const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
   server.on('connection', onConnection);
   network.onCleanup(() => server.close());
@@ -50,32 +49,35 @@ function waitForRefusal(socket: Socket): Promise<string> {
 }
 
 describe('strangers (S15)', () => {
-  it('a certificate of another site is refused, and both sides say why', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    const one = await network.startMesh(1, { ...foreignBundles[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
-    await two.waitForRefusal(/refused a link.*: its certificate is from another site/);
-    await one.waitForRefusal(
-      /no link with kiosk 2 at 127\.0\.0\.1:\d+: it closes the connection at once, perhaps because it refuses this kiosk's certificate/,
-    );
+  it('a kiosk of another site is refused by the listener, and both sides say why', async () => {
+    const two = await network.startMesh(2, keys[1]);
+    const one = await network.startMesh(1, { ...foreignKeys[0], pins: keys[0].pins }, { peers: [at(2, two)] });
+    await two.waitForRefusal(/refused a link from 127.0.0.1: its key is not known here: it belongs to another site/);
+    await one.waitForRefusal(/no link with kiosk 2 at .*: it closes the connection at once, perhaps because it refuses this kiosk's key/);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
-  it('a kiosk does not link with a kiosk of another site', async () => {
-    const two = await network.startMesh(2, foreignBundles[1]);
-    const one = await network.startMesh(1, bundles[0], { peers: [at(2, two)] });
-    await one.waitForRefusal(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its certificate is from another site/);
-    expect([one.links, two.links]).toEqual([[], []]);
+  it('a kiosk of another site is not sent a byte by the dialer', async () => {
+    const received: Buffer[] = [];
+    const server = tls.createServer(tlsOptions(foreignKeys[1]), (socket) => {
+      socket.on('data', (chunk: Buffer) => received.push(chunk)).on('error', () => undefined);
+    });
+    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(server) }] });
+    await one.waitForRefusal(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its key is not known here: it belongs to another site/);
+    await one.mesh.close();
+    await new Promise((resolve) => server.close(resolve));
+    expect([one.links, received]).toEqual([[], []]);
   });
 
   it.each<[string, (address: { host: string; port: number }) => net.Socket]>([
     ['no certificate', (address) => tls.connect({ ...address, rejectUnauthorized: false })],
-    ['an old TLS', (address) => tls.connect({ ...address, ...bundles[0], maxVersion: 'TLSv1.2' })],
+    ['an old TLS', (address) => tls.connect({ ...address, ...tlsOptions(keys[0]), minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' })],
     ['plain text', (address) => net.connect(address).end('GET / HTTP/1.0\r\n\r\n')],
   ])('%s is refused', async (_what, dial) => {
-    const two = await network.startMesh(2, bundles[1]);
+    const two = await network.startMesh(2, keys[1]);
     const socket = dial({ host: '127.0.0.1', port: two.mesh.port });
     socket.on('error', () => undefined).resume();
-    await two.waitForRefusal(/refused a link.*: the caller is not a kiosk, it shows no certificate of this site/);
+    await two.waitForRefusal(/refused a link.*: it is not a kiosk: it shows no key/);
     expect(two.links).toEqual([]);
   });
 
@@ -83,53 +85,48 @@ describe('strangers (S15)', () => {
     [
       'another uid',
       { uid: 'uid22222' },
-      /kiosk-1 belongs to site one \(uid uid22222\), kiosk-2 to site one \(uid uid00000\): give both the same site file/,
+      /kiosk 1 belongs to site one \(uid uid22222\), kiosk 2 to site one \(uid uid00000\): give both the same site file/,
     ],
-    ['another site', { site: 'two' }, /kiosk-1 belongs to site two/],
+    ['another site', { site: 'two' }, /kiosk 1 belongs to site two/],
     [
       'another protocol version',
       { protocol: PROTOCOL_VERSION + 1 },
-      new RegExp(`kiosk-1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`),
+      new RegExp(`kiosk 1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`),
     ],
   ])('%s is refused, and both sides say why', async (_what, overrides, pattern) => {
-    const two = await network.startMesh(2, bundles[1]);
-    const one = await network.startMesh(1, bundles[0], { peers: [at(2, two)], hello: overrides });
+    const two = await network.startMesh(2, keys[1]);
+    const one = await network.startMesh(1, keys[0], { peers: [at(2, two)], hello: overrides });
     await Promise.all([one.waitForRefusal(pattern), two.waitForRefusal(pattern)]);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
-  it('an id other than that in the certificate is refused', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    expect(await waitForRefusal(rogueClient(two, bundles[2], makeHello(1)))).toMatch(
-      /kiosk-3 claims to be kiosk 1, but its certificate says otherwise/,
+  it('an id other than that of the key is refused', async () => {
+    const two = await network.startMesh(2, keys[1]);
+    expect(await waitForRefusal(rogueClient(two, keys[2], makeHello(1)))).toMatch(
+      /kiosk 3 claims to be kiosk 1, but its key says otherwise/,
     );
-    expect(await waitForRefusal(rogueClient(two, bundles[1], makeHello(2)))).toMatch(/kiosk 2 runs twice/);
-    expect(await waitForRefusal(rogueClient(two, bundles[0], { kiosk: 1 }))).toMatch(/the greeting of kiosk-1 could not be read/);
+    expect(await waitForRefusal(rogueClient(two, keys[1], makeHello(2)))).toMatch(/kiosk 2 runs twice/);
+    expect(await waitForRefusal(rogueClient(two, keys[0], { kiosk: 1 }))).toMatch(/the greeting of kiosk 1 could not be read/);
     expect(two.refusals).toHaveLength(3);
     expect(two.links).toEqual([]);
   });
 
-  it('the certificate identifies the sender; another protocol version is refused before its hello is read', () => {
-    const noneRevoked = () => false;
-    const certificate = (name: unknown) => ({ subject: { CN: name } }) as PeerCertificate;
-    expect(admit(makeHello(2), makeHello(1), certificate('kiosk-1'), noneRevoked)).toEqual({ ok: true, hello: makeHello(1) });
-    for (const name of ['kiosk-3', 'kiosk-11', '', undefined, ['kiosk-1', 'kiosk-3']])
-      expect(admit(makeHello(2), makeHello(1), certificate(name), noneRevoked)).toMatchObject({ ok: false });
-    expect(admit(makeHello(2), makeHello(1), {} as PeerCertificate, noneRevoked)).toMatchObject({ ok: false });
+  it('the key identifies the sender; another protocol version is refused before its hello is read', () => {
+    const keyOf = (kiosk: number) => ({ ok: true, kiosk, isStolen: false }) as const;
+    expect(admit(makeHello(2), makeHello(1), keyOf(1))).toEqual({ ok: true, hello: makeHello(1) });
+    for (const check of [keyOf(3), { ...keyOf(1), isStolen: true }, { ok: false, message: 'unknown' } as const])
+      expect(admit(makeHello(2), makeHello(1), check)).toMatchObject({ ok: false });
     for (const value of [null, undefined, 7, 'hello', [], { ...makeHello(1), kiosk: '1' }])
-      expect(admit(makeHello(2), value, certificate('kiosk-1'), noneRevoked)).toEqual({
-        ok: false,
-        message: 'the greeting of kiosk-1 could not be read',
-      });
-    expect(admit(makeHello(2), { protocol: 9, shape: 'new' }, certificate('kiosk-1'), noneRevoked)).toEqual({
+      expect(admit(makeHello(2), value, keyOf(1))).toEqual({ ok: false, message: 'the greeting of kiosk 1 could not be read' });
+    expect(admit(makeHello(2), { protocol: 9, shape: 'new' }, keyOf(1))).toEqual({
       ok: false,
-      message: `kiosk-1 speaks protocol version 9, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`,
+      message: `kiosk 1 speaks protocol version 9, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`,
     });
   });
 
   it('the log tells another kiosk at an address from another program', async () => {
-    const three = await network.startMesh(3, bundles[2]);
-    const webServer = https.createServer(bundles[1], (_request, response) => response.end('hello'));
+    const three = await network.startMesh(3, keys[2]);
+    const webServer = https.createServer(tlsOptions(keys[1]), (_request, response) => response.end('hello'));
     const webPort = await listen(webServer);
     network.onCleanup(() => {
       webServer.closeAllConnections();
@@ -138,10 +135,10 @@ describe('strangers (S15)', () => {
     const plainServer = net.createServer((socket) => socket.end('220 mail\r\n').on('error', () => undefined));
     const plainPort = await listen(plainServer);
     network.onCleanup(() => plainServer.close());
-    const one = await network.startMesh(1, bundles[0], {
+    const one = await network.startMesh(1, keys[0], {
       peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: plainPort }],
     });
-    await one.waitForRefusal(/no link with kiosk 2 at .*: kiosk-3 answers there, not kiosk-2: correct the address of one of them/);
+    await one.waitForRefusal(/no link with kiosk 2 at .*: kiosk 3 answers there: correct the address of one of them/);
     await one.waitForRefusal(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
     one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: webPort }]);
     await one.waitForRefusal(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);
@@ -151,8 +148,8 @@ describe('strangers (S15)', () => {
 
 describe('rogue peers (S34)', () => {
   it('no message can harm its receiver', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    const rogue = rogueClient(two, bundles[0], makeHello(1));
+    const two = await network.startMesh(2, keys[1]);
+    const rogue = rogueClient(two, keys[0], makeHello(1));
     await two.waitForLinks('+1');
     const craftedMessage = { t: { toString: 1, valueOf: 1 } };
     for (const value of [null, undefined, 7, 'x', [], craftedMessage, { t: 'accepted', slots: 'x' }, { t: 'accepted' }, Buffer.alloc(9)]) {
@@ -175,43 +172,43 @@ describe('rogue peers (S34)', () => {
   });
 
   it('a broken frame ends the link and nothing else', async () => {
-    const two = await network.startMesh(2, bundles[1]);
-    const rogue = rogueClient(two, bundles[0], makeHello(1));
+    const two = await network.startMesh(2, keys[1]);
+    const rogue = rogueClient(two, keys[0], makeHello(1));
     await two.waitForLinks('+1');
     rogue.io.engine.write('2["m"');
     await two.waitForLinks('+1', '-1');
-    rogueClient(two, bundles[0], makeHello(1)).emit(MESSAGE_EVENT, makeMessage(1));
+    rogueClient(two, keys[0], makeHello(1)).emit(MESSAGE_EVENT, makeMessage(1));
     await two.waitForMessages(1);
     expect(two.links).toEqual(['+1', '-1', '+1']);
   });
 
   it('the messages that a server sends before its hello are ignored, and so are further hellos', async () => {
-    const port = await rogueServer(bundles[1], (socket) => {
+    const port = await rogueServer(keys[1], (socket) => {
       socket.emit(MESSAGE_EVENT, makeMessage(1));
       socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, null);
       socket.emit(MESSAGE_EVENT, makeMessage(2));
     });
-    const one = await network.startMesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
     await one.waitForMessages(1);
     expect([one.links, one.messages]).toEqual([['+2'], [makeMessage(2)]]);
   });
 
   it('a hello of another site never becomes a link', async () => {
-    const port = await rogueServer(bundles[1], (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' })));
-    const one = await network.startMesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
-    await one.waitForRefusal(/refused a link: kiosk-2 belongs to site one \(uid uid99999\)/);
+    const port = await rogueServer(keys[1], (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' })));
+    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    await one.waitForRefusal(/refused a link: kiosk 2 belongs to site one \(uid uid99999\)/);
     expect(one.links).toEqual([]);
   });
 
   it('text of a peer is logged short and without control characters', async () => {
-    const server = https.createServer({ ...bundles[1], requestCert: true });
+    const server = https.createServer(tlsOptions(keys[1]));
     const rogue = new Server(server, { transports: ['websocket'], serveClient: false });
     rogue.use((_socket, next) => next(new Error(`\u001b[31mno\n${'x'.repeat(5_000)}`)));
     const port = await listen(server);
     network.onCleanup(() => rogue.close());
-    const one = await network.startMesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
     await one.waitForRefusal(/it refused: \[31mno x{100}/);
     expect(one.refusals[0]!.length).toBeLessThan(300);
   });

@@ -24,6 +24,7 @@ export function encodeChain(chain: readonly Enrolment[]): string {
 
 /** Returns the key of a connection's peer, or null if it has shown no usable certificate. Call it after the handshake. It never throws. */
 export function readPeerKey(socket: TLSSocket): PeerKey | null {
+  if (socket.isSessionReused()) return null;
   try {
     const { publicKey, subjectAltName = '' } = new X509Certificate(socket.getPeerCertificate().raw);
     const json = Buffer.from(CHAIN_PATTERN.exec(subjectAltName)?.[1] ?? '', 'base64url').toString();

@@ -1,0 +1,64 @@
+import { constants, type KeyObject } from 'node:crypto';
+import { once } from 'node:events';
+import { Agent } from 'node:https';
+import tls, { type TLSSocket } from 'node:tls';
+import { type PeerKey, readPeerKey } from '../site/peerKey';
+
+/** The ALPN protocol of a machine that wants to join the site. It uses the same port as the links. */
+export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
+
+/** What a machine shows in a TLS handshake: its link key, and that key's self-signed certificate in PEM. */
+export interface LinkKeys {
+  readonly link: KeyObject;
+  readonly certificate: string;
+}
+
+export interface TlsTarget {
+  readonly host: string;
+  readonly port: number;
+  readonly keys: LinkKeys;
+  /** The ALPN protocol. Without one, the kiosk expects HTTP. */
+  readonly protocol?: typeof PAIRING_PROTOCOL;
+  /** Aborting it destroys the socket, during the handshake or after it. */
+  readonly signal: AbortSignal;
+}
+
+export interface TlsConnection {
+  readonly socket: TLSSocket;
+  /** Null if the peer's certificate can't be read. */
+  readonly peer: PeerKey | null;
+}
+
+/**
+ * Returns the TLS settings of both ends. They accept any certificate, so the caller must check the peer's key before it sends or reads a
+ * byte. Sessions are never resumed, because the peer does not prove its key in a resumed handshake.
+ */
+export function tlsOptions({ link, certificate }: LinkKeys) {
+  return {
+    key: link.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    cert: certificate,
+    minVersion: 'TLSv1.3',
+    rejectUnauthorized: false,
+    secureOptions: constants.SSL_OP_NO_TICKET,
+  } as const;
+}
+
+/**
+ * Opens a TLS connection, and resolves when the handshake is done. Nothing has been sent over it, and the peer is not trusted yet.
+ * Later errors only close the socket.
+ * @throws the system's or the TLS library's error, or an AbortError
+ */
+export async function connectTls({ host, port, keys, protocol, signal }: TlsTarget): Promise<TlsConnection> {
+  signal.throwIfAborted();
+  const socket = tls.connect({ host, port, ...tlsOptions(keys), ...(protocol === undefined ? {} : { ALPNProtocols: [protocol] }) });
+  const destroy = () => socket.destroy();
+  signal.addEventListener('abort', destroy);
+  socket.on('error', destroy).once('close', () => signal.removeEventListener('abort', destroy));
+  await once(socket.setNoDelay(), 'secureConnect', { signal });
+  return { socket, peer: readPeerKey(socket) };
+}
+
+/** Returns an agent that sends one HTTPS request over an open connection. */
+export function createAgent(socket: TLSSocket): Agent {
+  return Object.assign(new Agent(), { createConnection: () => socket });
+}
