@@ -22,11 +22,13 @@ export const PAGE_BYTES = 256 * 1024;
 export const PROTOCOL_VERSION = 2;
 
 /** The newest command version that this program supports. The version that kiosks may actually use is recorded in the log. */
-export const COMMANDS_VERSION = 3;
+export const COMMANDS_VERSION = 4;
 /** The command version that introduced reserves. */
 export const RESERVES_VERSION = 2;
 /** The command version that introduced offline printing, admission and shift opening, and renewing a reserve without a gap. */
 export const OFFLINE_VERSION = 3;
+/** The command version that introduced `enrol` and `stolen`. */
+export const KEYS_VERSION = 4;
 
 /** Warnings about a certificate begin this long before it expires. */
 export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;

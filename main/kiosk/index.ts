@@ -8,6 +8,7 @@ import { appError, describeError, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type Stop } from '../engine';
 import { History } from '../history/history';
+import { commandsIn } from '../log/values';
 import { Links } from '../mesh/links';
 import { HourBuckets } from '../reports/hours';
 import { Reports } from '../reports/reports';
@@ -15,6 +16,7 @@ import { SalesTotals } from '../reports/salesTotals';
 import type { Actions } from '../requests/actions';
 import { readCode, writeCode } from '../requests/codes';
 import type { EnqueueReprint } from '../requests/handlers/reprint';
+import { learnRoster } from '../requests/handlers/roster';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
@@ -206,6 +208,7 @@ class Kiosk implements DriverListener {
     driver.input({ type: 'tick' });
     const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
     if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
+    this.learnRoster();
     void this.reload();
     this.status.onOpen();
     try {
@@ -235,11 +238,13 @@ class Kiosk implements DriverListener {
       case 'applied':
         this.history.add(effect.entry);
         this.links.onApplied(effect.entry.value);
+        if (commandsIn(effect.entry.value).some(({ op }) => op === 'enrol' || op === 'stolen')) this.learnRoster();
         return;
       case 'installed': {
         const { slot, hash } = effect.snapshot;
         this.history.setBase({ slot, hash });
         this.links.learnMembers();
+        this.learnRoster();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
         this.links.historyExchange.tick();
         return;
@@ -284,6 +289,12 @@ class Kiosk implements DriverListener {
       case 'too_old':
         return driver.fail(appError('too_old', stop.version));
     }
+  }
+
+  /** Passes the keys, the addresses and the thefts in the log on to the keyring and the address book. */
+  private learnRoster(): void {
+    void learnRoster({ files: this.files, engine: this.engine });
+    this.links.learnEnrolled();
   }
 
   private tick(): void {

@@ -1,7 +1,9 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
+import { newcomerFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { holdSchema } from '../../shared/domain/events';
+import { clerkSchema } from '../../shared/domain/ids';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, localitySchema } from '../../shared/domain/site';
@@ -60,6 +62,17 @@ const poolSchema = z.strictObject({
 });
 export type PoolState = z.infer<typeof poolSchema>;
 
+/** A kiosk that was enrolled through the log, with the clerk who allowed that, and the log's time then in ms since 1970. */
+const enrolledKioskSchema = z.strictObject({ ...newcomerFields, clerk: clerkSchema, at: z.int().min(0) });
+export type EnrolledKiosk = Readonly<z.infer<typeof enrolledKioskSchema>>;
+
+const rosterSchema = z.strictObject({
+  enrolled: z.array(enrolledKioskSchema),
+  joining: z.array(kioskIdSchema),
+  stolen: z.array(kioskIdSchema),
+});
+export type RosterState = z.infer<typeof rosterSchema>;
+
 /** The head of a snapshot, which holds all state except the row tables. */
 export const snapshotHeadSchema = z.strictObject({
   format: z.int(),
@@ -88,6 +101,8 @@ export const snapshotHeadSchema = z.strictObject({
   /** This field and `reportedSince` are absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
+  /** Absent until a kiosk is enrolled or stolen. */
+  roster: rosterSchema.optional(),
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),
 });

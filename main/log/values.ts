@@ -8,6 +8,8 @@ import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
 import * as paxos from '../paxos';
 
+export { MEMBERS_MAX } from '../paxos';
+
 /** A voting member, identified by its kiosk id and its incarnation. */
 export const memberSchema = z.strictObject({
   kiosk: kioskIdSchema,

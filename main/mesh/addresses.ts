@@ -2,6 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import type { Hello } from '../log/messages';
+import type { EnrolledKiosk } from '../log/snapshot';
 import type { Member, Value } from '../log/values';
 import type { PeerAddress } from './index';
 
@@ -43,6 +44,13 @@ export class AddressBook {
 
   learnFromMembers(members: readonly Member[]): boolean {
     return members.reduce((changed, member) => this.learn(member) || changed, false);
+  }
+
+  /** Learns where kiosks were when they were enrolled. Any address that is already known is newer. */
+  learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): boolean {
+    return kiosks
+      .filter(({ enrolment }) => !this.trustedAddresses.has(enrolment.kiosk))
+      .reduce((changed, { enrolment, ...address }) => this.learn({ kiosk: enrolment.kiosk, ...address }) || changed, false);
   }
 
   learnFromHello(hello: Hello): boolean {

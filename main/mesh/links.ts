@@ -180,6 +180,10 @@ export class Links {
     this.updatePeersIf(memberships.reduce((changed, { members }) => this.addresses.learnFromMembers(members) || changed, false));
   }
 
+  learnEnrolled(): void {
+    this.updatePeersIf(this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolled));
+  }
+
   /** Learns an address from a command that adds or moves a kiosk, before it is in the log. */
   learnAddress(command: Command): void {
     if (command.op !== 'change') return;

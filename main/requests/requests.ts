@@ -28,6 +28,7 @@ import { handleRecover } from './handlers/recover';
 import { handleRefunds } from './handlers/refunds';
 import { Reprinter } from './handlers/reprint';
 import { handleImport, handleWriteOff } from './handlers/reserves';
+import { handleStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
 import { type HandlerDeps, refusalFactory, resultToResponse, Submitter } from './handlers/submitter';
@@ -148,6 +149,13 @@ export class Requests implements KioskService {
         return handleImport(request, approver, submitter, deps);
       case 'write-off':
         return handleWriteOff(request, approver, submitter, deps);
+      case 'stolen':
+        return handleStolen(
+          { op: 'stolen', ...submitter.baseFields(request, approver), kiosks: request.kiosks },
+          submitter,
+          deps,
+          request.timeoutMs,
+        );
       case 'recover':
         return handleRecover(request, deps);
       case 'show':
@@ -182,6 +190,8 @@ export class Requests implements KioskService {
         return this.resubmitBuy(command, restored);
       case 'admit':
         return submitAdmit(command, this.submitter, this.deps);
+      case 'stolen':
+        return handleStolen(command, this.submitter, this.deps);
       case 'change':
         return this.membership.resubmit(command, onProgress);
       default:

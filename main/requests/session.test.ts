@@ -387,7 +387,7 @@ it('every command is checked for every role, and refused when signed out or lock
   const anyClerk = PERMISSIONS.join();
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
-    ...(['show', 'status', 'add_kiosk', 'change', 'import', 'write-off', 'recover', 'stop', 'exit'] as const).map(
+    ...(['show', 'status', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'stop', 'exit'] as const).map(
       (op) => [op, 'kiosks'] as const,
     ),
     ['cancel', anyClerk, { target: 'own' }],

@@ -79,6 +79,8 @@ export class Status {
       self,
       events: engine.tickets.events(),
       addresses: links.addresses,
+      keyring: files.keyring,
+      roster: engine.tickets.roster,
       printers: links.printers,
       awayMs: (kiosk) => links.msSinceHeard(kiosk),
       reportedRemovedFrom: engine.fences.removedFrom,

@@ -4,6 +4,8 @@ import { localized } from '../../shared/i18n/messages';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { EngineView } from '../engine';
 import { AddressBook } from '../mesh/addresses';
+import { Keyring } from '../site/keyring';
+import { Tickets } from '../tickets';
 import { buildView, classifyConnection } from './view';
 
 /** A kiosk in a site of three that has not heard from the others yet. */
@@ -91,6 +93,8 @@ describe('the list of kiosks', () => {
       self: site.kiosks[0]!,
       events: [],
       addresses: new AddressBook(site, 1),
+      keyring: new Keyring('uid', []),
+      roster: new Tickets().roster,
       printers: { get: (kiosk) => (kiosk === 2 ? { label: 'Office', state: 'out_of_paper' } : null) },
       awayMs: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,

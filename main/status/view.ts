@@ -7,6 +7,8 @@ import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { AddressBook } from '../mesh/addresses';
+import type { Keyring } from '../site/keyring';
+import type { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 import type { ChosenPrinters } from './chosenPrinters';
 
@@ -23,6 +25,8 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'u
   readonly self: KioskSpec;
   readonly events: readonly EventState[];
   readonly addresses: AddressBook;
+  readonly keyring: Keyring;
+  readonly roster: Tickets['roster'];
   readonly printers: Pick<ChosenPrinters, 'get'>;
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   readonly awayMs: (kiosk: KioskId) => number | null;
@@ -120,13 +124,15 @@ function explainNotSelling(
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
-function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskSummary[] {
+function listKiosks({ replica, addresses, keyring, roster, printers, awayMs, self }: ViewSources): readonly KioskSummary[] {
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
     const reachedPeer = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
+    const by = keyring.get(kiosk)?.by ?? null;
+    const { clerk = null, at = null } = roster.get(kiosk) ?? {};
     return {
       id: kiosk,
       name,
@@ -140,8 +146,22 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
       heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
       printer: printers.get(kiosk),
+      enrolment: by === null ? null : { by, clerk, at },
+      enrolled: listEnrolledBy([kiosk], keyring, addresses, self.id),
+      joining: roster.isJoining(kiosk) && keyring.trust(kiosk) === 'pinned',
+      stolen: roster.isStolen(kiosk) ? 'logged' : keyring.trust(kiosk) === 'stolen' ? 'here' : null,
     };
   });
+}
+
+/** Returns the kiosks that `signers` have enrolled, directly or through others, except `self` and those that can't link anyway. */
+export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, addresses: AddressBook, self: KioskId): readonly KioskId[] {
+  const kiosks = addresses.all().map(({ kiosk }) => kiosk);
+  // A set's iterator also visits the elements that are added on the way.
+  const found = new Set(signers);
+  for (const signer of found) for (const kiosk of kiosks) if (keyring.get(kiosk)?.by === signer) found.add(kiosk);
+  const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trust(kiosk));
+  return kiosks.filter((kiosk) => found.has(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
 }
 
 function roundElapsed(ms: number | null): number | null {

@@ -1,5 +1,6 @@
 export type { RecallingCommand } from './commands/recall';
 export { cancelTarget } from './commands/reversal';
+export { checkTheft } from './commands/roster';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { Ledger, subjectOf } from './ledger';
 export { createRefusal, type Refused, unknownEventMessage } from './refusals';

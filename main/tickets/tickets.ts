@@ -1,5 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
-import type { Slot } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
@@ -11,7 +11,7 @@ import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
 import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
-import type { Bootstrap, ConfigurationEntry, Value } from '../log/values';
+import type { Bootstrap, ConfigurationEntry, Member, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
 import { admit } from './commands/admit';
@@ -25,6 +25,7 @@ import { payment } from './commands/payment';
 import { confirm, print } from './commands/print';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, isUsed, removeFromShift, voidSale } from './commands/reversal';
+import { enrol, stolen } from './commands/roster';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
 import { Inventory, Pool, type PoolSpec } from './pool';
@@ -32,6 +33,7 @@ import { refuseExpired, unknownCategoryMessage, unknownEventMessage } from './re
 import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
 import { Reserves } from './reserves';
 import { Reversals } from './reversals';
+import { Roster } from './roster';
 import { Rows } from './rows';
 import { type Sale, Sales, saleView } from './sales';
 import { Shifts } from './shifts';
@@ -44,6 +46,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   change,
   clerk,
   confirm,
+  enrol,
   event,
   hold,
   import: importSale,
@@ -52,6 +55,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   print,
   settle,
   shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
+  stolen,
   void: voidSale,
   'write-off': writeOff,
 };
@@ -94,6 +98,7 @@ export class Tickets implements State {
   readonly inventory: Inventory;
   readonly requests: RequestTable;
   readonly reserves: Reserves;
+  readonly roster: Roster;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
   private time: number;
@@ -119,6 +124,7 @@ export class Tickets implements State {
     this.clerks = new Clerks(head.clerks);
     this.shifts = new Shifts(head.openShifts, head.lastShift, restoreRows('shifts'), new Map(head.reportedSince));
     this.reserves = new Reserves(this.inventory, head.reserves);
+    this.roster = new Roster(head.roster);
     this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'));
     this.reversals = new Reversals(restoreRows('undone'));
     for (const row of this.reversals.salesCancelledAfterClose()) removeFromShift(this, this.sales.at(row));
@@ -145,6 +151,7 @@ export class Tickets implements State {
     const kinds = Object.keys(tables) as TableKind[];
     const tableParts = kinds.flatMap((kind) => tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
     const reserves = this.reserves.state();
+    const roster = this.roster.state();
     const reportedSince = [...this.shifts.reportedSince];
     const head: SnapshotHead = {
       slot: this.slot,
@@ -159,6 +166,7 @@ export class Tickets implements State {
       lastShift: this.shifts.lastShiftNumber,
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
+      ...(roster === null ? {} : { roster }),
       firstRows: { ...EMPTY_HEAD.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
     };
     return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
@@ -169,8 +177,16 @@ export class Tickets implements State {
     return this.membership;
   }
 
+  get members(): readonly Member[] {
+    return this.membership.at(-1)?.members ?? [];
+  }
+
   isMember(incarnation: string): boolean {
-    return this.membership.at(-1)?.members.some((member) => member.incarnation === incarnation) === true;
+    return this.members.some((member) => member.incarnation === incarnation);
+  }
+
+  wasEverMember(kiosk: KioskId): boolean {
+    return this.membership.some(({ members }) => members.some((member) => member.kiosk === kiosk));
   }
 
   /** Returns the owner of a sale: the incarnation that its kiosk had when the sale entered the log. It is null if the sale has none. */
@@ -323,6 +339,7 @@ export class Tickets implements State {
       previousMembership === undefined ? null : { ...previousMembership, from: governsFrom(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
+    for (const { kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);
     switch (value.kind) {
       case 'founding':
         this.bootstrap(value);

@@ -78,6 +78,11 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     done: ({ hold }) => messages.commands.held(hold),
   },
   change: { request: ({ change }) => messages.log.change(change), done: doneText },
+  enrol: { request: ({ enrolled, name, address }) => messages.commands.enrol(enrolled, name, address), done: doneText },
+  stolen: {
+    request: ({ kiosks }) => messages.commands.stolen(kiosks.join(', ')),
+    done: ({ reserves }) => joinParts(messages.commands.lockedOut, ...reserves.map(messages.commands.writtenOff)),
+  },
   lend: {
     request: () => messages.commands.lend,
     done: ({ reserve, lent }, terms) =>

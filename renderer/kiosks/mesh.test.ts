@@ -16,6 +16,10 @@ function kiosk(id: number, reaches: readonly number[] | null): KioskSummary {
     heardMs: 0,
     reaches,
     printer: null,
+    enrolment: null,
+    enrolled: [],
+    joining: false,
+    stolen: null,
   };
 }
 

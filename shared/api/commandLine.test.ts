@@ -379,6 +379,7 @@ describe('help', () => {
       'status',
       'add_kiosk',
       'change',
+      'stolen',
       'import',
       'write-off',
       'recover',

@@ -40,6 +40,17 @@ export interface KioskSummary {
   readonly reaches: readonly KioskId[] | null;
   /** The kiosk's printer, or null if the kiosk is not connected or runs without a window. */
   readonly printer: ChosenPrinter | null;
+  /**
+   * Which kiosk enrolled it; null for a kiosk that created or restored the site. The clerk and the time, in ms since 1970, are null unless
+   * the log has the enrolment.
+   */
+  readonly enrolment: { readonly by: KioskId; readonly clerk: string | null; readonly at: number | null } | null;
+  /** The kiosks that it has enrolled, directly or not. The local kiosk and those that are locked out anyway are left out. */
+  readonly enrolled: readonly KioskId[];
+  /** True if it is enrolled, and adds itself to the members as soon as it is linked. */
+  readonly joining: boolean;
+  /** Whether it is entered as stolen: in the log, or so far only at the local kiosk. */
+  readonly stolen: 'logged' | 'here' | null;
 }
 
 /** The validity of this kiosk's certificate. Other kiosks refuse to connect to a kiosk without a valid certificate. */

@@ -7,6 +7,7 @@ import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { exit, help, stop } from './control';
 import type { Definition, EntryDefinition } from './definition';
+import { enrol } from './enrol';
 import { event } from './event';
 import { hold } from './hold';
 import { importLedger } from './import';
@@ -20,6 +21,7 @@ import { settle } from './settle';
 import { shift } from './shift';
 import { show } from './show';
 import { status } from './status';
+import { stolen } from './stolen';
 import { verify } from './verify';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
@@ -43,6 +45,7 @@ export const COMMANDS = [
   status,
   addKiosk,
   change,
+  stolen,
   importLedger,
   writeOff,
   recover,
@@ -50,7 +53,7 @@ export const COMMANDS = [
   exit,
   help,
 ] as const;
-export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), lend, settle];
+export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), enrol, lend, settle];
 
 const [firstSchema, ...otherSchemas] = LOGGED_COMMANDS.map(({ command }) => command);
 export const commandSchema = z.discriminatedUnion('op', [firstSchema!, ...otherSchemas]);

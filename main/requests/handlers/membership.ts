@@ -32,6 +32,8 @@ export class MembershipHandler {
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const kind = op === 'add_kiosk' ? 'add' : request.change;
     const isAdd = kind === 'add';
+    if (kind !== 'remove' && this.deps.files.keyring.trust(kiosk) === 'stolen')
+      return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
     if (isAdd && request.host === undefined) await this.deps.files.refreshSite();
     const address = isAdd
       ? request.host === undefined

@@ -108,9 +108,12 @@ export function refusalFactory(op: string, requestId: string) {
   return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, requestId, reason, ...explanation });
 }
 
-/** Turns the log's result into a response. Membership changes have responses of their own. */
+/** Turns the log's result into a response. Membership changes and thefts have responses of their own. */
 export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
-  if (result.ok && (result.op === 'change' || result.op === 'lend' || result.op === 'settle'))
+  if (
+    result.ok &&
+    (result.op === 'change' || result.op === 'stolen' || result.op === 'enrol' || result.op === 'lend' || result.op === 'settle')
+  )
     return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   if (result.ok && result.op === 'buy') {
     // List the fields, because copying them with a rest pattern measurably slows down a sale.

@@ -9,7 +9,9 @@ export const change: CommandHandler<ChangeCommand> = {
   // The fingerprint omits the address of an added kiosk, because each kiosk fills in the address it knows, so a retry's may differ.
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
-  apply({ reserves, now }, { change: { kind, kiosk }, outcome }, slot) {
+  apply({ reserves, roster, now }, { change: { kind, kiosk }, outcome }, slot) {
+    // A kiosk that is enrolled but not a member yet is removed by ending its permission to add itself.
+    if (kind === 'remove' && roster.endJoining(kiosk)) return { ok: true, op: 'change', slot };
     switch (outcome) {
       case 'already':
       case 'done':
@@ -27,6 +29,8 @@ export const change: CommandHandler<ChangeCommand> = {
       case 'withdrawn':
         return refuseWithdrawn();
       case 'not_allowed':
+        if (kind !== 'remove' && roster.isStolen(kiosk))
+          return createRefusal('change', 'not_allowed', messageFields('kiosk_stolen', kiosk));
         return createRefusal('change', 'not_allowed', messageFields('change_not_allowed', kind, kiosk));
       case undefined:
         return createRefusal('change', 'not_allowed', messageFields('change_alone'));

@@ -1,12 +1,14 @@
-import type { Slot } from '../../../shared/ballot';
+import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { Locality } from '../../../shared/domain/site';
+import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';
 import type { Inventory } from '../pool';
 import type { RequestTable } from '../requests';
 import type { Reserves } from '../reserves';
 import type { Reversals } from '../reversals';
+import type { Roster } from '../roster';
 import type { Sale, Sales } from '../sales';
 import type { Shifts } from '../shifts';
 
@@ -28,6 +30,11 @@ export interface State {
   readonly shifts: Shifts;
   readonly requests: RequestTable;
   readonly reserves: Reserves;
+  readonly roster: Roster;
+  /** The members of the newest configuration. */
+  readonly members: readonly Member[];
+  /** Whether any incarnation of this kiosk is or was a member. */
+  wasEverMember(kiosk: KioskId): boolean;
   /** Whether this incarnation is in the newest configuration. */
   isMember(incarnation: string): boolean;
   /** Returns the only incarnation that may print the originals of a sale or cancel it; null if any kiosk may. */

@@ -17,14 +17,14 @@ import { unreportedKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
-/** Lends a reserve to a kiosk. Only members get one. */
+/** Lends a reserve to a kiosk. Only members that are not stolen get one. */
 export const lend: CommandHandler<LendCommand> = {
   fingerprint: ({ incarnation, after }) => [incarnation, after],
   apply(state, command, slot, index) {
     const { reserves, now } = state;
     const { kiosk, incarnation, certificate } = command;
     const shares = reserves.computeGrant(command, now);
-    if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isNext(command))
+    if (shares.size === 0 || !state.isMember(incarnation) || state.roster.isStolen(kiosk) || !reserves.isNext(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
     const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, certificate, since: now }, shares);
     return { ok: true, op: 'lend', reserve: reserve.id, lent: numbersOfReserve(reserve), slot };

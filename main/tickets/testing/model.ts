@@ -9,7 +9,7 @@ import type { SoldItem } from '../../../shared/domain/sales';
 import type { EventSpec } from '../../../shared/domain/site';
 import { canonicalJson } from '../../hash';
 import { commandsIn, type Value } from '../../log/values';
-import { ALPHA } from '../../paxos';
+import { ALPHA, MEMBERS_MAX } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
 
@@ -77,9 +77,12 @@ export class Model {
   readonly events = new Map<string, ModelEvent>();
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
-  members: Pick<ReadonlyMap<number, string>, 'get'> = new Map();
+  members: Pick<ReadonlyMap<number, string>, 'get' | 'size'> = new Map();
   /** The scans that an offline gate has admitted and the log refuses, as "kiosk sale event number". Each is kept for a day. */
   conflicts: { readonly scan: string; readonly until: number }[] = [];
+  readonly stolen = new Set<number>();
+  /** The kiosks that are enrolled and may still add themselves. */
+  readonly joining = new Set<number>();
   private readonly requests = new Map<string, Request>();
   /** The last admission with each ticket, by "sale event number". */
   private readonly admissions = new Map<
@@ -89,6 +92,9 @@ export class Model {
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
+  /** The link key and the signing key of each enrolled kiosk. */
+  private readonly keys = new Map<number, readonly string[]>();
+  private readonly everMembers = new Set<number>();
   private version = 1;
   /** The first slot in which the members may change again. */
   private changesFrom = 0;
@@ -111,6 +117,10 @@ export class Model {
     if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
       this.members = new Map(value.members.map(({ kiosk, incarnation }) => [kiosk, incarnation]));
       this.changesFrom = value.kind === 'configuration' ? slot + ALPHA : slot;
+      for (const { kiosk } of value.members) {
+        this.everMembers.add(kiosk);
+        this.joining.delete(kiosk);
+      }
     }
     if (value.kind === 'founding') {
       this.coinCents = value.locality.currency === 'CHF' ? 5 : 1;
@@ -194,7 +204,12 @@ export class Model {
         return this.manageClerk(command);
       case 'shift':
         return this.manageShift(command);
+      case 'enrol':
+        return this.enrol(command);
+      case 'stolen':
+        return this.enterTheft(command);
       case 'change':
+        if (command.change.kind === 'remove' && this.joining.delete(command.change.kiosk)) return { ok: true };
         return command.outcome === 'done' || command.outcome === 'already' ? { ok: true } : refuse(command.outcome ?? 'not_allowed');
       case 'lend':
       case 'settle':
@@ -202,6 +217,31 @@ export class Model {
       case 'write-off':
         return this.followReserve(command, actual);
     }
+  }
+
+  private enrol({ kiosk: issuer, enrolment: { kiosk, link, signing, by } }: CommandOf<'enrol'>): ExpectedResult {
+    const clashes = [...this.keys].some(([other, keys]) =>
+      other === kiosk ? keys[0] !== link || keys[1] !== signing : keys[0] === link || keys[1] === signing,
+    );
+    const isTaken = clashes || this.everMembers.has(kiosk) || this.stolen.has(kiosk);
+    if (!this.isTrusted(issuer) || by !== issuer || isTaken || this.members.size >= MEMBERS_MAX) return refuse('not_allowed');
+    this.keys.set(kiosk, [link, signing]);
+    this.joining.add(kiosk);
+    return { ok: true };
+  }
+
+  private enterTheft({ kiosk: issuer, kiosks }: CommandOf<'stolen'>): ExpectedResult {
+    if (!this.isTrusted(issuer) || kiosks.includes(issuer)) return refuse('not_allowed');
+    for (const kiosk of kiosks) {
+      this.stolen.add(kiosk);
+      this.joining.delete(kiosk);
+    }
+    for (const reserve of this.reserves.values()) if (kiosks.includes(reserve.kiosk)) reserve.open = false;
+    return { ok: true };
+  }
+
+  private isTrusted(kiosk: number): boolean {
+    return this.members.get(kiosk) !== undefined && !this.stolen.has(kiosk);
   }
 
   private buy(command: CommandOf<'buy'>): ExpectedResult {
@@ -604,6 +644,8 @@ export function fingerprint(command: Command): string {
   if (command.op === 'buy') return fingerprintItems(command.items);
   if (command.op === 'hold') return canonicalJson(['hold', { ...command.action, until: undefined }]);
   if (command.op === 'change') return canonicalJson(['change', command.change.kind, command.change.kiosk]);
+  if (command.op === 'enrol') return canonicalJson({ ...command.enrolment, by: undefined, signature: undefined });
+  if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
   return canonicalJson(keys.map((key) => fields[key] ?? null));

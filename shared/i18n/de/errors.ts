@@ -213,6 +213,22 @@ export const errors: Catalogue['errors'] = {
     }
   },
   change_alone: () => 'eine Änderung der Mitglieder braucht einen eigenen Eintrag; bitte einzeln anfordern',
+  number_taken: (kiosk) =>
+    `die Nummer oder die Schlüssel von Kiosk ${kiosk} sind schon vergeben; den Beitritt am neuen Rechner neu beginnen`,
+  numbers_used_up: () =>
+    'dieser Standort hat alle Kiosknummern verbraucht, daher kann kein Rechner beitreten; einen neuen Standort anlegen',
+  site_full: (members) => `dieser Standort hat schon ${members} Kioske, mehr sind nicht möglich; zuerst einen außer Betrieb nehmen`,
+  enrol_no_majority: () =>
+    'die Kioske des Standorts haben keine Mehrheit, daher kann jetzt kein Rechner beitreten; die fehlenden Kioske einschalten und erneut versuchen',
+  enrolment_of_other: (kiosk) => `Kiosk ${kiosk} hat diese Aufnahme nicht signiert; den Beitritt am neuen Rechner neu beginnen`,
+  members_only: (kiosk) =>
+    `Kiosk ${kiosk} ist kein Mitglied dieses Standorts, daher wurde nichts geändert; bitte an einem Mitglied wiederholen`,
+  no_such_kiosk: (kiosk) => `dieser Standort hat keinen Kiosk ${kiosk}, daher wurde nichts geändert; bitte die Nummer prüfen`,
+  kiosk_stolen: (kiosk) =>
+    `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er den Standort verlassen und als neuer Kiosk beitreten`,
+  stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
+  stolen_only_here: (kiosks) =>
+    `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
   first_is_manager: () => 'der erste Mitarbeiter muss zur Leitung gehören: die Berechtigung „Mitarbeiter verwalten“ vergeben',
   clerk_exists: (clerk) => `den Mitarbeiter ${clerk} gibt es schon; einen anderen Namen wählen oder den Mitarbeiter ändern`,

@@ -217,6 +217,18 @@ export const errors = {
   no_member: (kiosk: number) => `kiosk ${kiosk} is not a member of this site; status lists the members`,
   change_not_allowed: (kind: ChangeKind, kiosk: number) => NOT_ALLOWED[kind](kiosk),
   change_alone: () => 'a membership change needs a log entry of its own; request it separately',
+  number_taken: (kiosk: number) => `the number or the keys of kiosk ${kiosk} are already in use; start joining again on the new machine`,
+  numbers_used_up: () => 'this site has used all its kiosk numbers, so no machine can join; create a new site',
+  site_full: (members: number) => `this site already has ${members} kiosks, which is the limit; retire one first`,
+  enrol_no_majority: () => "the site's kiosks have no majority, so no machine can join now; switch the missing kiosks on and try again",
+  enrolment_of_other: (kiosk: number) => `kiosk ${kiosk} did not sign this enrolment; start joining again on the new machine`,
+  members_only: (kiosk: number) => `kiosk ${kiosk} is not a member of this site, so nothing was changed; do this at a kiosk that is`,
+  no_such_kiosk: (kiosk: number) => `this site has no kiosk ${kiosk}, so nothing was changed; check the number`,
+  kiosk_stolen: (kiosk: number) =>
+    `kiosk ${kiosk} is entered as stolen and stays locked out; if you have the machine back, let it leave the site and join as a new kiosk`,
+  stolen_self: (kiosk: number) => `kiosk ${kiosk} can't enter itself as stolen; do this at another kiosk`,
+  stolen_only_here: (kiosks: string) =>
+    `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
   clerks_exist: () => 'this site already has clerks; sign in as one of them',
   first_is_manager: () => 'the first clerk of a site must be a manager: add the permission "clerks"',
   clerk_exists: (clerk: string) => `clerk ${clerk} already exists; use another id, or change that one`,

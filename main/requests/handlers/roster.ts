@@ -1,0 +1,96 @@
+import { randomUUID } from 'node:crypto';
+import type { Response } from '../../../shared/api/responses';
+import type { KioskId } from '../../../shared/ballot';
+import type { EnrolCommand } from '../../../shared/commands/enrol';
+import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
+import type { StolenCommand } from '../../../shared/commands/stolen';
+import { KIOSK_ID_MAX } from '../../../shared/constants';
+import type { Enrolment } from '../../../shared/domain/enrolment';
+import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
+import { type PublicKeys, signEnrolment } from '../../site/keys';
+import { listEnrolledBy } from '../../status/view';
+import { checkTheft } from '../../tickets';
+import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
+
+/** A machine that has proved an invitation, and the clerk (with the approving manager, if any) who made that invitation. */
+export type Newcomer = PublicKeys & Pick<EnrolCommand, 'name' | 'host' | 'port' | 'clerk' | 'approver'>;
+
+export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } | { readonly ok: false; readonly why: LocalizedMessage };
+
+/**
+ * Enrols a machine under the next free number, and resolves once this kiosk's keyring has it. After a failure, call it again with the same
+ * keys: if the first attempt has reached the log after all, they get the same number.
+ */
+export async function enrolKiosk(
+  { link, signing, approver, ...fields }: Newcomer,
+  deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
+): Promise<EnrolResult> {
+  const { self, files, engine, driver } = deps;
+  // The keys of a kiosk from the site file are not in the log, which therefore can't refuse them.
+  const pinned = files.keyring.pinned().find((other) => other.link === link || other.signing === signing);
+  if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
+    return { ok: false, why: localized('number_taken', pinned.kiosk) };
+  for (let refused = 0; ; ) {
+    if (engine.problem !== null) return { ok: false, why: engine.problem };
+    const earlier = engine.tickets.roster.findByKey({ link, signing });
+    const kiosk = earlier?.kiosk ?? Math.max(refused, findHighestNumber(deps)) + 1;
+    if (kiosk > KIOSK_ID_MAX) return { ok: false, why: localized('numbers_used_up') };
+    const command: EnrolCommand = {
+      op: 'enrol',
+      requestId: `enrol:${randomUUID()}`,
+      kiosk: self.id,
+      issued: engine.tickets.applied,
+      at: engine.siteTime,
+      ...fields,
+      ...(approver === undefined ? {} : { approver }),
+      enrolment: signEnrolment(files.site.uid, { kiosk, link, signing, by: self.id }, files.keys.signing),
+    };
+    const outcome = engine.tickets.isTooNew(command) ? null : await driver.request(command, BUY_TIMEOUT_MS);
+    if (outcome?.kind !== 'applied') return { ok: false, why: localized('enrol_no_majority') };
+    const { result } = outcome;
+    if (result.ok) {
+      await learnRoster(deps);
+      return { ok: true, enrolment: engine.tickets.roster.get(kiosk)!.enrolment };
+    }
+    if (result.said.code !== 'number_taken' || earlier !== undefined) return { ok: false, why: result.said };
+    refused = kiosk;
+  }
+}
+
+/** Copies the log's enrolments and thefts into the keyring at once, and resolves when that is saved. */
+export function learnRoster({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
+  const { enrolled, stolen } = engine.tickets.roster;
+  return files.learnKeys(
+    enrolled.map(({ enrolment }) => enrolment),
+    stolen,
+  );
+}
+
+/** Locks kiosks out at this kiosk, and then enters the theft in the log. If that fails, the reconciler enters it later. */
+export async function handleStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
+  const { op, requestId, kiosks } = command;
+  const { self, files, engine, links } = deps;
+  const refuse = refusalFactory(op, requestId);
+  const result = engine.tickets.knownResult(command) ?? checkTheft(engine.tickets, self.id, kiosks);
+  if (result?.ok === false) return refuse(result.reason, result);
+  // A mistyped number could never be used, so accept only kiosks that are known here.
+  const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
+  if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
+
+  await files.learnKeys([], kiosks);
+  const outcome = await submitter.submitForOutcome(command, timeoutMs);
+  if ('ok' in outcome)
+    return outcome.reason === 'no_majority' ? refuse(outcome.reason, messageFields('stolen_only_here', kiosks.join(', '))) : outcome;
+  if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
+  if (outcome.result.op !== op) return refuse('id_reused', messageFields('id_reused', requestId));
+  const { reserves, slot } = outcome.result;
+  return { ok: true, op, requestId, kiosks, reserves, slot, enrolled: listEnrolledBy(kiosks, files.keyring, links.addresses, self.id) };
+}
+
+/** Returns the highest number that a kiosk of this site has ever had, as far as this kiosk knows. */
+function findHighestNumber({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
+  const { enrolments, stolen, lost } = files.keyring.export();
+  const { roster, memberships } = engine.tickets;
+  const kiosks = [...enrolments, ...roster.enrolled.map(({ enrolment }) => enrolment), ...memberships.flatMap(({ members }) => members)];
+  return Math.max(...kiosks.map(({ kiosk }) => kiosk), ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost);
+}

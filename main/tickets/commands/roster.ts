@@ -1,0 +1,51 @@
+import type { KioskId } from '../../../shared/ballot';
+import type { EnrolCommand } from '../../../shared/commands/enrol';
+import type { StolenCommand } from '../../../shared/commands/stolen';
+import { messageFields } from '../../../shared/i18n/messages';
+import { MEMBERS_MAX } from '../../log/values';
+import { createRefusal, type Refused } from '../refusals';
+import type { CommandHandler, State } from './handler';
+
+/** Gives a number to a machine's keys, for good. The signature is checked by each kiosk's keyring, which also knows the site file's keys. */
+export const enrol: CommandHandler<EnrolCommand> = {
+  fingerprint: ({ enrolment }) => [enrolment.kiosk, enrolment.link, enrolment.signing],
+  apply(state, { kiosk: issuer, enrolment, name, host, port, clerk, approver, at }, slot) {
+    const { roster, members } = state;
+    const { kiosk, link, signing, by } = enrolment;
+    const refusal = checkIssuer(state, 'enrol', issuer);
+    if (refusal !== null) return refusal;
+    if (by !== issuer) return createRefusal('enrol', 'not_allowed', messageFields('enrolment_of_other', issuer));
+    const earlier = roster.get(kiosk)?.enrolment ?? roster.findByKey(enrolment);
+    const hasOtherKeys = earlier !== undefined && (earlier.kiosk !== kiosk || earlier.link !== link || earlier.signing !== signing);
+    if (hasOtherKeys || roster.isStolen(kiosk) || state.wasEverMember(kiosk))
+      return createRefusal('enrol', 'not_allowed', messageFields('number_taken', kiosk));
+    if (members.length >= MEMBERS_MAX) return createRefusal('enrol', 'not_allowed', messageFields('site_full', MEMBERS_MAX));
+    roster.add({ enrolment, name, host, port, clerk: approver ?? clerk, at });
+    return { ok: true, op: 'enrol', slot };
+  },
+};
+
+/** Records a theft, and withholds the stolen kiosks' reserves from sale. The reconciler removes them from the members afterwards. */
+export const stolen: CommandHandler<StolenCommand> = {
+  fingerprint: ({ kiosks }) => kiosks,
+  apply(state, { kiosk: issuer, kiosks }, slot) {
+    const { roster, reserves } = state;
+    const refusal = checkTheft(state, issuer, kiosks);
+    if (refusal !== null) return refusal;
+    for (const kiosk of kiosks) roster.markStolen(kiosk);
+    const stolenReserves = reserves.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
+    for (const reserve of stolenReserves) reserves.end(reserve, 'stolen', () => false);
+    return { ok: true, op: 'stolen', reserves: stolenReserves.map(({ id }) => id), slot };
+  },
+};
+
+/** Returns a refusal if `issuer` may not enter these kiosks as stolen. The rules leave at least one member that is not stolen. */
+export function checkTheft(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
+  if (kiosks.includes(issuer)) return createRefusal('stolen', 'not_allowed', messageFields('stolen_self', issuer));
+  return checkIssuer(state, 'stolen', issuer);
+}
+
+function checkIssuer({ roster, members }: State, op: 'enrol' | 'stolen', issuer: KioskId): Refused | null {
+  if (roster.isStolen(issuer)) return createRefusal(op, 'not_allowed', messageFields('kiosk_stolen', issuer));
+  return members.some(({ kiosk }) => kiosk === issuer) ? null : createRefusal(op, 'not_allowed', messageFields('members_only', issuer));
+}

@@ -1,0 +1,59 @@
+import type { KioskId } from '../../shared/ballot';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import type { EnrolledKiosk, RosterState } from '../log/snapshot';
+
+/** What the log says about the kiosks' keys: which kiosks were enrolled, which of them have yet to become members, and which are stolen. */
+export class Roster {
+  constructor(private readonly current: RosterState = { enrolled: [], joining: [], stolen: [] }) {}
+
+  /** The kiosks that were enrolled through the log, oldest first. Those whose keys were made with the site file are not among them. */
+  get enrolled(): readonly EnrolledKiosk[] {
+    return this.current.enrolled;
+  }
+
+  get stolen(): readonly KioskId[] {
+    return this.current.stolen;
+  }
+
+  /** Returns the state to store in a snapshot, or null if no kiosk was ever enrolled or stolen. */
+  state(): RosterState | null {
+    return this.enrolled.length + this.stolen.length === 0 ? null : this.current;
+  }
+
+  get(kiosk: KioskId): EnrolledKiosk | undefined {
+    return this.enrolled.find(({ enrolment }) => enrolment.kiosk === kiosk);
+  }
+
+  /** Returns the enrolment that has either of these keys. */
+  findByKey({ link, signing }: Pick<Enrolment, 'link' | 'signing'>): Enrolment | undefined {
+    return this.enrolled.find(({ enrolment }) => enrolment.link === link || enrolment.signing === signing)?.enrolment;
+  }
+
+  /** Whether a kiosk is enrolled and may still add itself to the members. */
+  isJoining(kiosk: KioskId): boolean {
+    return this.current.joining.includes(kiosk);
+  }
+
+  isStolen(kiosk: KioskId): boolean {
+    return this.stolen.includes(kiosk);
+  }
+
+  /** Lets a kiosk join. If it is already enrolled, its first record stays. */
+  add(record: EnrolledKiosk): void {
+    const { kiosk } = record.enrolment;
+    if (this.get(kiosk) === undefined) this.current.enrolled.push(record);
+    if (!this.isJoining(kiosk)) this.current.joining.push(kiosk);
+  }
+
+  /** Ends a kiosk's permission to add itself, and returns whether it had one. */
+  endJoining(kiosk: KioskId): boolean {
+    const wasJoining = this.isJoining(kiosk);
+    this.current.joining = this.current.joining.filter((other) => other !== kiosk);
+    return wasJoining;
+  }
+
+  markStolen(kiosk: KioskId): void {
+    this.endJoining(kiosk);
+    if (!this.isStolen(kiosk)) this.current.stolen.push(kiosk);
+  }
+}

@@ -1,0 +1,54 @@
+import { z } from 'zod';
+import { type KioskId, kioskIdSchema } from '../ballot';
+import { KEYS_VERSION, KIOSK_ID_MAX } from '../constants';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
+import { commandFields, requestFields } from './fields';
+import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
+
+const fields = { op: z.literal('stolen'), kiosks: z.array(kioskIdSchema).min(1).max(KIOSK_ID_MAX) };
+const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const commandSchema = z.strictObject({ ...fields, ...commandFields });
+
+export type StolenRequest = z.infer<typeof requestSchema>;
+export type StolenCommand = z.infer<typeof commandSchema>;
+
+export interface StolenResult extends AppliedResult<'stolen'> {
+  /** The reserves that were written off as stolen. */
+  readonly reserves: readonly string[];
+}
+
+export interface StolenResponse extends ResponseTo<StolenResult> {
+  readonly kiosks: readonly KioskId[];
+  /** The kiosks that the stolen ones have enrolled, directly or not, and that are still trusted. They may be the thief's. */
+  readonly enrolled: readonly KioskId[];
+}
+
+/** Refuses the keys of kiosks for good, and writes off their reserves. The other kiosks then remove them from the members. */
+export const stolen = {
+  op: 'stolen',
+  permission: 'kiosks',
+  notDone: 'changed',
+  request: requestSchema,
+  command: commandSchema,
+  since: () => KEYS_VERSION,
+  help: [{ usage: 'stolen <kiosk_id> ...', description: 'lock a kiosk out for good, remove it and write off its reserve' }],
+  parse(words): StolenRequest {
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+    if (positional.length === 0) throw new ParseError('say which kiosk: for example stolen 3');
+    const kiosks = positional.map((word) => parseKioskAndAddress('stolen', [word]).kiosk);
+    return { op: 'stolen', kiosks: [...new Set(kiosks)], ...parseRequestOptions(options) };
+  },
+  formatResponse: ({ kiosks, reserves, enrolled, requestId }: StolenResponse) =>
+    `kiosk ${kiosks.join(', ')}: ${outcomeText({ reserves })} (${requestId})` +
+    (enrolled.length === 0 ? '' : `\nit enrolled kiosk ${enrolled.join(', ')}; enter any that is not yours as stolen too`),
+  view: defineLogView({
+    command: ({ kiosks }: StolenCommand) => ({ kiosks }),
+    result: ({ reserves }: StolenResult) => ({ reserves }),
+    commandText: ({ kiosks }) => `stolen ${kiosks.join(' ')}`,
+    resultText: outcomeText,
+  }),
+} as const satisfies LoggedDefinition;
+
+function outcomeText({ reserves }: Pick<StolenResult, 'reserves'>): string {
+  return reserves.length === 0 ? 'locked out' : `locked out, reserve ${reserves.join(', ')} written off`;
+}
