@@ -1,13 +1,16 @@
+import path from 'node:path';
 import type { Command } from 'commander';
-import { audit, formatReport, isVerified, loadAuditedSite } from '../operator/audit';
+import { loadAnchor, NO_ANCHOR } from '../operator/anchor';
+import { audit, formatReport, isVerified } from '../operator/audit';
 import { readCodeFile } from '../operator/sealedFile';
-import { type HistorySource, openSource } from '../operator/source';
+import { type HistorySource, openSourceOfSite } from '../operator/source';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
-import { parsePath, siteOption } from './options';
+import { fingerprintOption, parsePath, siteOption } from './options';
 
 interface Options {
   readonly site?: string;
+  readonly fingerprint?: string;
   readonly codeFile?: string;
   readonly json?: true;
 }
@@ -22,21 +25,21 @@ export function define(command: Command, installedSite?: string): void {
         'earlier signed backup shows it.',
     )
     .argument('<history...>', "a kiosk's data folder or a backup")
-    .addOption(
-      siteOption(installedSite, "the site's site.json, next to tickets.pub; needed to check a history's site and a backup's signature"),
-    )
+    .addOption(siteOption(installedSite, "the site's site.json, against which a history's site and a backup's signer are checked"))
+    .addOption(fingerprintOption())
     .option('--code-file <file>', 'the code that a backup was encrypted with', parsePath)
     .option('--json', 'print one line of JSON for each history')
     .addHelpText('after', '\nExit status: 0 verified, 1 not verified, 2 wrong arguments.')
     .action(auditHistories);
 }
 
-async function auditHistories(histories: readonly string[], { site: siteFile, codeFile, json }: Options): Promise<void> {
-  const site = siteFile === undefined ? null : await loadAuditedSite(siteFile, unwrap(await loadSite(siteFile), USAGE_STATUS).uid);
+async function auditHistories(histories: readonly string[], { site: siteFile, fingerprint, codeFile, json }: Options): Promise<void> {
+  const site =
+    siteFile === undefined ? NO_ANCHOR : await loadAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
   const sources: HistorySource[] = [];
-  for (const history of histories) sources.push(unwrap(await openSource(parsePath(history), code), USAGE_STATUS));
-  const results = await audit(sources, site);
+  for (const history of histories) sources.push(unwrap(await openSourceOfSite(parsePath(history), code, site.backupCode), USAGE_STATUS));
+  const results = await audit(sources, { ...site, fingerprint: fingerprint ?? null });
   for (const result of results) print(json ? JSON.stringify(result) : formatReport(result));
   if (!results.every(isVerified)) process.exitCode = FAILURE_STATUS;
 }

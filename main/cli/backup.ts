@@ -1,11 +1,9 @@
-import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { writeBackup } from '../operator/backup';
 import { locateKiosk } from '../operator/location';
 import { readCodeFile, writeCodeFile } from '../operator/sealedFile';
 import { toolCommand } from '../site/remedies';
-import { loadTicketKey } from '../site/ticketKeys';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
 import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
 
@@ -18,10 +16,10 @@ export function define(command: Command, installedSite?: string): void {
   command
     .description(
       'Writes everything that was sold into one file, which can be checked (audit) and restored (restore). The kiosk can sell ' +
-        "meanwhile; later sales are in the next backup. The history is checked first, and the file is signed with the site's key. " +
+        "meanwhile; later sales are in the next backup. The history is checked first, and the file is signed with the kiosk's key. " +
         "An old backup of that name is replaced once the new one is complete. It includes this kiosk's offline sales. Those of " +
         'another kiosk are included once that one has reported them.\n\n' +
-        "A backup has no keys of the site, but it has all sales, and clerks' PINs as hashes, which can be guessed. So encrypt every " +
+        "A backup has no secret keys, but it has all sales, and clerks' PINs as hashes, which can be guessed. So encrypt every " +
         'backup that leaves this machine. Nobody can open it without the code, so keep a copy of the code, but not with the backups.',
     )
     .argument('[kiosk_id]', "the kiosk's number", parseKioskId)
@@ -50,13 +48,12 @@ async function createCode(file: string): Promise<void> {
 async function backUp(kiosk: KioskId, file: string, options: Options): Promise<void> {
   const location = unwrap(await locateKiosk(kiosk, options));
   const code = options.codeFile === undefined ? null : unwrap(await readCodeFile(options.codeFile, true));
-  const key = await loadTicketKey(path.dirname(location.siteFile), kiosk, location.site.uid);
-  const { slots, hash, offline } = unwrap(await writeBackup(location, file, key.ok ? key.value.privateKey : null, code));
+  const { slots, hash, offline, unsigned } = unwrap(await writeBackup(location, file, code));
   print(`wrote ${file}: slots 1 to ${slots}, hash ${hash}${code === null ? '' : ', encrypted'}`);
   if (offline > 0) print(`it includes ${offline} offline sales that are not in the log yet`);
   if (code === null)
     printError(
       `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${toolCommand('backup')} --help`,
     );
-  if (!key.ok) printError(`it is NOT SIGNED: ${key.message}`);
+  if (unsigned !== null) printError(`it is NOT SIGNED: ${unsigned}`);
 }

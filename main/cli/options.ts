@@ -36,6 +36,10 @@ export function dataOption(): Option {
   return new Option('--data <dir>', description).argParser(parsePath);
 }
 
+export function fingerprintOption(): Option {
+  return new Option('--fingerprint <text>', "the fingerprint on the site's recovery sheet, against which a backup's signer is checked");
+}
+
 /** The values of `siteOption` and `dataOption`, as absolute paths. */
 export interface PathOptions {
   readonly site?: string;

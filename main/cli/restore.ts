@@ -1,12 +1,25 @@
+import os from 'node:os';
+import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
+import { listPins, type SiteFile } from '../../shared/domain/site';
+import { loadAnchor, NO_ANCHOR, UNANCHORED } from '../operator/anchor';
+import { formatReport } from '../operator/audit';
 import { locateKiosk } from '../operator/location';
-import { restore } from '../operator/restore';
+import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
+import { checkEmpty, checkSoldUpTo, type Generation, type RestoreOptions, restore } from '../operator/restore';
 import { readCodeFile } from '../operator/sealedFile';
-import { print, UsageError, unwrap } from './command';
-import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
+import { isUnfinished } from '../operator/source';
+import { BASE_PORT, writeKioskFiles } from '../site/create';
+import { dataFolder } from '../site/folders';
+import { formatFingerprint } from '../site/keys';
+import { siteFileIn } from '../site/load';
+import { fileSize } from '../storage/files';
+import { CommandError, print, UsageError, unwrap } from './command';
+import { dataOption, fingerprintOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
 
 interface Options extends PathOptions {
+  readonly fingerprint?: string;
   readonly codeFile?: string;
   readonly soldUpTo?: ReadonlyMap<string, number>;
   /** Set if nothing was sold after the backup. */
@@ -20,6 +33,9 @@ export function define(command: Command, installedSite?: string): void {
         'new data folder for one kiosk, with everything in the backup, and begins a new generation of the site. Start that kiosk, ' +
         'then the others with empty data folders, and add them again. Old kiosks that turn up later do not sell, and say what to do. ' +
         "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
+        'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
+        'never used. That kiosk gets new keys, and the others join it anew. The same happens with a site.json of version 0.1.0, which is ' +
+        'replaced. Printed tickets stay valid.\n\n' +
         'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, give the highest ticket number of each event ' +
         'that anybody has seen since the backup: on a ticket, a screen or in the printer. The lowest number is sold first, so ' +
         'everything up to that number may be sold, and stays out of sale. (After an earlier recovery the highest is sold first: then ' +
@@ -35,6 +51,7 @@ export function define(command: Command, installedSite?: string): void {
     .option('--nothing-since', 'nothing was sold after the backup, for example because all kiosks were stopped')
     .option('--code-file <file>', 'the code that the backup was encrypted with', parsePath)
     .addOption(siteOption(installedSite))
+    .addOption(fingerprintOption())
     .addOption(dataOption())
     .addHelpText('after', '\nExit status: 0 restored, 1 not restored, 2 wrong arguments.')
     .action(restoreKiosk);
@@ -47,20 +64,55 @@ function addSoldUpTo(text: string, previous?: ReadonlyMap<string, number>): Read
 }
 
 async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): Promise<void> {
-  const { codeFile, soldUpTo = new Map(), nothingSince = false } = options;
-  const location = unwrap(await locateKiosk(kiosk, options));
+  const { site: siteFile, codeFile, fingerprint = null, soldUpTo = new Map(), nothingSince = false } = options;
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
-  const { slot, generation, offline, notes, heldBack } = unwrap(await restore(location, { backup, code, soldUpTo, nothingSince }));
-  print(
-    `restored ${location.data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`,
-  );
+  const request = { backup, code, soldUpTo, nothingSince };
+  if (siteFile !== undefined && (await fileSize(siteFile)) === null)
+    return restoreWithNewKeys(siteFile, null, kiosk, options, { ...request, anchor: { ...NO_ANCHOR, fingerprint } });
+  const location = unwrap(await locateKiosk(kiosk, options));
+  const anchor = { ...(await loadAnchor(path.dirname(location.siteFile), location.site)), fingerprint };
+  if (listPins(location.site).length === 0)
+    return restoreWithNewKeys(location.siteFile, location.site, kiosk, options, { ...request, anchor });
+  printGeneration(location.data, unwrap(await restore(location, { ...request, anchor })));
+  const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
+  const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
+  print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
+}
+
+/** @param oldSite the site of version 0.1.0 that is in `siteFile`, or null if there is no such file */
+async function restoreWithNewKeys(
+  siteFile: string,
+  oldSite: SiteFile | null,
+  kiosk: KioskId,
+  options: Options,
+  { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
+): Promise<void> {
+  const folder = path.dirname(siteFile);
+  if (siteFile !== siteFileIn(folder)) throw new UsageError(`a new site's file must be named ${siteFileIn(folder)}`);
+  const inspected = unwrap(await inspectBackup(backup, code, anchor, oldSite === null ? undefined : folder));
+  const { audit, summary } = inspected;
+  if (audit.problems.includes(UNANCHORED.new)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
+  const data = options.data ?? dataFolder(summary.site, kiosk);
+  const problem = checkSoldUpTo(audit, soldUpTo, nothingSince);
+  if (problem !== null) throw new CommandError(problem);
+  const notEmpty = (await isUnfinished(data)) ? null : await checkEmpty(data);
+  if (notEmpty !== null) unwrap(notEmpty);
+  const self = oldSite?.kiosks.find(({ id }) => id === kiosk) ?? { id: kiosk, host: os.hostname(), port: BASE_PORT };
+  const restored = unwrap(await restoreAsNewSite(inspected, { self, soldUpTo, data }));
+  await writeKioskFiles(folder, restored);
+  printGeneration(data, restored);
+  if (audit.problems.includes(UNANCHORED.old)) print('note: the backup is of version 0.1.0, and its signature was not checked');
+  const fingerprint = formatFingerprint(summary.uid, listPins(restored.site)[0]!);
+  print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);
+  print(`next: start kiosk ${kiosk} with --site ${siteFile}; then let the other machines join it`);
+}
+
+function printGeneration(data: string, { slot, generation, offline, notes, heldBack }: Generation): void {
+  print(`restored ${data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`);
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   for (const note of notes) print(`note: ${note}`);
   for (const { event, upTo, inReserves } of heldBack) {
     const reservesNote = inReserves === 0 ? '' : `, nor the next ${inReserves}, which may be in reserves`;
     print(`free numbers up to ${upTo} of ${event} are no longer for sale${reservesNote}`);
   }
-  const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
-  const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
-  print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
 }

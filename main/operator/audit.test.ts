@@ -1,25 +1,31 @@
-import { generateKeyPairSync, sign } from 'node:crypto';
+import { type KeyObject, sign } from 'node:crypto';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
 import { canonicalJson, hashText } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { EMPTY_KEYRING } from '../site/keyring';
+import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
+import { type Anchor, NO_ANCHOR } from './anchor';
 import { audit, formatReport } from './audit';
 import { writeBackupFile } from './exportFile';
 import { openSource } from './source';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
-const KEYS = generateKeyPairSync('ed25519');
-const SITE = { uid: UID, publicKeys: [KEYS.publicKey], droppedKeys: [] };
+const KEYS = generateKeys();
+const ROOT = enrolRoot(UID, 1, KEYS);
+const pinning = (...enrolments: Enrolment[]) => ({ ...EMPTY_KEYRING, enrolments });
+const SITE: Anchor = { ...NO_ANCHOR, uid: UID, keyring: pinning(ROOT) };
 const LAST_SLOT = 60;
-const HEAD = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
+const HEAD: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keyring: pinning(ROOT) };
 
 let root: string;
 let entries: readonly AppliedEntry[];
@@ -30,12 +36,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-async function auditAll(sourcePaths: readonly string[], site: Parameters<typeof audit>[1]) {
+async function auditAll(sourcePaths: readonly string[], site: Anchor | null) {
   const sources = await Promise.all(sourcePaths.map(async (sourcePath) => unwrap(await openSource(sourcePath))));
-  return audit(sources, site);
+  return audit(sources, site ?? NO_ANCHOR);
 }
 
-async function auditOne(sourcePath: string, site: typeof SITE | null) {
+async function auditOne(sourcePath: string, site: Anchor | null) {
   return (await auditAll([sourcePath], site))[0]!;
 }
 
@@ -64,9 +70,9 @@ async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets |
   return auditOne(folder, null);
 }
 
-async function writeBackup(file: string, key: typeof KEYS.privateKey | null = KEYS.privateKey): Promise<string> {
+async function writeBackup(file: string, key: KeyObject | null = KEYS.signing, head = HEAD): Promise<string> {
   const target = path.join(root, file);
-  expect(await writeBackupFile(target, HEAD, Readable.from(entries), key)).toMatchObject({ ok: true });
+  expect(await writeBackupFile(target, head, Readable.from(entries), key)).toMatchObject({ ok: true });
   return target;
 }
 
@@ -249,18 +255,16 @@ describe('a backup file', () => {
   });
 
   it('is not verified if it is unsigned, signed with another key, of another site, or unchecked', async () => {
-    const findProblems = async (file: string, site: typeof SITE | null) => (await auditOne(file, site)).problems;
+    const findProblems = async (file: string, site: Anchor | null) => (await auditOne(file, site)).problems;
     const file = await writeBackup('season.export');
-    expect(await findProblems(file, null)).toEqual([expect.stringContaining('its signature is not checked: add --site FILE')]);
-    expect(await findProblems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
-    const foreignKeys = generateKeyPairSync('ed25519');
-    expect(await findProblems(file, { ...SITE, publicKeys: [foreignKeys.publicKey] })).toEqual([
-      expect.stringContaining('not signed by this site'),
+    expect(await findProblems(file, null)).toEqual([
+      expect.stringMatching(/^nothing shows that its signer.*--site FILE, or --fingerprint/),
     ]);
-    const rotatedSite = { ...SITE, publicKeys: [foreignKeys.publicKey], droppedKeys: [KEYS.publicKey] };
-    const [droppedKeyResult] = await auditAll([file], rotatedSite);
-    expect(droppedKeyResult).toMatchObject({ problems: [], signature: 'checked_old' });
-    expect(formatReport(droppedKeyResult!)).toContain('with a key that was dropped since');
+    expect(await findProblems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
+    for (const kiosk of [1, 2]) {
+      const foreignSite = { ...SITE, keyring: pinning(enrolRoot(UID, kiosk, generateKeys())) };
+      expect(await findProblems(file, foreignSite)).toEqual([expect.stringContaining('not signed by this site')]);
+    }
     expect(await findProblems(file, { ...SITE, uid: 'uid11111' })).toEqual([
       expect.stringContaining('it belongs to another site (uid uid00000)'),
     ]);
@@ -281,6 +285,49 @@ describe('a backup file', () => {
   });
 });
 
+describe('the signer of a backup', () => {
+  const [second, third] = [generateKeys(), generateKeys()];
+  const enrolments = [
+    ROOT,
+    signEnrolment(UID, { kiosk: 2, ...derivePublicKeys(second), by: 1 }, KEYS.signing),
+    signEnrolment(UID, { kiosk: 3, ...derivePublicKeys(third), by: 2 }, second.signing),
+  ];
+  const fingerprint = formatFingerprint(UID, ROOT);
+  const writeAsThird = (chain = enrolments) => writeBackup('third', third.signing, { ...HEAD, kiosk: 3, keyring: pinning(...chain) });
+
+  it('is followed through its chain to a pin or to the fingerprint, and is named', async () => {
+    const file = await writeAsThird();
+    for (const anchor of [SITE, { ...NO_ANCHOR, fingerprint: fingerprint.toLowerCase().replaceAll('-', ' ') }]) {
+      const result = await auditOne(file, anchor);
+      expect(result).toMatchObject({ problems: [], signature: 'checked' });
+      expect(formatReport(result)).toContain(`signer: kiosk 3, enrolled by kiosk 2, enrolled by kiosk 1; fingerprint ${fingerprint}`);
+    }
+    expect(await cli('audit', file, '--fingerprint', fingerprint)).toMatchObject({ status: 0 });
+    expect(await cli('audit', file, '--fingerprint', 'AAAA')).toMatchObject({ status: 1, out: expect.stringContaining('is not AAAA') });
+  });
+
+  it('is refused if it only claims to be enrolled', async () => {
+    const file = await writeAsThird([ROOT, signEnrolment(UID, { kiosk: 3, ...derivePublicKeys(third), by: 1 }, third.signing)]);
+    for (const anchor of [SITE, { ...NO_ANCHOR, fingerprint }]) expect((await auditOne(file, anchor)).problems).toHaveLength(1);
+  });
+
+  it('is refused if it was stolen, or if only a stolen kiosk vouches for it', async () => {
+    const file = await writeAsThird();
+    const auditWith = (stolen: number, pinCount: number) =>
+      auditOne(file, { ...SITE, keyring: { ...pinning(...enrolments.slice(0, pinCount)), stolen: [stolen] } });
+    expect((await auditWith(3, 3)).problems).toEqual([expect.stringContaining('kiosk 3 was STOLEN')]);
+    expect((await auditWith(2, 2)).problems).toEqual([expect.stringContaining('kiosk 2 was STOLEN')]);
+    expect(formatReport(await auditWith(2, 3))).toMatch(/enrolled by kiosk 2 \(STOLEN\).*THE HISTORY IS VERIFIED/s);
+  });
+
+  it('is the shared key in version 0.1.0, for which no fingerprint vouches', async () => {
+    const file = await writeBackup('old', second.signing, { ...HEAD, keyring: undefined });
+    expect(await auditOne(file, { ...SITE, oldKeys: [enrolments[1]!.signing] })).toMatchObject({ problems: [], signature: 'checked_old' });
+    for (const anchor of [SITE, { ...SITE, oldKeys: [ROOT.signing] }, { ...NO_ANCHOR, fingerprint }])
+      expect((await auditOne(file, anchor)).problems).toHaveLength(1);
+  });
+});
+
 describe('the last line of a backup', () => {
   it('has a signature over site, length and last hash, in a format that never changes', async () => {
     const lines = await readExportLines();
@@ -288,7 +335,7 @@ describe('the last line of a backup', () => {
     const findProblems = async (change: { uid?: string; slots?: number; hash?: string }) => {
       const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
       const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
-      const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.privateKey);
+      const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.signing);
       const tail = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });
       await writeFile(file, gzipSync([...lines.slice(0, -1), tail].join('\n')));
       return (await auditOne(file, SITE)).problems;
@@ -303,7 +350,7 @@ describe('the last line of a backup', () => {
     const before = await readFile(await writeBackup('season.export'));
     const forgedEntries = Readable.from(forge(lowerTotal, 33, true));
     const file = path.join(root, 'season.export');
-    expect(await writeBackupFile(file, HEAD, forgedEntries, KEYS.privateKey)).toMatchObject({
+    expect(await writeBackupFile(file, HEAD, forgedEntries, KEYS.signing)).toMatchObject({
       ok: false,
       message: expect.stringMatching(/^slot 33: /),
     });

@@ -1,11 +1,8 @@
-import type { KeyObject } from 'node:crypto';
-import path from 'node:path';
 import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { loadDroppedPublicKeys, loadTicketPublicKeys } from '../site/ticketKeys';
-import { isSignedBy } from './exportFile';
-import { type Finding, formatEntry, HistoryVerifier, type Totals } from './historyVerifier';
+import { type Anchor, checkSignature, type SignatureCheck, type Signer } from './anchor';
+import { type Finding, formatEntry, HistoryVerifier, type SiteFacts, type Totals } from './historyVerifier';
 import type { HistorySource, SourceEnd } from './source';
 
 export interface AuditResult {
@@ -20,30 +17,28 @@ export interface AuditResult {
   readonly problems: readonly string[];
   /** If this history is shorter than the longest one: that one's name and its lead in slots. A running kiosk may lag a little. */
   readonly behind: { readonly source: string; readonly slots: number } | null;
-  /** The result of the signature check. `checked_old`: the site has since dropped the key. `none`: a data folder, which is unsigned. */
-  readonly signature: 'checked' | 'checked_old' | 'not_checked' | 'none';
+  /** The result of the signature check, or `none` for a data folder, which is unsigned. */
+  readonly signature: SignatureCheck['signature'] | 'none';
+  readonly signer: Signer | null;
 }
 
 export function isVerified({ finding, problems }: Pick<AuditResult, 'finding' | 'problems'>): boolean {
   return finding === null && problems.length === 0;
 }
 
-export interface AuditedSite {
-  readonly uid: string;
-  /** The site's current public keys, or null if the key file is missing. */
-  readonly publicKeys: readonly KeyObject[] | null;
-  readonly droppedKeys: readonly KeyObject[];
+/** Verifies histories, compares them slot by slot, and returns a result for each. */
+export function audit(sources: readonly HistorySource[], anchor: Anchor): Promise<readonly AuditResult[]> {
+  return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
-export async function loadAuditedSite(siteFile: string, uid: string): Promise<AuditedSite> {
-  const folder = path.dirname(siteFile);
-  const keys = await loadTicketPublicKeys(folder);
-  return { uid, publicKeys: keys.ok ? keys.value : null, droppedKeys: await loadDroppedPublicKeys(folder) };
+/** Verifies one history, and also returns what it says about its site. */
+export async function auditOne(source: HistorySource, anchor: Anchor): Promise<{ result: AuditResult; facts: SiteFacts | null }> {
+  const reader = new HistoryReader(source, anchor);
+  const [result] = await compare([reader]);
+  return { result: result!, facts: reader.verifier.facts };
 }
 
-/** Verifies histories, compares them slot by slot, and returns a result for each. Without `site`, uid and signature are not checked. */
-export async function audit(sources: readonly HistorySource[], site: AuditedSite | null): Promise<readonly AuditResult[]> {
-  const readers = sources.map((source) => new HistoryReader(source, site));
+async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {
   for (let slot = 1; readers.some((reader) => reader.reading); slot += 1) {
     for (const reader of readers) await reader.step(slot);
     const activeReaders = readers.filter((reader) => reader.current !== undefined);
@@ -69,20 +64,21 @@ class HistoryReader {
   /** The entry of the current slot. It is undefined once this history has ended or has diverged from another one. */
   current: { readonly hash: unknown } | undefined;
   reading = true;
-  private readonly verifier = new HistoryVerifier();
+  readonly verifier = new HistoryVerifier();
   private finding: Finding | null = null;
   private signature: AuditResult['signature'];
+  private signer: Signer | null = null;
   private offline = 0;
   private readonly notes: string[] = [];
   private readonly problems: string[] = [];
 
   constructor(
     private readonly source: HistorySource,
-    private readonly site: AuditedSite | null,
+    private readonly anchor: Anchor,
   ) {
     this.signature = source.head === null ? 'none' : 'not_checked';
-    if (site !== null && source.uid !== site.uid)
-      this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${site.uid})`);
+    if (anchor.uid !== null && source.uid !== anchor.uid)
+      this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
   }
 
   get currency(): string {
@@ -98,10 +94,10 @@ class HistoryReader {
   }
 
   result(longest: HistoryReader): AuditResult {
-    const { verifier, offline, notes, finding, problems, signature } = this;
+    const { verifier, offline, notes, finding, problems, signature, signer } = this;
     const slots = longest.slots - this.slots;
     const behind = finding !== null || slots === 0 ? null : { source: longest.name, slots };
-    return { source: this.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature };
+    return { source: this.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature, signer };
   }
 
   async step(slot: number): Promise<void> {
@@ -162,36 +158,31 @@ class HistoryReader {
       this.problems.push(
         `it says that it ends at slot ${tail.slots} with hash ${tail.hash}, but it ends at slot ${totals.slots} with ${totals.hash}`,
       );
-    this.checkSignature(tail);
-  }
-
-  private checkSignature(tail: NonNullable<Extract<SourceEnd, { kind: 'whole' }>['tail']>): void {
-    if (tail.signature === null) this.problems.push('it is not signed: the kiosk that wrote it had no key of the site');
-    else if (this.site === null) this.problems.push('its signature is not checked: add --site FILE, with tickets.pub next to that file');
-    else if (this.site.publicKeys === null)
-      this.problems.push(
-        'its signature is not checked: there is no tickets.pub next to the site file; copy it from where the site was made',
-      );
-    else if (isSignedBy(this.source.uid, tail, this.site.publicKeys)) this.signature = 'checked';
-    else if (isSignedBy(this.source.uid, tail, this.site.droppedKeys)) this.signature = 'checked_old';
-    else this.problems.push('it is not signed by this site: it was changed, or made elsewhere');
+    const { signature, signer, problem } = checkSignature(this.source.head!, tail, this.anchor);
+    this.signature = signature;
+    this.signer = signer;
+    if (problem !== null) this.problems.push(problem);
   }
 }
 
 const SIGNATURE_LABELS: Readonly<Record<AuditResult['signature'], string>> = {
   checked: '; signed by the site',
-  checked_old: '; signed by the site with a key that was dropped since: valid unless that key was stolen',
+  checked_old: '; signed by the site with a key of version 0.1.0, which all kiosks shared: valid unless one of them was stolen',
   not_checked: '',
   none: '',
 };
 
-export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature }: AuditResult): string {
+export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature, signer }: AuditResult): string {
   const lines = [source];
   lines.push(
     totals.slots === 0
       ? '  nothing is verified'
       : `  verified: slots 1 to ${totals.slots}, generation ${totals.generation}, hash ${totals.hash}${SIGNATURE_LABELS[signature]}`,
   );
+  if (signer !== null) {
+    const kiosks = signer.chain.map((kiosk) => `kiosk ${kiosk}${signer.stolen.includes(kiosk) ? ' (STOLEN)' : ''}`);
+    lines.push(`  signer: ${kiosks.join(', enrolled by ')}; fingerprint ${signer.fingerprint ?? 'unknown'}`);
+  }
   if (finding !== null) {
     lines.push(`  FIRST CHANGED ENTRY: slot ${finding.slot}: ${finding.what}`);
     lines.push(`    ${finding.entry}`);

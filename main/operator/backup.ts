@@ -1,5 +1,8 @@
-import type { KeyObject } from 'node:crypto';
+import path from 'node:path';
+import { listPins } from '../../shared/domain/site';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { readKeyring, readKeys } from '../site/keyFiles';
+import { Keyring } from '../site/keyring';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
@@ -14,19 +17,20 @@ export interface WrittenBackup {
   readonly hash: string;
   /** The number of offline sales in the backup that are not in the log yet. */
   readonly offline: number;
+  /** Why the backup is not signed, or null if it is. */
+  readonly unsigned: string | null;
 }
 
 /**
  * Writes a kiosk's history and offline sales to a file. The kiosk may be running. An existing file is only replaced if it is a backup.
- * @param key signs the backup; null for no signature
  * @param code encrypts the backup; null for no encryption
  */
 export async function writeBackup(
-  { site: { site, uid }, spec: { id: kiosk }, data }: KioskLocation,
+  { siteFile, site, spec: { id: kiosk }, data }: KioskLocation,
   file: string,
-  key: KeyObject | null,
   code: string | null,
 ): Promise<Result<WrittenBackup>> {
+  const { uid, oldTicketKeys } = site;
   const owner = await readOwner(data);
   if (owner === null) return refused(`${data} is not a kiosk's data folder: add --data DIR if kiosk ${kiosk} has its data elsewhere`);
   if (owner.uid !== uid || owner.kiosk !== kiosk)
@@ -35,12 +39,17 @@ export async function writeBackup(
     );
   const offlineSales = await readOfflineSales(data, uid);
   if (!offlineSales.ok) return refused(`no backup of kiosk ${kiosk} was written: ${offlineSales.message}`);
+  const keys = readKeys(path.dirname(siteFile), kiosk);
+  const saved = readKeyring(path.dirname(siteFile), kiosk);
+  // A damaged keyring must not prevent a backup. The log in it has the same facts.
+  const keyring = new Keyring(uid, listPins(site), saved.ok ? saved.value : undefined).export();
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
-    const head = { site, uid, kiosk, version: APP_VERSION, at: Date.now() };
-    const result = await writeBackupFile(file, head, readFullHistory(data), key, code, offlineSales.value);
+    const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys };
+    const result = await writeBackupFile(file, head, readFullHistory(data), keys.ok ? keys.value.signing : null, code, offlineSales.value);
     if (!result.ok) return refused(`no backup of kiosk ${kiosk} was written: ${result.message}`);
-    return { ok: true, value: { slots: result.tail.slots, hash: result.tail.hash, offline: result.offline } };
+    const { slots, hash } = result.tail;
+    return { ok: true, value: { slots, hash, offline: result.offline, unsigned: keys.ok ? null : keys.message } };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     return refused(`${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`);

@@ -1,30 +1,36 @@
-import { createHash, type KeyObject, sign, verify } from 'node:crypto';
+import { createHash, type KeyObject, sign } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
+import { publicKeySchema } from '../../shared/domain/enrolment';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { savedKeyringSchema } from '../site/keyring';
+import { isSignedBy } from '../site/keys';
+import type { Result } from '../site/load';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { HistoryVerifier } from './historyVerifier';
 import { createEncryptStream, decryptFile, isSealed, SealError } from './sealedFile';
 
 /**
- * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site. Then comes
- * one entry per line, as in the archive, and one line for each offline sale that these entries lack.
- * The last line has the totals and the site's signature.
+ * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site and has its
+ * public keys. Then comes one entry per line, as in the archive, and one line for each offline sale that these entries lack.
+ * The last line has the totals and the kiosk's signature.
  */
-const FORMAT = 2;
-/** The format number of a backup without offline sales. It is the old one, so that earlier versions can still read such backups. */
-const FORMAT_WITHOUT_OFFLINE = 1;
-/** The site's key also signs tickets. This prefix keeps a backup signature from being valid for a ticket, and vice versa. */
+const FORMAT = 3;
+export const BACKUP_EXTENSION = '.backup';
+/** The folder that holds the automatic backups in the target that a manager has chosen. */
+export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
+/** The kiosk's key also signs tickets. This prefix keeps a backup signature from being valid for a ticket, and vice versa. */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
-const headSchema = z.strictObject({
+const headSchema = z.object({
   export: z.literal('quorum-kiosk'),
   format: z.int(),
   site: z.string(),
@@ -34,6 +40,10 @@ const headSchema = z.strictObject({
   version: z.string(),
   /** When the backup was written, in ms since 1970 by that kiosk's clock. */
   at: z.int(),
+  /** The keys that the kiosk knew. Formats 1 and 2, of version 0.1.0, have none: they are signed with a key that all kiosks shared. */
+  keyring: savedKeyringSchema.optional(),
+  /** As in the site file. */
+  oldTicketKeys: z.array(publicKeySchema).optional(),
 });
 export type BackupHeader = z.infer<typeof headSchema>;
 
@@ -86,7 +96,7 @@ export async function writeBackupFile(
     return text;
   };
   async function* generateLines(): AsyncGenerator<string> {
-    yield encodeLine({ export: 'quorum-kiosk', format: offline.length > 0 ? FORMAT : FORMAT_WITHOUT_OFFLINE, ...head });
+    yield encodeLine({ export: 'quorum-kiosk', format: FORMAT, ...head });
     for await (const entry of entries) {
       const finding = verifier.verify(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
@@ -129,21 +139,31 @@ export interface BackupReader {
   readonly entries: AsyncGenerator<unknown, BackupEnd>;
 }
 
-/** Opens a backup, and decrypts it with `code` if necessary. Returns an error message if this version can't read the file. */
-export async function openBackupFile(file: string, code: string | null): Promise<BackupReader | string> {
+/** Returns a failure with one text for the command line and another for the window. */
+export function cannotOpen(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
+  return { ok: false, message, said };
+}
+
+/** Opens a backup, and decrypts it with `code` if necessary. */
+export async function openBackupFile(file: string, code: string | null): Promise<Result<BackupReader>> {
   const notABackup = `${file} is not a backup of a site`;
   const isEncrypted = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
-  if (isEncrypted instanceof Error) return `${notABackup} (${isEncrypted.code ?? isEncrypted.message})`;
-  if (isEncrypted && code === null) return `${file} is encrypted: add --code-file FILE with the code that it was made with`;
+  if (isEncrypted instanceof Error) return cannotOpen(`${notABackup} (${isEncrypted.code ?? isEncrypted.message})`);
+  if (isEncrypted && code === null)
+    return cannotOpen(`${file} is encrypted: add --code-file FILE with the code that it was made with`, localized('backup_code_wrong'));
   const lines = readLines(isEncrypted && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
   const firstLine = await lines.next().catch((error: NodeJS.ErrnoException) => error);
-  if (firstLine instanceof SealError) return firstLine.message;
-  if (firstLine instanceof Error) return `${notABackup} (${firstLine.code ?? firstLine.message})`;
-  if (firstLine.done) return notABackup;
+  if (firstLine instanceof SealError) return cannotOpen(firstLine.message, localized('backup_code_wrong'));
+  if (firstLine instanceof Error) return cannotOpen(`${notABackup} (${firstLine.code ?? firstLine.message})`);
+  if (firstLine.done) return cannotOpen(notABackup);
   const head = headSchema.safeParse(tryParseJson(firstLine.value));
-  if (!head.success) return notABackup;
-  if (head.data.format > FORMAT) return `${file} was written by a newer version (format ${head.data.format}): update this program`;
+  if (!head.success) return cannotOpen(notABackup);
+  if (head.data.format > FORMAT)
+    return cannotOpen(
+      `${file} was written by a newer version (format ${head.data.format}): update this program`,
+      localized('backup_too_new'),
+    );
   digest.update(`${firstLine.value}\n`);
   async function* readEntries(): AsyncGenerator<unknown, BackupEnd> {
     const offline: ReserveSale[] = [];
@@ -172,13 +192,12 @@ export async function openBackupFile(file: string, code: string | null): Promise
     if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
     return { kind: 'whole', tail: tail.data, offline };
   }
-  return { head: head.data, entries: readEntries() };
+  return { ok: true, value: { head: head.data, entries: readEntries() } };
 }
 
-export function isSignedBy(uid: string, { signature, ...unsignedTail }: BackupTrailer, publicKeys: readonly KeyObject[]): boolean {
-  return (
-    signature !== null && publicKeys.some((key) => verify(null, signedMessage(uid, unsignedTail), key, Buffer.from(signature, 'base64')))
-  );
+/** Reports whether a backup's last line is signed with the private half of the signing key `key`. */
+export function isBackupSignedBy(uid: string, { signature, ...unsignedTail }: BackupTrailer, key: string): boolean {
+  return signature !== null && isSignedBy(key, signedMessage(uid, unsignedTail), Buffer.from(signature, 'base64'));
 }
 
 /** Yields the lines of a gzipped stream. I/O and zlib errors are thrown. */

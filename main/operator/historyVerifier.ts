@@ -1,7 +1,8 @@
 import type { SaleView } from '../../shared/api/service';
-import type { Slot } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidResult } from '../../shared/commands/void';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import { countHeld } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
@@ -10,6 +11,7 @@ import { canonicalJson } from '../hash';
 import { logEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
+import type { Bootstrap, Member } from '../log/values';
 import { chainHash, FIRST_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
@@ -48,6 +50,17 @@ export interface Totals {
   readonly currency: string;
 }
 
+/** What a history says about its site. */
+export interface SiteFacts {
+  readonly bootstrap: Bootstrap;
+  /** All who have ever been members, in the order of the log and with repetitions. */
+  readonly members: readonly Member[];
+  readonly enrolments: readonly Enrolment[];
+  readonly stolen: readonly KioskId[];
+  /** The log's time at its last entry, in ms since 1970. */
+  readonly at: number;
+}
+
 /**
  * Verifies a history entry by entry. Each entry must continue the hash chain, and replaying the log from slot 1 must give the recorded
  * results. A forger who changes an entry would have to recompute all later hashes. Such a rewrite is detected by comparing the history
@@ -57,6 +70,7 @@ export class HistoryVerifier {
   private readonly tickets = new Tickets();
   private hash = FIRST_HASH;
   private nextSlot: Slot = 1;
+  private bootstrap: Bootstrap | null = null;
   private sales = 0;
   private refundedTickets = 0;
   private revenueCents = 0;
@@ -89,6 +103,7 @@ export class HistoryVerifier {
         entry,
         `the results are wrong: command ${mismatchIndex + 1} has ${canonicalJson(results[mismatchIndex] ?? null)} and should have ${canonicalJson(expectedResults[mismatchIndex] ?? null)}`,
       );
+    if (value.kind === 'founding') this.bootstrap = value;
     this.hash = entry.hash;
     this.nextSlot += 1;
     for (const result of expectedResults) this.addToTotals(result);
@@ -119,6 +134,19 @@ export class HistoryVerifier {
 
   get currency(): string {
     return this.tickets.locality?.currency ?? NO_CURRENCY;
+  }
+
+  /** It is null until the first entry is verified. */
+  get facts(): SiteFacts | null {
+    const { bootstrap, tickets } = this;
+    if (bootstrap === null) return null;
+    return {
+      bootstrap,
+      members: tickets.memberships.flatMap(({ members }) => members),
+      enrolments: tickets.roster.enrolled.map(({ enrolment }) => enrolment),
+      stolen: tickets.roster.stolen,
+      at: tickets.now,
+    };
   }
 
   get totals(): Totals {

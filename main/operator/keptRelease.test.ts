@@ -11,6 +11,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
 import { readArchive, SnapshotFolder } from '../storage';
 import { Tickets } from '../tickets';
+import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
 import { openSource } from './source';
 
@@ -34,7 +35,7 @@ describe.each(RELEASES)('release %s', (version) => {
     expect(
       await audit(
         sources.map((source) => unwrap(source)),
-        null,
+        NO_ANCHOR,
       ),
     ).toMatchObject(KIOSKS.map(() => cleanAudit));
   });

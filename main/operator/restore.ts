@@ -8,10 +8,11 @@ import { type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
-import { type AuditResult, audit, formatReport, isVerified, loadAuditedSite } from './audit';
+import type { Anchor } from './anchor';
+import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
 import type { KioskLocation } from './location';
 import { planImports } from './offlineSales';
-import { openSource, type SourceEnd } from './source';
+import { type HistorySource, openSourceOfSite, type SourceEnd } from './source';
 
 /** A folder with only these entries counts as empty. A new disk or a failed start may leave them behind. */
 const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
@@ -20,13 +21,14 @@ const BATCH_SIZE = 1_000;
 export interface RestoreOptions {
   readonly backup: string;
   readonly code: string | null;
+  readonly anchor: Anchor;
   /** For each event id, the last ticket number that anybody has seen since the backup. */
   readonly soldUpTo: ReadonlyMap<string, number>;
   /** Whether the operator knows that nothing was sold after the backup. */
   readonly nothingSince: boolean;
 }
 
-interface Generation {
+export interface Generation extends Pick<AuditResult, 'offline' | 'notes'> {
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
@@ -34,42 +36,45 @@ interface Generation {
   readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
 }
 
-/** Verifies a backup and makes a new data folder from it. It writes nothing if the folder is in use or the backup is not verified. */
+/**
+ * Verifies a backup and makes a new data folder from it, for a kiosk that still has its keys. It writes nothing if the folder is in use
+ * or the backup is not verified.
+ */
 export async function restore(
-  { siteFile, site, spec, data }: KioskLocation,
-  { backup, code, soldUpTo, nothingSince }: RestoreOptions,
-): Promise<Result<Generation & Pick<AuditResult, 'offline' | 'notes'>>> {
-  if ((await readdir(data).catch(() => [])).some((name) => !IGNORED_FILES.includes(name)))
-    return refused(`${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`);
-  const source = await openSource(backup, code);
+  { spec, data }: KioskLocation,
+  { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
+): Promise<Result<Generation>> {
+  const source = (await checkEmpty(data)) ?? (await openSourceOfSite(backup, code, anchor.backupCode));
   if (!source.ok) return source;
-  const auditResult = (await audit([source.value], await loadAuditedSite(siteFile, site.uid)))[0]!;
-  if (!isVerified(auditResult))
-    return refused(`${formatReport(auditResult)}\nnothing was restored, because the backup is not verified; use another one`);
-  const problem = checkSoldUpTo(auditResult, soldUpTo, nothingSince);
+  const { result: audit } = await auditOne(source.value, anchor);
+  if (!isVerified(audit)) {
+    const remedy = source.value.uid === anchor.uid ? 'use another one' : 'to restore that site, give --site a file that does not exist yet';
+    return refused(`${formatReport(audit)}\nnothing was restored, because the backup is not verified; ${remedy}`);
+  }
+  const problem = checkSoldUpTo(audit, soldUpTo, nothingSince);
   if (problem !== null) return refused(problem);
 
   // The audit has consumed the entries, so they are read again.
-  const reopenedSource = await openSource(backup, code);
-  if (!reopenedSource.ok) return reopenedSource;
-  const { id, name, host, port, priority } = spec;
+  const reopened = await openSourceOfSite(backup, code, anchor.backupCode);
+  if (!reopened.ok) return reopened;
+  const { id: kiosk, name, host, port, priority } = spec;
+  const self = { kiosk, name, host, port, priority };
   try {
-    const generation = await writeDataFolder({
-      data,
-      uid: site.uid,
-      self: { kiosk: id, name, host, port, priority },
-      entries: reopenedSource.value.entries as Restoration['entries'],
-      lastSeenTickets: [...soldUpTo].map(([event, upTo]) => ({ event, upTo })),
-    });
-    return { ok: true, value: { ...generation, offline: auditResult.offline, notes: auditResult.notes } };
+    return { ok: true, value: await writeDataFolder({ data, source: reopened.value, audit, self, soldUpTo }) };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     return refused(error.message);
   }
 }
 
+/** Returns a refusal if a folder has files that a restore must not mix with, or null. */
+export async function checkEmpty(data: string): Promise<Result<never> | null> {
+  if ((await readdir(data).catch(() => [])).every((name) => IGNORED_FILES.includes(name))) return null;
+  return refused(`${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`);
+}
+
 /** Returns an error message unless the operator has accounted for every event that has tickets left. */
-function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
+export function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
   const unknownEvent = [...soldUpTo.keys()].find((event) => !totals.events.some(({ id }) => id === event));
   if (unknownEvent !== undefined)
     return `there is no event "${unknownEvent}" in the backup; its events are ${totals.events.map(({ id }) => id).join(', ')}`;
@@ -82,15 +87,20 @@ For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')};
 
 interface Restoration {
   readonly data: string;
-  readonly uid: string;
+  /** A history that has not been read yet, and the result of an earlier reading. */
+  readonly source: HistorySource;
+  readonly audit: AuditResult;
   readonly self: Omit<Member, 'incarnation'>;
-  /** Entries that have passed the audit. */
-  readonly entries: AsyncGenerator<AppliedEntry, SourceEnd>;
-  readonly lastSeenTickets: NonNullable<Recovery['heldBack']>;
+  readonly soldUpTo: ReadonlyMap<string, number>;
 }
 
-/** Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member. */
-async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Restoration): Promise<Generation> {
+/**
+ * Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member.
+ * @throws StorageError
+ */
+export async function writeDataFolder({ data, source, audit, self, soldUpTo }: Restoration): Promise<Generation> {
+  const { uid } = source;
+  const entries = source.entries as AsyncGenerator<AppliedEntry, SourceEnd>;
   // Open the store with `rejoin`, so that the folder can't be used to bootstrap a new site if the restore is interrupted.
   const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {
@@ -111,10 +121,12 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
     }
     const end = next.value;
     if (end.kind === 'broken') throw new StorageError('damaged', `${end.what}; remove ${data} and try again`);
+    if (tickets.hash !== audit.totals.hash)
+      throw new StorageError('damaged', `${source.name} has changed since it was verified; remove ${data} and try again`);
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const heldBack = tickets.inventory.computeHeldBack(lastSeenTickets);
+    const heldBack = tickets.inventory.computeHeldBack([...soldUpTo].map(([event, upTo]) => ({ event, upTo })));
     const heldBackWithReserves = heldBack.map(({ event, upTo }) => {
       const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.maxReserves(tickets.memberships.at(-1)!);
       return { event, upTo, inReserves };
@@ -138,7 +150,7 @@ async function writeDataFolder({ data, uid, self, entries, lastSeenTickets }: Re
     await store.saveSnapshot(tickets.snapshot());
     // Start the journal after the snapshot with a promise, so that this kiosk's next ballot is higher than all earlier ones.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    return { generation, slot, heldBack: heldBackWithReserves };
+    return { generation, slot, heldBack: heldBackWithReserves, offline: audit.offline, notes: audit.notes };
   } finally {
     await store.close();
   }

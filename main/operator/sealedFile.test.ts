@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { newCode } from '../site/seal';
+import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
 import { writeBackupFile } from './exportFile';
 import { createEncryptStream, decryptFile, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
@@ -103,7 +104,7 @@ describe('an encrypted backup', () => {
     expect(await openSource(file)).toMatchObject({ message: expect.stringContaining('is encrypted: add --code-file FILE') });
     expect(await openSource(file, newCode())).toMatchObject({ message: expect.stringContaining('the code does not open') });
     const source = unwrap(await openSource(file, CODE));
-    const [result] = await audit([source], null);
+    const [result] = await audit([source], NO_ANCHOR);
     expect(result).toMatchObject({ finding: null, totals: { slots: 60 } });
     await writeFile(file, bytes.subarray(0, bytes.length - 3));
     expect(await openSource(file, CODE)).toMatchObject({ message: expect.stringMatching(/does not open|cut short/) });

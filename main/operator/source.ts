@@ -3,10 +3,14 @@ import path from 'node:path';
 import { z } from 'zod';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { tryParseJson } from '../json';
-import { type Result, refused } from '../site/load';
+import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
-import { type BackupHeader, type BackupTrailer, openBackupFile } from './exportFile';
+import { fileSize } from '../storage/files';
+import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './exportFile';
 import { readOfflineSales } from './offlineSales';
+
+/** This file is in a data folder while a restore writes it. The history in such a folder may lack its end. */
+export const UNFINISHED_FILE = 'journal.restoring';
 
 /** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */
 export interface HistorySource {
@@ -29,28 +33,40 @@ export type SourceEnd =
 /** Opens a data folder or a backup. `code` is needed if the backup is encrypted. */
 export async function openSource(name: string, code: string | null = null): Promise<Result<HistorySource>> {
   const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
-  if (stats instanceof Error) return refused(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
+  if (stats instanceof Error)
+    return cannotOpen(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
   if (!stats.isDirectory()) {
     const backup = await openBackupFile(name, code);
-    if (typeof backup === 'string') return refused(backup);
-    const { head, entries } = backup;
+    if (!backup.ok) return backup;
+    const { head, entries } = backup.value;
     return { ok: true, value: { name, uid: head.uid, kiosk: head.kiosk, head, snapshot: null, entries } };
   }
   const owner = await readOwner(name);
   if (owner === null)
-    return refused(`${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`);
+    return cannotOpen(`${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`);
+  if (await isUnfinished(name)) return cannotOpen(`${name} is left from a restore that was interrupted: use the backup instead`);
   try {
     const snapshot = await new SnapshotFolder(name).readLatestManifest();
     return { ok: true, value: { name, ...owner, head: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
-    return refused((error as Error).message);
+    return cannotOpen((error as Error).message);
   }
+}
+
+/** Like `openSource`, but without a code it tries `siteCode`, which opens the site's automatic backups. */
+export async function openSourceOfSite(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
+  const source = await openSource(name, code ?? siteCode);
+  return source.ok || code !== null ? source : openSource(name);
 }
 
 /** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */
 export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
   const text = await readFile(path.join(data, 'journal.exists'), 'utf8').catch(() => '');
   return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
+}
+
+export async function isUnfinished(data: string): Promise<boolean> {
+  return (await fileSize(path.join(data, UNFINISHED_FILE))) !== null;
 }
 
 async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {

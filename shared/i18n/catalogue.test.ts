@@ -263,6 +263,9 @@ describe('main', () => {
         [...readFileSync(path.join(mainFolder, name), 'utf8').matchAll(callPattern)].map(([, code]) => `${withSlashes(name)}: ${code}`),
       );
     expect(matches.sort()).toEqual([
+      'operator/newSite.ts: backup_not_verified',
+      'operator/newSite.ts: restore_failed',
+      'operator/newSite.ts: restore_failed',
       'printing/cups.ts: spooler_silent',
       'requests/routes.ts: misunderstood',
       'requests/routes.ts: misunderstood',

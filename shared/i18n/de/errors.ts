@@ -361,6 +361,14 @@ export const errors: Catalogue['errors'] = {
   print_page_crashed: () => 'der Prozess, der die Seiten vorbereitet, ist abgestürzt; erneut drucken',
   page_not_ready: (name) => `die Seite ${name} ließ sich nicht vorbereiten; erneut drucken`,
 
+  backup_unreadable: () =>
+    'das ist keine Sicherung, oder sie lässt sich nicht lesen: prüfen, ob das Laufwerk eingesteckt ist, oder eine andere wählen',
+  backup_code_wrong: () =>
+    'dieser Code öffnet die Sicherung nicht: den Sicherungscode von dem Notfallblatt eingeben, das zur Zeit der Sicherung galt',
+  backup_too_new: () => 'diese Sicherung stammt von einer neueren Version: zuerst das Programm auf diesem Gerät aktualisieren',
+  backup_not_verified: (detail) => `diese Sicherung ist beschädigt oder wurde verändert: eine andere wählen; ${systemMessage(detail)}`,
+  restore_failed: (detail) =>
+    `der Standort wurde nicht wiederhergestellt: prüfen, ob auf diesem Gerät Platz ist, und erneut versuchen; ${systemMessage(detail)}`,
   file_failed: (work, file, code) =>
     `${FILE_WORK[work](file)} (${code}); ${REMEDIES[code] ?? 'die Festplatte prüfen und diesen Kiosk neu starten'}`,
   write_stalled: (file) =>

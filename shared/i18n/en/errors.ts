@@ -359,6 +359,14 @@ export const errors = {
   print_page_crashed: () => 'the process that prepares pages has crashed; print again',
   page_not_ready: (name: string) => `the page ${name} could not be prepared; print again`,
 
+  // Messages about backups.
+  backup_unreadable: () => "this is not a backup, or it can't be read: check that the drive is plugged in, or choose another one",
+  backup_code_wrong: () =>
+    'this code does not open the backup: enter the backup code from the recovery sheet that was current when the backup was made',
+  backup_too_new: () => 'a newer version of the program made this backup: update the program on this machine first',
+  backup_not_verified: (detail: string) => `this backup is damaged or was changed: choose another one (${detail})`,
+  restore_failed: (detail: string) => `the site was not restored: check that this machine's disk has room, and try again (${detail})`,
+
   // Failures that stop a kiosk.
   file_failed: (work: FileWork, file: string, code: string) =>
     `could not ${FILE_WORK[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,

@@ -1,0 +1,129 @@
+import { createPublicKey } from 'node:crypto';
+import { readdir, readFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { KioskId } from '../../shared/ballot';
+import { listPins, type SiteFile } from '../../shared/domain/site';
+import { readKeyring, readKeys } from '../site/keyFiles';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
+import { encodeSigningKey, formatFingerprint } from '../site/keys';
+import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './exportFile';
+
+/** The files in which version 0.1.0 kept the public keys for tickets: those that were valid, and those that the site had dropped. */
+const OLD_KEYS_FILE = 'tickets.pub';
+const DROPPED_KEYS_FILE = 'tickets.old.pub';
+const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
+
+/** What is known of a site from outside a backup. Anybody can make keys and sign with them, so a backup alone proves nothing. */
+export interface Anchor {
+  readonly uid: string | null;
+  readonly keyring: SavedKeyring;
+  /** The fingerprint on the recovery sheet. */
+  readonly fingerprint: string | null;
+  /** The public keys that signed the backups of version 0.1.0. */
+  readonly oldKeys: readonly string[];
+  /** The code of the site's automatic backups, if a kiosk's keys are at hand. */
+  readonly backupCode: string | null;
+}
+
+export const NO_ANCHOR: Anchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, oldKeys: [], backupCode: null };
+
+/** Gathers what a site file and the kiosks beside it know about the site's keys. Files that can't be read are left out. */
+export async function loadAnchor(siteFolder: string, site: SiteFile): Promise<Anchor> {
+  const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
+  const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
+  const keyring = new Keyring(site.uid, listPins(site), {
+    enrolments: keyrings.flatMap(({ enrolments }) => enrolments),
+    stolen: keyrings.flatMap(({ stolen }) => stolen),
+    lost: keyrings.flatMap(({ lost }) => lost),
+  });
+  const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
+  const oldKeys = await Promise.all([readOldTicketKeys(siteFolder), readPublicKeys(path.join(siteFolder, DROPPED_KEYS_FILE))]);
+  return {
+    uid: site.uid,
+    keyring: keyring.export(),
+    fingerprint: null,
+    oldKeys: [...(site.oldTicketKeys ?? []), ...oldKeys.flat()],
+    backupCode: keys?.ok ? keys.value.backupCode : null,
+  };
+}
+
+/** Reads the keys whose tickets were valid from a site folder of version 0.1.0. The list is empty if they are not there. */
+export function readOldTicketKeys(siteFolder: string): Promise<readonly string[]> {
+  return readPublicKeys(path.join(siteFolder, OLD_KEYS_FILE));
+}
+
+async function readPublicKeys(file: string): Promise<readonly string[]> {
+  try {
+    return ((await readFile(file, 'utf8')).match(PUBLIC_KEY_PATTERN) ?? []).map((pem) => encodeSigningKey(createPublicKey(pem)));
+  } catch {
+    return [];
+  }
+}
+
+export interface Signer {
+  /** The kiosk that signed, then the one that enrolled it, and so on. */
+  readonly chain: readonly KioskId[];
+  /** Those of them that are known as stolen. */
+  readonly stolen: readonly KioskId[];
+  /** The fingerprint of the chain's root, or null if the chain does not reach a root. */
+  readonly fingerprint: string | null;
+}
+
+/** Follows the enrolments from a kiosk towards the root. */
+export function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
+  const enrolments = keyring.chain(kiosk);
+  const root = enrolments.at(-1);
+  const chain = enrolments.map((enrolment) => enrolment.kiosk);
+  return {
+    chain,
+    stolen: chain.filter((other) => keyring.trust(other) === 'stolen'),
+    fingerprint: root?.by === null ? formatFingerprint(keyring.uid, root) : null,
+  };
+}
+
+export interface SignatureCheck {
+  /** `checked_old`: signed with a key of version 0.1.0. `not_checked`: there is nothing to check against, or the check has failed. */
+  readonly signature: 'checked' | 'checked_old' | 'not_checked';
+  /** It is null for a backup of version 0.1.0, and if the signature is not that of the kiosk that the backup names. */
+  readonly signer: Signer | null;
+  /** Why the backup must not be trusted, or null. */
+  readonly problem: string | null;
+}
+
+const FORGED = 'it is not signed by this site: it was changed, or made elsewhere';
+/** The problems of a backup that may be genuine, but that nothing outside of it vouches for. */
+export const UNANCHORED = {
+  new: "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet",
+  old: `it is of version 0.1.0, and its signature is not checked: add --site FILE, with ${OLD_KEYS_FILE} of that version next to that file`,
+};
+
+export function checkSignature(head: BackupHeader, tail: BackupTrailer, anchor: Anchor): SignatureCheck {
+  const fail = (problem: string, signer: Signer | null = null) => ({ signature: 'not_checked', signer, problem }) as const;
+  if (tail.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');
+  if (head.keyring === undefined) {
+    if (anchor.oldKeys.length === 0)
+      return fail(anchor.fingerprint === null ? UNANCHORED.old : 'it is of version 0.1.0, whose backups have no fingerprint');
+    const isSigned = anchor.oldKeys.some((key) => isBackupSignedBy(head.uid, tail, key));
+    return isSigned ? { signature: 'checked_old', signer: null, problem: null } : fail(FORGED);
+  }
+  // The anchor's keys take the place of those that the backup gives for the same kiosks.
+  const stolen = [...anchor.keyring.stolen, ...head.keyring.stolen];
+  const keyring = new Keyring(head.uid, head.keyring.enrolments, { ...anchor.keyring, stolen });
+  const enrolment = keyring.get(head.kiosk);
+  if (enrolment === undefined || !isBackupSignedBy(head.uid, tail, enrolment.signing)) return fail(FORGED);
+  const signer = traceSigner(keyring, head.kiosk);
+  const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
+  const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
+  // A thief can sign with a stolen key, and enrol others with it. A kiosk that is pinned was enrolled before the theft was entered.
+  const thief = (pinIndex < 0 ? [head.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
+  if (thief !== undefined)
+    return fail(`kiosk ${thief} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
+  if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
+    return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
+  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? UNANCHORED.new : FORGED, signer);
+  return { signature: 'checked', signer, problem: null };
+}
+
+function normalize(fingerprint: string): string {
+  return fingerprint.toUpperCase().replace(/[\s-]/g, '');
+}

@@ -1,0 +1,51 @@
+import { readdir, stat } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import type { Drive } from '../../shared/api/backups';
+import { withTimeout } from '../timeout';
+
+/** The time limit for one look at a drive. A network drive without its server never responds. */
+const DRIVE_TIMEOUT_MS = 3_000;
+
+/** Returns the folders in which the system mounts drives. */
+export function mediaFolders(): readonly string[] {
+  if (process.platform === 'darwin') return ['/Volumes'];
+  if (process.platform === 'win32') return [];
+  const user = os.userInfo().username;
+  return [`/media/${user}`, `/run/media/${user}`, '/media', '/mnt'];
+}
+
+/** Returns the media folders and what is in them, or the drive letters. Most of these are not mounted. */
+export async function listMountPoints(folders: readonly string[]): Promise<readonly string[]> {
+  const children = await Promise.all(folders.map(async (folder) => (await listFolder(folder)).map((name) => path.join(folder, name))));
+  const letters = process.platform === 'win32' ? [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`) : [];
+  return [...new Set([...children.flat(), ...folders, ...letters])];
+}
+
+/** Lists the mounted drives. An empty mount point is left out, because it is a folder on the main disk. */
+export async function listDrives(folders: readonly string[] = mediaFolders()): Promise<readonly Drive[]> {
+  const mountPoints = await listMountPoints(folders);
+  const areMounted = await Promise.all(mountPoints.map(isMounted));
+  return mountPoints.filter((_, index) => areMounted[index]).map((folder) => ({ path: folder, name: nameDrive(folder) }));
+}
+
+export function nameDrive(mountPoint: string): string {
+  return path.basename(mountPoint) || mountPoint;
+}
+
+async function isMounted(folder: string): Promise<boolean> {
+  const parent = path.dirname(folder);
+  const stats = await lookAtDrive(Promise.all([stat(folder), stat(parent)]));
+  if (stats === null) return false;
+  return stats[0].isDirectory() && (parent === folder || stats[0].dev !== stats[1].dev);
+}
+
+/** Returns the names in a folder, or none if it can't be read in time. */
+export async function listFolder(folder: string): Promise<readonly string[]> {
+  return (await lookAtDrive(readdir(folder))) ?? [];
+}
+
+/** Returns the result of an operation on a drive, or null if it fails or takes too long. */
+export function lookAtDrive<T>(operation: Promise<T>): Promise<T | null> {
+  return withTimeout(operation, DRIVE_TIMEOUT_MS, 'the drive').catch(() => null);
+}

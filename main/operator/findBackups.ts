@@ -1,0 +1,51 @@
+import { stat } from 'node:fs/promises';
+import path from 'node:path';
+import type { FoundBackup } from '../../shared/api/backups';
+import { homeFolder } from '../site/folders';
+import { listFolder, listMountPoints, lookAtDrive, mediaFolders, nameDrive } from './drives';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
+import { isSealed } from './sealedFile';
+import { isUnfinished, readOwner } from './source';
+
+/** The most backups that are listed of one folder. */
+const FILES_MAX = 300;
+/** How deep below the home folder a data folder can be: `site/kiosk-1`, and one more for a site that was set aside. */
+const DATA_FOLDER_DEPTH = 3;
+
+/** Finds the backups on all drives and this machine's old data folders, newest first. What can't be read is left out. */
+export async function findBackups(home: string = homeFolder(), media: readonly string[] = mediaFolders()): Promise<readonly FoundBackup[]> {
+  const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, nameDrive(mountPoint)));
+  const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH), ...onDrives])).flat();
+  return found.sort((a, b) => b.at - a.at);
+}
+
+/** Finds the backups in a folder and in its folder of automatic backups, newest first. `place` may also be a backup or a data folder. */
+export async function findBackupsIn(place: string, drive: string = nameDrive(place)): Promise<readonly FoundBackup[]> {
+  const listBackups = async (folder: string) =>
+    (await listFolder(folder))
+      .filter((name) => name.endsWith(BACKUP_EXTENSION))
+      .sort()
+      .slice(-FILES_MAX)
+      .map((name) => path.join(folder, name));
+  const files = [place, ...(await Promise.all([place, path.join(place, BACKUPS_FOLDER)].map(listBackups))).flat()];
+  const found = await Promise.all([findDataFolders(place, 0), ...files.map((file) => describeFile(file, drive))].map(lookAtDrive));
+  return found.flatMap((backups) => backups ?? []).sort((a, b) => b.at - a.at);
+}
+
+async function describeFile(file: string, drive: string): Promise<readonly FoundBackup[]> {
+  const stats = await stat(file);
+  if (!stats.isFile() || stats.size === 0) return [];
+  return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isSealed(file) }];
+}
+
+async function findDataFolders(folder: string, depth: number): Promise<readonly FoundBackup[]> {
+  if ((await readOwner(folder)) === null) {
+    const names = depth === 0 ? [] : await listFolder(folder);
+    return (await Promise.all(names.map((name) => findDataFolders(path.join(folder, name), depth - 1)))).flat();
+  }
+  const archive = path.join(folder, 'archive');
+  const newest = [...(await listFolder(archive))].sort().at(-1);
+  if (newest === undefined || (await isUnfinished(folder))) return [];
+  const at = Math.round((await stat(path.join(archive, newest))).mtimeMs);
+  return [{ path: folder, name: path.relative(path.join(folder, '..', '..'), folder), drive: null, at, isEncrypted: false }];
+}

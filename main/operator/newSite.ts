@@ -1,0 +1,151 @@
+import { readdir, rm } from 'node:fs/promises';
+import path from 'node:path';
+import type { BackupSummary } from '../../shared/api/backups';
+import type { KioskId } from '../../shared/ballot';
+import { KIOSK_ID_MAX } from '../../shared/constants';
+import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
+import { localized } from '../../shared/i18n/messages';
+import type { KioskFiles } from '../site/create';
+import { homeFolder } from '../site/folders';
+import { Keyring } from '../site/keyring';
+import { enrolRoot, generateKeys } from '../site/keys';
+import { loadSite, type Result, refused, siteFileIn } from '../site/load';
+import { newCode } from '../site/seal';
+import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
+import { type Anchor, loadAnchor, NO_ANCHOR, readOldTicketKeys, traceSigner, UNANCHORED } from './anchor';
+import { type AuditResult, auditOne } from './audit';
+import type { SiteFacts } from './historyVerifier';
+import { type Generation, writeDataFolder } from './restore';
+import { isUnfinished, openSource, UNFINISHED_FILE } from './source';
+
+/**
+ * Restores a site on a machine that has none of its keys. The machine becomes a new root, and the keys of all earlier kiosks are lost:
+ * their tickets stay valid, but they never link again.
+ */
+
+/** The name of a site whose data folder has lost both its site file and its place. */
+const FALLBACK_SITE = 'restored';
+
+/** A backup or data folder whose history has passed the audit. */
+export interface InspectedBackup {
+  readonly summary: BackupSummary;
+  readonly path: string;
+  readonly code: string | null;
+  readonly audit: AuditResult;
+  readonly facts: SiteFacts;
+  readonly keyring: Keyring;
+  readonly oldTicketKeys: SiteFile['oldTicketKeys'];
+}
+
+/**
+ * Verifies a backup or a data folder, and returns what a person needs to decide whether to restore it. Unless an anchor is given, it is
+ * up to that person to compare the fingerprint. The site's files are used if they are beside it.
+ * @param code the backup code; null if none was asked for
+ * @param oldSiteFolder where else to look for the ticket keys of version 0.1.0
+ */
+export async function inspectBackup(
+  backup: string,
+  code: string | null,
+  anchor: Anchor = NO_ANCHOR,
+  oldSiteFolder: string = path.dirname(backup),
+): Promise<Result<InspectedBackup>> {
+  const source = await openSource(backup, code);
+  if (!source.ok) return source;
+  const { uid, kiosk, head } = source.value;
+  const { result, facts } = await auditOne(source.value, anchor);
+  const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(UNANCHORED).includes(text));
+  if (problem !== undefined || facts === null) return refused(localized('backup_not_verified', problem ?? ''));
+
+  const loaded = await loadSite(siteFileIn(oldSiteFolder));
+  const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
+  const known = head?.keyring ?? (oldSite === null ? anchor : await loadAnchor(oldSiteFolder, oldSite)).keyring;
+  const keyring = new Keyring(uid, facts.enrolments, known);
+  keyring.markStolen([...facts.stolen, ...anchor.keyring.stolen]);
+  // A backup of version 0.1.0 names a kiosk, but is signed with the key that all of them shared.
+  const { chain, stolen, fingerprint } = traceSigner(head !== null && head.keyring === undefined ? new Keyring(uid, []) : keyring, kiosk);
+  // If the keys of version 0.1.0 are gone, the list is empty. Its tickets are then recognized by the sale's secret, which the log has.
+  const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
+  const oldTicketKeys = head?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
+  const summary: BackupSummary = {
+    site: siteIdSchema.safeParse(head?.site ?? oldSite?.site ?? path.basename(path.dirname(backup))).data ?? FALLBACK_SITE,
+    uid,
+    timeZone: facts.bootstrap.locality.timeZone,
+    at: head?.at ?? facts.at,
+    fingerprint,
+    chain: (fingerprint === null ? [] : chain).map((id) => ({
+      kiosk: id,
+      name: facts.members.findLast((member) => member.kiosk === id)?.name ?? `Kiosk ${id}`,
+      isStolen: stolen.includes(id),
+    })),
+    sales: result.totals.sales,
+    events: result.totals.events.filter(({ remaining }) => remaining > 0),
+  };
+  return { ok: true, value: { summary, path: backup, code, audit: result, facts, keyring, oldTicketKeys } };
+}
+
+export interface NewSiteOptions {
+  /** This machine. Without `id`, it takes the next number that the site has never used, and without `name` it is named after that. */
+  readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
+  /** For each event id, the last ticket number that anybody has seen since the backup. Leave out the events that sold nothing since. */
+  readonly soldUpTo: ReadonlyMap<string, number>;
+  /** The folder with the user's sites, in which the data folder is made. */
+  readonly home?: string | undefined;
+  /** The data folder, if it is not to be there. It must be empty. */
+  readonly data?: string;
+}
+
+/**
+ * Writes the data folder of a new root kiosk, and returns its files, which the caller must write next. Until then nothing refers to the
+ * folder, so after a crash or an error the restore can simply be repeated. Old data are never changed.
+ */
+export async function restoreAsNewSite(
+  { summary, path: backup, code, audit, facts, keyring, oldTicketKeys }: InspectedBackup,
+  { self, soldUpTo, home = homeFolder(), data }: NewSiteOptions,
+): Promise<Result<KioskFiles & Generation>> {
+  const { site: siteId, uid } = summary;
+  const { enrolments, stolen } = keyring.export();
+  const oldKiosks = enrolments.map(({ kiosk }) => kiosk);
+  const folderOf = (kiosk: KioskId) => data ?? path.join(home, siteId, `kiosk-${kiosk}`);
+  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...facts.members.map(({ kiosk }) => kiosk)) + 1;
+  let kiosk = self.id ?? nextKiosk;
+  while (self.id === undefined && data === undefined && (await isInUse(folderOf(kiosk)))) kiosk += 1;
+  if (kiosk > KIOSK_ID_MAX) return refused(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
+  if (keyring.trust(kiosk) !== 'unknown')
+    return refused(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
+
+  const keys = { ...generateKeys(), backupCode: newCode() };
+  const root = enrolRoot(uid, kiosk, keys);
+  const { kiosk: _, ...pin } = root;
+  const member = { name: self.name ?? `Kiosk ${kiosk}`, host: self.host, port: self.port, priority: 0 };
+  const { locality, events } = facts.bootstrap;
+  const site: SiteFile = { site: siteId, uid, ...locality, kiosks: [{ id: kiosk, ...member, keys: pin }], members: [kiosk], events };
+
+  const folder = folderOf(kiosk);
+  const marker = path.join(folder, UNFINISHED_FILE);
+  const source = await openSource(backup, code);
+  if (!source.ok) return source;
+  try {
+    if (await isUnfinished(folder)) await rm(folder, { recursive: true });
+    await makeFolder(folder, FOLDER_MODE);
+    await writeDurably(marker, '');
+    const generation = await writeDataFolder({ data: folder, source: source.value, audit, self: { kiosk, ...member }, soldUpTo });
+    await rm(marker);
+    await syncFolder(folder);
+    return {
+      ok: true,
+      value: {
+        ...generation,
+        site: oldTicketKeys === undefined ? site : { ...site, oldTicketKeys },
+        kiosk,
+        keys,
+        keyring: { enrolments: [...enrolments, root], stolen, lost: oldKiosks },
+      },
+    };
+  } catch (error) {
+    return refused(localized('restore_failed', (error as Error).message));
+  }
+}
+
+async function isInUse(folder: string): Promise<boolean> {
+  return (await readdir(folder).catch(() => [])).length > 0 && !(await isUnfinished(folder));
+}
