@@ -57,8 +57,7 @@ export function resolveKioskOptions({ site, data, rejoin, metrics = 'off' }: Kio
 export function parseKioskArguments(args: readonly string[]): KioskArgumentsResult {
   const command = addKioskOptions(createProgram(toolCommand('kiosk')))
     .argument('[kiosk_id]', '', parseKioskId)
-    // The setup of an installed kiosk reads these two. They are declared so that their values are not taken for a kiosk id.
-    .option('--provision <file>', '', parsePath)
+    // The setup of an installed kiosk reads this option. It is declared so that its value is not taken for a kiosk id.
     .option('--code-file <file>', '', parsePath);
   const isRecognized = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
   const usage = `use: ${command.name()} ${USAGE}`;

@@ -15,7 +15,7 @@ export const OPERATOR_COMMANDS: Readonly<Record<string, Subcommand>> = {
   restore: { summary: 'restore a lost site from a backup', load: () => import('./restore') },
   audit: { summary: 'check a backup or a data folder, entry by entry', load: () => import('./audit') },
   verify: { summary: "check whether a ticket's code was signed by the site", load: () => import('./verify') },
-  site: { summary: 'make a site, its certificates, keys and provisioning files', load: () => import('./site') },
+  site: { summary: 'make a site for one machine, with the keys of its kiosks', load: () => import('./site') },
 };
 
 /**

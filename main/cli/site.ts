@@ -1,4 +1,3 @@
-import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
@@ -8,7 +7,6 @@ import { AUTHORITY_VALIDITY_DAYS, KIOSK_VALIDITY_DAYS } from '../site/authority'
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFileIn } from '../site/load';
-import { writeProvisioning } from '../site/provisioning';
 import { toolCommand } from '../site/remedies';
 import { fenceStolenKiosk, renewSite, revokeKiosk } from '../site/renew';
 import { CommandError, print, UsageError, unwrap } from './command';
@@ -64,10 +62,6 @@ export function define(site: Command): void {
     'make a new key for signing tickets. Old tickets stay valid. Copy tickets.pub to every kiosk first, then each new bundle; no restart is needed',
   ).action(rotate);
   subcommand('drop-old-keys', 'make tickets signed with old keys invalid. Copy tickets.pub to every kiosk').action(dropOldKeys);
-  subcommand('provision', 'make an encrypted provisioning file for each kiosk. The codes that open them are only printed here')
-    .option('--kiosk <id>', 'only for this kiosk', parseKioskId)
-    .option('--to <dir>', 'where to write the files (default: <folder>/provisioning)', parsePath)
-    .action(provision);
   subcommand('check', 'check site.json and the bundles').action(check);
   subcommand('list', 'list kiosks and events').action(list);
 
@@ -152,7 +146,6 @@ now do this, in this order:
 1. at a running kiosk: change remove ${kiosk}
 2. copy site.json and tickets.pub to the kiosks ${others.join(' ')}
 3. copy certificates/kiosk-N to each kiosk N
-   for installed kiosks, make provisioning files instead of steps 2 and 3: ${toolCommand('site')} provision ${folder}
 4. after the last event with tickets that are already sold: ${toolCommand('site')} drop-old-keys ${folder}`);
 }
 
@@ -175,12 +168,6 @@ async function dropOldKeys(folder: string): Promise<void> {
   print(
     'only tickets signed with the newest key are valid now; copy tickets.pub to every kiosk. The old keys are in tickets.old.pub, for checking old backups',
   );
-}
-
-async function provision(folder: string, options: { kiosk?: KioskId; to?: string }): Promise<void> {
-  const files = await unwrapFileResult(writeProvisioning(folder, options.to ?? path.join(folder, 'provisioning'), options.kiosk ?? null));
-  for (const { kiosk, name, file, code } of files) print(`kiosk ${kiosk}  ${name}  ${file}  code ${code}`);
-  print('bring each file to its kiosk, and send the code separately: whoever has both can act as that kiosk');
 }
 
 async function check(folder: string): Promise<void> {

@@ -1,11 +1,9 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { install, readInstallation, writeInstallation } from '../site/installation';
-import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
+import { writeInstallation } from '../site/installation';
 import { toolArguments } from '../window/commandLine';
-import { unwrap } from './command';
 import { capture, cli } from './testing/run';
 import { runTool } from './tool';
 
@@ -15,10 +13,10 @@ let siteFolder: string;
 beforeAll(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-tools-'));
   home = path.join(root, 'home');
-  siteFolder = path.join(root, 'site');
+  siteFolder = path.join(home, 'arena');
   expect(await cli('site', 'create', siteFolder, '--site', 'arena', '--kiosks', '1', '--members', '1')).toMatchObject({ status: 0 });
-  const contents = unwrap(await gatherProvisioning(siteFolder, 1));
-  await install(contents, { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false }, home);
+  const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
+  await writeInstallation({ version: 2, site: 'arena', kiosk: 1, ...choices, metrics: null }, home);
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 
@@ -41,7 +39,7 @@ describe("the operator's programs of an installed kiosk", () => {
         .match(/^ {2}[a-z]+/gm)
         ?.join('')
         .trim(),
-    ).toBe('client  doctor  backup  restore  audit  verify  site  provision  help');
+    ).toBe('client  doctor  backup  restore  audit  verify  site  help');
     expect(await run()).toEqual({ status: 2, text });
     expect(await run('kiosk', '1')).toEqual({ status: 2, text: "unknown command 'kiosk'; see quorum-kiosk-tool --help\n" });
     for (const name of ['client', 'doctor', 'backup', 'restore', 'audit', 'verify', 'site'])
@@ -59,32 +57,5 @@ describe("the operator's programs of an installed kiosk", () => {
     // No kiosk has run at the installed site yet, so the client exits with status 3 (kiosk not running).
     expect(await run('client', '1', 'status')).toMatchObject({ status: 3 });
     expect(await run('site', 'check', path.join(home, 'arena'))).toMatchObject({ status: 0 });
-  });
-
-  it('install renewed certificates from a new provisioning file, and change nothing else', async () => {
-    expect(await cli('site', 'renew', siteFolder)).toMatchObject({ status: 0 });
-    const { file, code } = unwrap(await writeProvisioning(siteFolder, path.join(root, 'stick'), 1))[0]!;
-    const codeFile = path.join(root, 'stick-code');
-    await writeFile(codeFile, `${code}\n`);
-    const readCertificate = (folder: string) => readFile(path.join(folder, 'certificates/kiosk-1/kiosk.crt'), 'utf8');
-    const installedFolder = path.join(home, 'arena');
-    expect(await readCertificate(installedFolder)).not.toBe(await readCertificate(siteFolder));
-    expect(await run('provision', file, '--code-file', codeFile)).toEqual({ status: 0, text: 'this machine is kiosk 1 of site arena\n' });
-    expect(await readCertificate(installedFolder)).toBe(await readCertificate(siteFolder));
-    const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-    const installation = await readInstallation(home);
-    expect(installation).toMatchObject({ ok: true, value: { kiosk: 1, ...choices } });
-    if (!installation.ok || installation.value === null) throw new Error('nothing is installed');
-    const metrics = { host: '127.0.0.1', port: 9100 };
-    await writeInstallation({ ...installation.value, metrics }, home);
-    await run('provision', file, '--code-file', codeFile, '--start-at-login');
-    expect(await readInstallation(home)).toMatchObject({ ok: true, value: { ...choices, startAtLogin: true, metrics } });
-    await writeFile(codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
-    expect(await run('provision', file, '--code-file', codeFile)).toMatchObject({
-      status: 1,
-      text: expect.stringContaining('does not open'),
-    });
-    for (const args of [[], ['--code-file', codeFile], [file]]) expect((await run('provision', ...args)).status).toBe(2);
-    expect(await run('provision', '--help')).toMatchObject({ status: 0, text: expect.stringContaining('--code-file <file>') });
   });
 });

@@ -5,7 +5,6 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { cli } from '../cli/testing/run';
 import { highWaterMarkFolder } from '../site/folders';
-import { gatherProvisioning, installProvisioning } from '../site/provisioning';
 import { Store } from '../storage';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
@@ -41,15 +40,11 @@ describe('git add .', () => {
   };
   beforeEach(() => void git('init'));
 
-  it('takes nothing of a site, its provisioning files, an installed kiosk or a copied bundle', async () => {
-    for (const targetArgs of [[], ['--to', inRoot('stick')]])
-      expect(await run('site', 'provision', inRoot('site'), '--kiosk', '1', ...targetArgs)).toBe(0);
+  it('takes nothing of a site or a copied bundle', async () => {
     for (const command of ['rotate', 'drop-old-keys']) expect(await run('site', command, inRoot('site'))).toBe(0);
-    const provisioning = await gatherProvisioning(inRoot('site'), 1);
-    expect(provisioning.ok && (await installProvisioning(provisioning.value, inRoot('installed')))).toMatchObject({ ok: true });
     await cp(inRoot('site/certificates/kiosk-2'), inRoot('bundle'), { recursive: true });
-    await Promise.all([createFile('site/notes'), createFile('stick/notes')]);
-    expect(stageAll()).toEqual(['site/notes', 'stick/notes']);
+    await createFile('site/notes');
+    expect(stageAll()).toEqual(['site/notes']);
   });
 
   it('takes nothing of a data folder, a backup, its code or a restored folder', async () => {
@@ -83,7 +78,6 @@ describe('a program refuses, and changes no file', () => {
     create('other').then(() => cp(inRoot(`other/${name}`), inRoot(`site/${name}`), { recursive: true }));
 
   it.each<[string, () => Promise<unknown>, () => Promise<number>]>([
-    ['provision, if the last bundle is broken', () => createFile('site/certificates/kiosk-2/ca.crt'), siteCommand('provision')],
     ["renew, with another site's authority", fromOtherSite('authority'), siteCommand('renew')],
     ["renew, with another authority's key", fromOtherSite('authority/ca.key'), siteCommand('renew')],
     ["drop-old-keys, with another site's signing key", fromOtherSite('authority/tickets.key'), siteCommand('drop-old-keys')],

@@ -45,3 +45,8 @@ export function installationFile(home: string = homeFolder()): string {
 export function installedSiteFile(site: string, home: string = homeFolder()): string {
   return path.join(home, site, 'site.json');
 }
+
+/** Returns the folder with the folders of the sites that this machine has left, or has set up again. No site can have this name. */
+export function formerSitesFolder(home: string = homeFolder()): string {
+  return path.join(home, '_former');
+}

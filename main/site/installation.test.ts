@@ -1,96 +1,109 @@
-import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
-import { createSite } from './create';
-import { installationFile } from './folders';
-import { findUnattendedSetup, installUnattended, locateKiosk, readInstallation } from './installation';
-import { writeProvisioning } from './provisioning';
+import { type KioskFiles, pin } from './create';
+import { formerSitesFolder, installationFile } from './folders';
+import { finishLeaving, install, leaveSite, readInstallation, readOldInstallation, writeInstallation } from './installation';
+import { readKeys } from './keyFiles';
+import { EMPTY_KEYRING } from './keyring';
+import { enrolRoot, generateKeys } from './keys';
 
-const EVENTS = [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
-const SITE_OPTIONS = { members: 1, host: '127.0.0.1', basePort: 7401, events: EVENTS, from: null };
+const CHOICES = { kioskMode: true, startAtLogin: false, language: 'de', printsAtOnce: true } as const;
+const NOT_SET_UP = { ok: true, value: null };
 
-let folder: string;
-let provisioning: string;
-let codeFile: string;
-
-beforeAll(async () => {
-  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-installation-'));
-  const site = path.join(folder, 'site');
-  await createSite({ ...SITE_OPTIONS, folder: site, site: 'gate', kiosks: 2 });
-  const writeResult = await writeProvisioning(site, folder, 2);
-  if (!writeResult.ok) throw new Error(writeResult.message);
-  provisioning = writeResult.value[0]!.file;
-  codeFile = path.join(folder, 'code');
-  await writeFile(codeFile, `${writeResult.value[0]!.code}\n`);
+let home: string;
+beforeEach(async () => {
+  home = await mkdtemp(path.join(os.tmpdir(), 'qk-installation-'));
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
+afterEach(() => rm(home, { recursive: true, force: true }));
 
-describe('an unattended setup', () => {
-  it('makes the machine the kiosk of the file, also at the next start', async () => {
-    const home = path.join(folder, 'home');
-    const setupFile = path.join(folder, 'unattended.json');
-    await writeFile(
-      setupFile,
-      JSON.stringify({ provisioning: path.basename(provisioning), codeFile: 'code', language: 'de', startAtLogin: false }),
-    );
-    expect(await readInstallation(home)).toEqual({ ok: true, value: null });
-    const setup = await findUnattendedSetup(['--lang=en'], setupFile);
-    if (!setup.ok || setup.value === null) throw new Error('no order found');
-    const installResult = await installUnattended(setup.value, home);
-    const choices = { kioskMode: true, startAtLogin: false, language: 'de', printsAtOnce: true } as const;
-    const expected = { version: 1, site: 'gate', kiosk: 2, ...choices, metrics: null } as const;
-    expect(installResult).toEqual({ ok: true, value: expected });
-    expect(await readInstallation(home)).toEqual({ ok: true, value: expected });
-    expect(locateKiosk(expected, home)).toEqual({ kiosk: 2, sitePath: path.join(home, 'gate', 'site.json') });
+function makeFiles(kiosk: number): KioskFiles {
+  const keys = { ...generateKeys(), backupCode: 'code' };
+  const site = {
+    site: 'gate',
+    uid: 'abcdefgh',
+    currency: 'EUR',
+    timeZone: 'UTC',
+    place: '',
+    kiosks: [{ id: kiosk, name: 'Gate', host: 'gate', port: 7401, priority: 0 }],
+    members: [kiosk],
+    events: [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
+  };
+  return { site: pin(site, enrolRoot(site.uid, kiosk, keys)), kiosk, keys, keyring: EMPTY_KEYRING };
+}
+
+async function writeSales(folder: string): Promise<void> {
+  await mkdir(folder);
+  await writeFile(path.join(folder, 'journal'), 'sales');
+}
+
+const installWithSales = () => install(makeFiles(1), CHOICES, { home, prepareData: writeSales });
+const readFormerSales = () => readFile(path.join(formerSitesFolder(home), 'gate-1', 'kiosk-1', 'journal'), 'utf8');
+const listKeyFiles = async () => (await readdir(home, { recursive: true })).filter((name) => name.endsWith('keys.json'));
+
+describe('install', () => {
+  it('makes the machine a kiosk, also at the next start', async () => {
+    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
+    const installation = await install(makeFiles(2), CHOICES, { home });
+    expect(installation).toEqual({ version: 2, site: 'gate', kiosk: 2, ...CHOICES, metrics: null });
+    expect(await readInstallation(home)).toEqual({ ok: true, value: installation });
+    expect(readKeys(path.join(home, 'gate'), 2).ok).toBe(true);
     expectMode(await stat(installationFile(home)), 0o600);
-    // The code is not saved anywhere.
-    expect(await readFile(installationFile(home), 'utf8')).not.toContain('code');
   });
 
-  it('prefers the command line, and needs both files', async () => {
-    const setup = await findUnattendedSetup(
-      [`--provision=${provisioning}`, '--code-file', codeFile, '--kiosk-mode'],
-      path.join(folder, 'none'),
-    );
-    expect(setup).toMatchObject({
-      ok: true,
-      value: { provisioning, codeFile: codeFile, choices: { kioskMode: true, startAtLogin: false } },
-    });
-    expect(await findUnattendedSetup(['--provision', provisioning])).toMatchObject({
-      ok: false,
-      message: expect.stringContaining('belong together'),
-    });
-    expect(await findUnattendedSetup([], path.join(folder, 'none'))).toEqual({ ok: true, value: null });
+  it('leaves a machine that is not set up, and no keys, if it is interrupted', async () => {
+    await expect(install(makeFiles(1), CHOICES, { home, prepareData: () => Promise.reject(new Error('cut')) })).rejects.toThrow('cut');
+    await finishLeaving(home);
+    expect(await readdir(home)).toEqual([]);
   });
 
-  it('reports wrong files, and changes nothing', async () => {
-    const home = path.join(folder, 'untouched');
-    const choices = { kioskMode: false, startAtLogin: false, language: null, printsAtOnce: false };
-    const wrongCodeFile = path.join(folder, 'wrong');
-    await writeFile(wrongCodeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
-    const tryInstall = async (source: { provisioning: string; codeFile: string }) => {
-      const result = await installUnattended({ ...source, choices }, home);
-      return result.ok ? 'installed' : result.message;
-    };
-    expect(await tryInstall({ provisioning, codeFile: wrongCodeFile })).toContain('does not open');
-    expect(await tryInstall({ provisioning: path.join(folder, 'none'), codeFile: codeFile })).toContain('there is no provisioning file');
-    expect(await tryInstall({ provisioning, codeFile: path.join(folder, 'none') })).toContain('with the code');
-    expect(await tryInstall({ provisioning: codeFile, codeFile: codeFile })).toContain('not a provisioning file');
-    // Simulate an app that was packaged for another site.
-    const resources = path.join(folder, 'resources');
-    await createSite({ ...SITE_OPTIONS, folder: path.join(resources, 'site'), site: 'other', kiosks: 1 });
-    const otherSiteResult = await installUnattended({ provisioning, codeFile: codeFile, choices }, home, resources);
-    expect(otherSiteResult).toMatchObject({
-      ok: false,
-      message: expect.stringMatching(/for site gate, but this program was made for other/),
-    });
-    expect(await readInstallation(home)).toEqual({ ok: true, value: null });
-    const setupFile = path.join(folder, 'bad.json');
-    for (const text of ['', '{}', '{"provisioning":"x"}', '{"provisioning":"x","codeFile":"y","root":true}']) {
-      await writeFile(setupFile, text);
-      expect((await findUnattendedSetup([], setupFile)).ok).toBe(false);
+  it('leaves the data of release 0.1.0 in place until the new kiosk is complete, and then sets them aside', async () => {
+    await writeInstallation({ ...(await installWithSales()), version: 1 }, home);
+    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
+    expect(await readOldInstallation(home)).toMatchObject({ site: 'gate', kiosk: 1 });
+    await install(makeFiles(2), CHOICES, { home, prepareData: () => stat(path.join(home, 'gate', 'kiosk-1', 'journal')) });
+    expect(await readOldInstallation(home)).toBeNull();
+    expect(await readFormerSales()).toBe('sales');
+  });
+});
+
+describe('leaving a site', () => {
+  it('deletes the keys at once and keeps the data, and the machine can join the same site again', async () => {
+    await installWithSales();
+    await leaveSite({ erase: false }, home);
+    expect(await listKeyFiles()).toEqual([]);
+    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
+    await install(makeFiles(2), CHOICES, { home });
+    await finishLeaving(home);
+    expect(await readInstallation(home)).toMatchObject({ value: { kiosk: 2 } });
+    expect(await readdir(path.join(home, 'gate'))).not.toContain('kiosk-1');
+    expect(await readFormerSales()).toBe('sales');
+  });
+
+  it('erases everything if asked to', async () => {
+    await installWithSales();
+    await leaveSite({ erase: true }, home);
+    await finishLeaving(home);
+    expect(await readdir(home)).toEqual([]);
+  });
+
+  it('is finished at the next start after a crash at its first or its last step', async () => {
+    const installation = await installWithSales();
+    for (let crash = 0; crash < 2; crash += 1) {
+      await writeInstallation({ ...installation, left: 'keep' }, home);
+      await finishLeaving(home);
+      expect(await readdir(home)).toEqual(['_former']);
+      expect(await listKeyFiles()).toEqual([]);
+      expect(await readFormerSales()).toBe('sales');
     }
+  });
+
+  it('works if installed.json is damaged', async () => {
+    await writeFile(installationFile(home), '{');
+    expect(await readInstallation(home)).toMatchObject({ ok: false, said: { code: 'setup_damaged' } });
+    await leaveSite({ erase: false }, home);
+    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
   });
 });

@@ -1,20 +1,21 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { PROVISIONING_MAX_LENGTH } from '../../shared/api/assistant';
 import { settingsSchema } from '../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
-import { portSchema, type SiteFile, siteIdSchema } from '../../shared/domain/site';
+import { portSchema, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
-import { makeFolder, writeDurably } from '../storage/files';
-import { homeFolder, installationFile, installedSiteFile, resolveUserPath } from './folders';
-import { loadSite, type Result, refused } from './load';
-import { installProvisioning, openProvisioning, type Provisioning } from './provisioning';
+import { FOLDER_MODE, fileSize, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
+import { type KioskFiles, writeKioskFiles } from './create';
+import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
+import { deleteKeys } from './keyFiles';
+import { type Result, refused } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
 const installationSchema = z.object({
-  version: z.literal(1),
+  /** Release 0.1.0 wrote version 1. Such a kiosk has no keys of its own, so it has to be set up again. */
+  version: z.literal([1, 2]),
   site: siteIdSchema,
   kiosk: kioskIdSchema,
   /** Whether the window is full screen with locked keys, and can only be left with a manager's PIN. */
@@ -24,163 +25,114 @@ const installationSchema = z.object({
   /** Whether tickets are printed without a preview. It has a default, because older versions did not write this field. */
   printsAtOnce: z.boolean().default(false),
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
+  /** Set once the kiosk has left its site. It says what the next start does with the site's folder. */
+  left: z.enum(['keep', 'erase']).optional(),
 });
 export type Installation = z.infer<typeof installationSchema>;
 
 export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'>;
 
-/** The format of unattended.json, which sets a machine up without questions. Relative paths are resolved against that file's folder. */
-const unattendedSchema = z.strictObject({
-  provisioning: z.string().min(1),
-  codeFile: z.string().min(1),
-  language: settingsSchema.shape.language.default(null),
-  kioskMode: z.boolean().default(true),
-  startAtLogin: z.boolean().default(true),
-  printsAtOnce: z.boolean().default(true),
-});
+/** The folder in which a site's folder is put together. No site can have this name. */
+const STAGING_FOLDER = '_unfinished';
 
-const UNATTENDED_FILE =
-  process.platform === 'win32'
-    ? path.join(process.env.PROGRAMDATA ?? 'C:\\ProgramData', 'quorum-kiosk', 'unattended.json')
-    : '/etc/quorum-kiosk/unattended.json';
-
-const FILE_MODE = 0o600;
-const FOLDER_MODE = 0o700;
-
-/** Reads how this machine was set up. The value is null if it has not been set up yet. */
+/** Reads how this machine was set up. The value is null if it has not been set up, has left its site, or was set up by release 0.1.0. */
 export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
-  const file = installationFile(home);
-  const text = await readText(file);
-  if (!text.ok) return text;
-  if (text.value === null) return { ok: true, value: null };
-  const parsed = installationSchema.safeParse(tryParseJson(text.value));
-  if (parsed.success) return { ok: true, value: parsed.data };
-  return refused(`${file} is damaged: remove it to set this kiosk up again; its data stay`);
+  const saved = await readInstallationFile(home);
+  return saved.ok && (saved.value?.version === 1 || saved.value?.left !== undefined) ? { ok: true, value: null } : saved;
 }
 
-/** Sets this machine up as the kiosk that a decrypted provisioning file describes. */
+/** Returns the installation of release 0.1.0 that this machine still has, or null. */
+export async function readOldInstallation(home: string = homeFolder()): Promise<Installation | null> {
+  const saved = await readInstallationFile(home);
+  return saved.ok && saved.value?.version === 1 ? saved.value : null;
+}
+
+export interface InstallOptions {
+  readonly home?: string | undefined;
+  /** Fills the kiosk's data folder, which does not exist yet and is moved afterwards. Earlier data are still in their place meanwhile. */
+  readonly prepareData?: (folder: string) => Promise<unknown>;
+}
+
+/**
+ * Makes this machine a kiosk of a site that it has created, joined or restored. An earlier folder of the site's name is set aside.
+ * installed.json is written last, so a crash leaves either a machine that is not set up or a complete kiosk.
+ * @throws the system's error, or what `prepareData` throws
+ */
 export async function install(
-  provisioning: Provisioning,
+  files: KioskFiles,
   choices: InstallationChoices,
-  home: string = homeFolder(),
-): Promise<Result<Installation>> {
-  const { site, kiosk } = provisioning;
-  const installResult = await installProvisioning(provisioning, path.join(home, site.site));
-  if (!installResult.ok) return installResult;
-  const previous = await readInstallation(home);
-  const metrics = previous.ok && isSameKiosk(previous.value, provisioning) ? previous.value.metrics : null;
-  const installation: Installation = { version: 1, site: site.site, kiosk, ...choices, metrics };
+  { home = homeFolder(), prepareData }: InstallOptions = {},
+): Promise<Installation> {
+  const { site } = files.site;
+  const staging = path.join(home, STAGING_FOLDER);
+  await finishLeaving(home);
   await makeFolder(home, FOLDER_MODE);
+  await writeKioskFiles(staging, files);
+  await prepareData?.(path.join(staging, `kiosk-${files.kiosk}`));
+  await setAside(site, home);
+  await retryWhileBusy(() => rename(staging, path.join(home, site)));
+  await syncFolder(home);
+  const installation: Installation = { version: 2, site, kiosk: files.kiosk, ...choices, metrics: null };
   await writeInstallation(installation, home);
-  return { ok: true, value: installation };
+  return installation;
 }
 
 /** Saves how this machine is set up. Changes take effect at the next start. */
 export async function writeInstallation(installation: Installation, home: string = homeFolder()): Promise<void> {
-  await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
-}
-
-function isSameKiosk(previous: Installation | null, { site, kiosk }: Provisioning): previous is Installation {
-  return previous?.site === site.site && previous.kiosk === kiosk;
-}
-
-export interface UnattendedSource {
-  readonly provisioning: string;
-  readonly codeFile: string;
-  readonly choices: InstallationChoices;
+  await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`);
 }
 
 /**
- * Looks for an unattended setup, first in the arguments (`--provision FILE --code-file FILE`), then in the operator's unattended.json.
- * The value is null if there is none, in which case the user has to be asked.
+ * Ends this machine's life as a kiosk, and deletes its private keys. The kiosk may still be running, so its folder is only set aside or
+ * erased by `finishLeaving`, at the next start. If installed.json is damaged, only that file is deleted.
+ * @throws the system's error
  */
-export async function findUnattendedSetup(
-  args: readonly string[],
-  file: string = UNATTENDED_FILE,
-): Promise<Result<UnattendedSource | null>> {
-  const readOption = (name: string) => {
-    const index = args.findIndex((word) => word === name || word.startsWith(`${name}=`));
-    if (index < 0) return null;
-    const word = args[index]!;
-    return word === name ? (args[index + 1] ?? '') : word.slice(name.length + 1);
-  };
-  const provision = readOption('--provision');
-  const codeFile = readOption('--code-file');
-  if (provision !== null || codeFile !== null) {
-    if (!provision || !codeFile) return refused('--provision FILE and --code-file FILE belong together: name both files');
-    const choices = {
-      kioskMode: args.includes('--kiosk-mode'),
-      startAtLogin: args.includes('--start-at-login'),
-      language: null,
-      printsAtOnce: args.includes('--print-at-once'),
-    };
-    return { ok: true, value: { provisioning: resolveUserPath(provision), codeFile: resolveUserPath(codeFile), choices } };
-  }
-  const text = await readText(file);
-  if (!text.ok) return text;
-  if (text.value === null) return { ok: true, value: null };
-  const setup = unattendedSchema.safeParse(tryParseJson(text.value));
-  if (!setup.success)
-    return refused(
-      `${file} is invalid. It should hold {"provisioning": FILE, "codeFile": FILE} and, if wanted, "language", "kioskMode", "startAtLogin", "printsAtOnce"`,
-    );
-  const { provisioning, codeFile: relativeCodeFile, ...choices } = setup.data;
-  const resolvePath = (name: string) => path.resolve(path.dirname(file), name);
-  return {
-    ok: true,
-    value: { provisioning: resolvePath(provisioning), codeFile: resolvePath(relativeCodeFile), choices },
-  };
+export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = homeFolder()): Promise<void> {
+  const saved = await readInstallationFile(home);
+  if (!saved.ok || saved.value === null) return rm(installationFile(home), { force: true });
+  await writeInstallation({ ...saved.value, left: erase ? 'erase' : 'keep' }, home);
+  await deleteKeys(path.join(home, saved.value.site), saved.value.kiosk);
 }
 
-/** Returns the site that this app was packaged for (`npm run dist -- --site`), or null if it may be used for any site. */
-export async function loadPackagedSite(resources: string | undefined = process.resourcesPath): Promise<SiteFile | null> {
-  if (resources === undefined) return null;
-  const siteResult = await loadSite(path.join(resources, 'site', 'site.json'));
-  return siteResult.ok ? siteResult.value : null;
-}
-
-/** Decrypts a provisioning file with its code. If this app was packaged for one site (`packagedSite`), files for other sites are refused. */
-export async function openProvisioningForApp(text: string, code: string, packagedSite: SiteFile | null): Promise<Result<Provisioning>> {
-  const openResult = await openProvisioning(text, code);
-  if (!openResult.ok || packagedSite === null || openResult.value.site.uid === packagedSite.uid) return openResult;
-  return refused(localized('packed_for_other_site', openResult.value.site.site, packagedSite.site));
-}
-
-export async function installUnattended(
-  { provisioning, codeFile, choices }: UnattendedSource,
-  home?: string,
-  resources?: string,
-): Promise<Result<Installation>> {
-  const [text, code] = [await readText(provisioning), await readText(codeFile)];
-  if (!text.ok) return text;
-  if (!code.ok) return code;
-  if (text.value === null) return refused(`there is no provisioning file ${provisioning}`);
-  if (code.value === null) return refused(`there is no file ${codeFile} with the code of the provisioning file`);
-  const openResult = await openProvisioningForApp(text.value, code.value.split('\n')[0] ?? '', await loadPackagedSite(resources));
-  if (!openResult.ok) return openResult;
-  const previous = await readInstallation(home);
-  return install(openResult.value, previous.ok ? mergeChoices(previous.value, openResult.value, choices) : choices, home);
-}
-
-/** Merges setup choices. When the same kiosk is provisioned again, options that were on stay on, and the language stays unless given. */
-function mergeChoices(previous: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
-  if (!isSameKiosk(previous, provisioning)) return choices;
-  return {
-    kioskMode: choices.kioskMode || previous.kioskMode,
-    startAtLogin: choices.startAtLogin || previous.startAtLogin,
-    language: choices.language ?? previous.language,
-    printsAtOnce: choices.printsAtOnce || previous.printsAtOnce,
-  };
+/**
+ * Clears away the site that this machine has left, and what an interrupted `install` has written. Call it while no kiosk is running.
+ * After a crash it can be called again.
+ * @throws the system's error
+ */
+export async function finishLeaving(home: string = homeFolder()): Promise<void> {
+  await rm(path.join(home, STAGING_FOLDER), { recursive: true, force: true });
+  const saved = await readInstallationFile(home);
+  if (!saved.ok || saved.value?.left === undefined) return;
+  const { site, kiosk, left } = saved.value;
+  await deleteKeys(path.join(home, site), kiosk);
+  if (left === 'erase') await retryWhileBusy(() => rm(path.join(home, site), { recursive: true, force: true }));
+  else await setAside(site, home);
+  await syncFolder(home);
+  await rm(installationFile(home));
+  await syncFolder(home);
 }
 
 export function locateKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }
 
-async function readText(file: string): Promise<Result<string | null>> {
+/** Moves a site's folder, if there is one, to the former sites. */
+async function setAside(site: string, home: string): Promise<void> {
+  const folder = path.join(home, site);
+  if ((await fileSize(folder)) === null) return;
+  const formerSites = formerSitesFolder(home);
+  await makeFolder(formerSites, FOLDER_MODE);
+  let number = 1;
+  while ((await fileSize(path.join(formerSites, `${site}-${number}`))) !== null) number += 1;
+  await retryWhileBusy(() => rename(folder, path.join(formerSites, `${site}-${number}`)));
+  await syncFolder(formerSites);
+}
+
+async function readInstallationFile(home: string): Promise<Result<Installation | null>> {
+  const file = installationFile(home);
   try {
-    const text = await readFile(file, 'utf8');
-    return text.length > PROVISIONING_MAX_LENGTH ? refused(`${file} is too long: it is the wrong file`) : { ok: true, value: text };
+    const parsed = installationSchema.safeParse(tryParseJson(await readFile(file, 'utf8')));
+    return parsed.success ? { ok: true, value: parsed.data } : refused(localized('setup_damaged', file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
@@ -47,6 +48,11 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
   } catch (error) {
     return refused(`the keys of kiosk ${kiosk} in ${file} ${describeFault(error)}`);
   }
+}
+
+/** Deletes a kiosk's private keys. Its keyring stays, because that is needed to restore its data. @throws the system's error */
+export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
+  return rm(path.join(keysFolder(siteFolder, kiosk), KEYS_FILE), { force: true });
 }
 
 /** Saves a kiosk's keyring beside its keys. @throws the system's error */

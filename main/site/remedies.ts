@@ -15,21 +15,18 @@ export function toolCommand(program: string): string {
   return program === 'kiosk' ? 'quorum-kiosk' : `quorum-kiosk-tool ${program}`;
 }
 
-const PROVISION_COMMAND = 'quorum-kiosk-tool provision FILE --code-file FILE';
-
 /**
- * Returns advice on how to replace a missing or damaged file. An installed kiosk gets its files from a new provisioning file.
+ * Returns advice on how to replace a missing or damaged file. An installed kiosk has to be set up again.
  * @param file the missing or damaged file
  * @param manualAdvice the advice for a kiosk whose files are copied by hand
  */
 export function replacementRemedy(file: string, manualAdvice: string): string {
-  const isProvisioned = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
-  return isProvisioned ? `bring this kiosk a new provisioning file: ${PROVISION_COMMAND}` : manualAdvice;
+  const isOwnFile = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
+  return isOwnFile ? 'set this kiosk up again' : manualAdvice;
 }
 
 /** Returns the instructions for renewing a kiosk's certificate. */
 export function renewalInstructions(kiosk: number): string {
   const renewStep = `where the site was made: ${toolCommand('site')} renew <folder> --kiosk ${kiosk}`;
-  if (!isInstalled()) return `${renewStep}; then copy certificates/kiosk-${kiosk} here`;
-  return `${renewStep}, then ${toolCommand('site')} provision <folder> --kiosk ${kiosk}; here: ${PROVISION_COMMAND}`;
+  return `${renewStep}; then copy certificates/kiosk-${kiosk} here`;
 }

@@ -211,8 +211,6 @@ describe('an impossible folder', () => {
       expect(await run('create', invalidPath, '--site', 'arena')).toMatchObject(
         failure(/can't be used \(E\w+\): choose a folder that you can write to/),
       );
-    await copyTemplate();
-    expect(await run('provision', folder, '--kiosk', '1', '--to', '/proc/none')).toMatchObject(failure('/proc/none'));
   });
 });
 
@@ -527,7 +525,7 @@ describe('renew and revoke', () => {
     expect(await run(command, folder, ...kioskArgs)).toMatchObject(failure('authority is not in'));
   });
 
-  it('a stolen kiosk gets neither the new key for tickets nor a provisioning file, until it is renewed', async () => {
+  it('a stolen kiosk does not get the new key for tickets until it is renewed', async () => {
     const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
     const oldKey = await readKey('authority');
     const result = await run('stolen', folder, '2');
@@ -536,11 +534,8 @@ describe('renew and revoke', () => {
     expect(key).not.toBe(oldKey);
     await run('renew', folder);
     expect(await Promise.all([1, 2, 3].map((id) => readKey(`certificates/kiosk-${id}`)))).toEqual([key, oldKey, key]);
-    expect((await run('provision', folder)).stdout.match(/^kiosk \d/gm)).toEqual(['kiosk 1', 'kiosk 3']);
-    expect(await run('provision', folder, '--kiosk', '2')).toMatchObject(failure(/is revoked: .*renew/));
     await run('renew', folder, '--kiosk', '2');
     expect(await readKey('certificates/kiosk-2')).toBe(key);
-    expect(await run('provision', folder, '--kiosk', '2')).toMatchObject({ status: 0 });
     expect(await run('check', folder)).toMatchObject({ status: 0 });
   });
 

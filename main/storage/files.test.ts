@@ -64,6 +64,7 @@ const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
   'operator/doctor/checks.ts': ['open'], // measures the disk
   'operator/sealedFile.ts': ['open'], // reads
+  'site/installation.ts': ['rename'], // moves
   'storage/archive.ts': ['open', 'rename'], // appends and seals
   'storage/quarantine.ts': ['rename'], // moves
   'storage/collection.ts': ['truncate'], // undoes a failed write

@@ -2,6 +2,7 @@ import type { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
+import { appError } from '../../shared/i18n/messages';
 import { type KioskArguments, parseKioskArguments } from '../cli/kioskArguments';
 import { armShutdownWatchdog, attachLogFile, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
@@ -19,7 +20,7 @@ import { createPdfPrinter, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
 import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
-import { type KioskWindow, openWindow } from './window';
+import { type KioskWindow, openWindow, relaunch } from './window';
 import type { KioskThread, MainThread } from './worker';
 
 /**
@@ -68,6 +69,7 @@ export async function startKioskInWorker(
   const { window, ipc } = kioskWindow;
   const mode = windowMode(installed);
   let { rejoin } = args;
+  let hasLeftSite = false;
   // After a failed attempt, the page keeps showing the error until a later one has succeeded.
   const isShowingKiosk = () => kioskWindow.failure === null;
   const stop = () => {
@@ -78,6 +80,13 @@ export async function startKioskInWorker(
   const functions: MainThread = {
     ...createDesktop(kioskWindow),
     log,
+    async leaveSite(options) {
+      if (installed === null) throw appError('not_installed');
+      const { leaveSite } = await import('../site/installation');
+      await leaveSite(options);
+      hasLeftSite = true;
+      stop();
+    },
     onFolderLocked(folder) {
       // `--rejoin` moves the old data into quarantine. If this start fails, the next attempt must not do that again.
       rejoin = false;
@@ -97,7 +106,8 @@ export async function startKioskInWorker(
     onStopping: armShutdownWatchdog,
     onStopped(status) {
       kioskWindow.mayClose = true;
-      exitApp(status);
+      if (hasLeftSite) relaunch();
+      else exitApp(status);
     },
   };
   const kiosk = createBirpc<KioskThread, MainThread>(functions, {

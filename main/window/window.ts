@@ -11,7 +11,7 @@ import { keepPageLoaded } from './pageWatchdog';
 import { claimProfile } from './profile';
 import { buildOutputPath, setupSession } from './protocol';
 import { PAGE_PREFERENCES } from './security';
-import { handOverToSystemd, isSupervised } from './setup/supervisor';
+import { handOverToSystemd, isSupervised, restartArguments } from './setup/supervisor';
 import type { WindowSpec } from './windowSpec';
 
 const DEFAULT_SIZE = { width: 1280, height: 800 };
@@ -30,6 +30,13 @@ export interface KioskWindow {
   stop: () => void;
   /** Why the last attempt to start the kiosk failed, or null. */
   failure: string | null;
+}
+
+/** Ends this process and starts the program again. */
+export function relaunch(): void {
+  // Under systemd, exit with a failure status so that systemd restarts the program.
+  if (!isSupervised()) app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: restartArguments() });
+  exitApp(isSupervised() ? 1 : 0);
 }
 
 /** Opens a kiosk's window. Resolves with null, and ends this process, if the window is already open or systemd takes over. */

@@ -46,12 +46,16 @@ describe('the kiosk to open a window for', () => {
 
   it('is the installed one if the command line allows that', async () => {
     await writeJson(sitePath, SITE);
-    await writeJson(tempPath('installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
+    await writeJson(tempPath('installed.json'), { version: 2, site: 'match', kiosk: 1, kioskMode: true });
     expect(peekWindowSpec([], true)).toMatchObject({ folder: tempPath('match', 'kiosk-1'), locked: true });
     expect(peekWindowSpec([], false)).toBeNull();
-    // These options change the installation, so `peekWindowSpec` gives up and leaves them to the full startup code.
-    expect(peekWindowSpec(['--provision', 'a.kiosk', '--code-file', 'a.txt'], true)).toBeNull();
+    // This option changes the installation, so `peekWindowSpec` gives up and leaves it to the full startup code.
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
+    // A kiosk of release 0.1.0, and one that has left its site, show the first screen.
+    for (const fields of [{ version: 1 }, { version: 2, left: 'keep' }]) {
+      await writeJson(tempPath('installed.json'), { ...fields, site: 'match', kiosk: 1 });
+      expect(peekWindowSpec([], true)).toBeNull();
+    }
   });
 
   it.each([

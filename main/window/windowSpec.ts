@@ -3,7 +3,7 @@ import type { KioskId } from '../../shared/ballot';
 import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
 import { dataFolder, demoSiteFile, installationFile, installedSiteFile, resolveUserPath } from '../site/folders';
 
-const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--provision', '--code-file'];
+const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--code-file'];
 
 export interface WindowSpec {
   /** The kiosk's data folder. */
@@ -29,10 +29,11 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   const dataPath = args.get('--data') ?? null;
   const id = args.get('id');
   if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? demoSiteFile(), dataPath, false);
-  // `--provision` and `--metrics` change the installation, so the saved one can't be relied on if either is given.
-  if (!mayBeInstalled || args.has('--provision') || args.has('--metrics')) return null;
+  // `--metrics` changes the installation, so the saved one can't be relied on.
+  if (!mayBeInstalled || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
-  const { site, kiosk, kioskMode } = installation ?? {};
+  const { version, left, site, kiosk, kioskMode } = installation ?? {};
+  if (version !== 2 || left !== undefined) return null;
   if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !isKioskId(kiosk)) return null;
   return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
 }

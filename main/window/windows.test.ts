@@ -188,7 +188,6 @@ describe('the assistant of the first start', () => {
     const window = await openAssistant();
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(ASSISTANT_URL);
-    expect(await callRoute('state', mainFrame)).toMatchObject({ ok: true, value: { site: null } });
     for (const route of Object.keys(ASSISTANT_CASES) as AssistantRouteName[]) {
       for (const frame of [null, { url: ASSISTANT_URL }]) expect(await callRoute(route, frame), route).toEqual(FOREIGN_PAGE_REPLY);
       for (const [name, argument] of hostileArguments(ASSISTANT_CASES[route]))

@@ -52,6 +52,8 @@ export interface KioskThread {
 /** What this thread can ask of the main thread (`kiosk.ts`). The spooler is used on Windows only. */
 export interface MainThread extends Desktop, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
+  /** Deletes the keys of an installed kiosk, stops it, and restarts the program, which then shows the first screen. */
+  leaveSite(options: { readonly erase: boolean }): Promise<void>;
   /** Called once this process has locked the data folder, so that a log file may be opened in it. */
   onFolderLocked(folder: string): void;
   /** Called while the kiosk is still starting, with the routes that can already be served. */

@@ -269,7 +269,6 @@ describe('main', () => {
       'printing/cups.ts: spooler_silent',
       'requests/routes.ts: misunderstood',
       'requests/routes.ts: misunderstood',
-      'site/provisioning.ts: file_unusable',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'storage/errors.ts: unexpected',
       'window/setup/firstStart.ts: page_not_taken',

@@ -57,12 +57,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
 };
 
 export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase<RouteArgument<AssistantRoutes[N]>> } = {
-  state: { validArgument: undefined },
-  read: { validArgument: 'a file', anyText: true },
-  choose: { validArgument: undefined },
-  open: { validArgument: { text: 'a file', code: 'a code' } },
   testPrint: { validArgument: 'front', anyText: true },
-  finish: { validArgument: { kioskMode: true, printsAtOnce: true, startAtLogin: true, language: 'en', printer: null } },
 };
 
 /** A length that exceeds the limit of every schema. */

@@ -1,31 +1,24 @@
 import path from 'node:path';
+import { describeError } from '../../../shared/i18n/messages';
 import type { KioskArguments } from '../../cli/kioskArguments';
 import { log } from '../../kiosk/failStop';
 import { PrintQueueStore, printFolder } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';
-import {
-  findUnattendedSetup,
-  type Installation,
-  installUnattended,
-  locateKiosk,
-  readInstallation,
-  writeInstallation,
-} from '../../site/installation';
-import { loadSite, type Result } from '../../site/load';
+import { finishLeaving, type Installation, locateKiosk, readInstallation, writeInstallation } from '../../site/installation';
+import { loadSite, type Result, refused } from '../../site/load';
 import { app } from '../electron';
 import { exitApp, exitWithError } from '../exit';
 import { showStartFailure } from '../startFailure';
-import { openWindow } from '../window';
+import { openWindow, relaunch } from '../window';
 import { type WindowSpec, windowTitle } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
-import { isSupervised } from './supervisor';
 
 /** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
 export async function findInstalledKiosk(
   argv: readonly string[],
   baseArguments: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
-  let installation = await setUpMachine(argv, baseArguments.dataPath);
+  let installation = await setUpMachine(baseArguments.dataPath);
   if (installation === null) return null;
   if (argv.some((argument) => /^--metrics\b/.test(argument))) {
     installation = { ...installation, metrics: baseArguments.metrics };
@@ -37,13 +30,11 @@ export async function findInstalledKiosk(
   return { args: { ...baseArguments, ...locateKiosk(installation), metrics: installation.metrics }, installation };
 }
 
-/** Finds the installation, or makes it from a file or with the assistant. If that fails, it returns null and ends the process. */
-async function setUpMachine(argv: readonly string[], dataPath: string | null): Promise<Installation | null> {
-  const result = await findInstallation(argv);
+/** Finds the installation, or makes it on the first screen. If that fails, it returns null and ends the process. */
+async function setUpMachine(dataPath: string | null): Promise<Installation | null> {
+  const result = await findInstallation();
   if (result.ok) return result.value ?? askForInstallation(dataPath);
-  // With `--provision` the user is at a terminal, so the error goes to stderr.
-  if (argv.some(isProvisionOption)) exitWithError(result.message);
-  else await waitForRepair(argv, result);
+  await waitForRepair(result);
   return null;
 }
 
@@ -62,32 +53,21 @@ async function askForInstallation(dataPath: string | null): Promise<Installation
   return installation;
 }
 
-function isProvisionOption(argument: string): boolean {
-  return argument.startsWith('--provision');
-}
-
 /** Shows what is wrong with the files of the installation, and restarts the program once they are repaired. */
-async function waitForRepair(argv: readonly string[], firstResult: Result<Installation | null>): Promise<void> {
+async function waitForRepair(firstResult: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (kioskWindow === null) return;
-  for (let result = firstResult; !result.ok; result = await findInstallation(argv)) await showStartFailure(kioskWindow, result.said);
-  // Under systemd, exit with a failure status so that systemd restarts the program.
-  if (isSupervised()) return exitApp(1);
-  app.relaunch();
-  exitApp(0);
+  for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result.said);
+  relaunch();
 }
 
-/** Reads the installation, or creates it from a provisioning file. The result's value is null if the setup assistant has to run. */
-async function findInstallation(argv: readonly string[]): Promise<Result<Installation | null>> {
-  const existing = await readInstallation();
-  if (!existing.ok) return existing;
-  // `unattended.json` only sets up a new machine, but `--provision` also replaces an installation.
-  if (existing.value !== null && !argv.some(isProvisionOption)) return existing;
-  const unattended = await findUnattendedSetup(argv);
-  if (!unattended.ok) return unattended;
-  if (unattended.value === null) return { ok: true, value: null };
-  return installUnattended(unattended.value);
+/** Reads the installation. The result's value is null if the first screen has to be shown. */
+function findInstallation(): Promise<Result<Installation | null>> {
+  return finishLeaving().then(
+    () => readInstallation(),
+    (error: unknown) => refused(describeError(error)),
+  );
 }
 
 /** Like `peekWindowSpec`, but validates the site file. An installed kiosk gets a window even if that file is invalid. */

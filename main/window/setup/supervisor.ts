@@ -17,7 +17,7 @@ const FATAL_RESTART_DELAY_S = 25;
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
-const SETUP_OPTIONS = ['--provision', '--code-file', '--metrics'];
+const SETUP_OPTIONS = ['--code-file', '--metrics'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
 /** These flags are passed to the unit's first run only, not to restarts. */
 const FIRST_RUN_FLAGS = ['--rejoin'];
@@ -64,6 +64,11 @@ function withoutSetupArguments(argv: readonly string[]): readonly string[] {
   );
 }
 
+/** Returns this program's arguments without those that apply to one start only. */
+export function restartArguments(): string[] {
+  return withoutSetupArguments(process.argv.slice(1)).filter((argument) => !FIRST_RUN_FLAGS.includes(argument));
+}
+
 /**
  * Starts this program as a systemd user service, which replaces this process and is restarted after a crash.
  * @returns null if the service has started, or else the reason why it has not
@@ -84,8 +89,7 @@ export async function handOverToSystemd(): Promise<string | null> {
     await mkdir(folder, { recursive: true });
     await writeUnit(argv);
     await runCommand('systemctl', ['--user', 'start', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
-    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument)))
-      await writeUnit(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
+    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument))) await writeUnit(restartArguments());
     return null;
   } catch (error) {
     return (error as Error).message.trim();

@@ -425,19 +425,8 @@ export const errors: Catalogue['errors'] = {
   founder_with_other_list: (kiosk) =>
     `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 
-  no_provisioning_file: () =>
-    'das ist keine Einrichtungsdatei: bitte die Datei wählen, die für diesen Kiosk erstellt wurde; ihr Name endet auf .provision',
-  wrong_code: (kiosk) =>
-    `der Code öffnet die Datei für Kiosk ${kiosk} nicht: den Code dieses Kiosks eingeben oder, falls sie verändert wurde, die Datei neu holen`,
-  file_of_other_version: () => 'diese Einrichtungsdatei ist von einer anderen Version des Programms: beim Betreiber eine neue anfordern',
-  file_contradicts_itself: () => 'diese Einrichtungsdatei ist fehlerhaft: beim Betreiber eine neue anfordern',
-  file_unusable: (detail) =>
-    `diese Einrichtungsdatei lässt sich hier nicht verwenden: die Uhr dieses Geräts prüfen, sonst beim Betreiber eine neue Datei anfordern; ${systemMessage(detail)}`,
-  site_in_the_way: (site, folder, uid) =>
-    `in ${folder} liegt ein anderer Standort namens ${site} (uid ${uid}): diesen Ordner zuerst verschieben`,
-  packed_for_other_site: (site, packagedSite) =>
-    `diese Datei ist für den Standort ${site}, und dieses Programm wurde für ${packagedSite} erstellt: die Datei dieses Kiosks holen`,
-  file_first: () => 'bitte zuerst die Einrichtungsdatei öffnen',
+  not_installed: () => 'dieser Kiosk wurde mit seiner Nummer gestartet und ist nicht installiert; er lässt sich nicht neu einrichten',
+  setup_damaged: (file) => `die Datei ${file}, die angibt, welcher Kiosk dieses Gerät ist, ist beschädigt: diesen Kiosk neu einrichten`,
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,
 };

@@ -275,11 +275,9 @@ export const errors = {
   code_of_other_site: () => 'this ticket is from another site: it is not valid here',
   code_forged: () => 'this code was not signed by this site: the ticket is forged or was changed',
   codes_uncheckable: (why: LocalizedMessage): string => `codes can't be checked at this kiosk: ${formatMessage(why)}`,
-  ticket_key_missing: (file: string) =>
-    `the signing key ${file} is missing; get this kiosk's bundle or a new provisioning file from the operator`,
+  ticket_key_missing: (file: string) => `the signing key ${file} is missing; get this kiosk's bundle from the operator`,
   ticket_key_unreadable: (file: string, code: string) => `the signing key ${file} can't be read (${code}): correct its owner and mode`,
-  ticket_key_wrong: (file: string) =>
-    `the signing key ${file} is invalid; get this kiosk's bundle or a new provisioning file from the operator`,
+  ticket_key_wrong: (file: string) => `the signing key ${file} is invalid; get this kiosk's bundle from the operator`,
   ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
   not_of_sale: (sale: string, number: number, event: string) => `sale ${sale} has no ticket ${number} of ${event}; don't admit anybody`,
   ticket_undone: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; don't admit anybody`,
@@ -428,17 +426,8 @@ export const errors = {
     `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
 
   // Errors during the first-time setup of a machine.
-  no_provisioning_file: () => 'this is not a provisioning file: choose the file for this kiosk, whose name ends in .provision',
-  wrong_code: (kiosk: number) =>
-    `the code does not open the file for kiosk ${kiosk}: enter this kiosk's code; if it is right, the file was changed: get a new one`,
-  file_of_other_version: () => 'this provisioning file is from another version of the program: ask the operator for a new one',
-  file_contradicts_itself: () => 'this provisioning file is inconsistent: ask the operator for a new one',
-  file_unusable: (detail: string) => `this provisioning file can't be used: ${detail}`,
-  site_in_the_way: (site: string, folder: string, uid: string) =>
-    `there is another site named ${site} in ${folder} (uid ${uid}): move that folder away first`,
-  packed_for_other_site: (site: string, packagedSite: string) =>
-    `this file is for site ${site}, but this program was made for ${packagedSite}: get this kiosk's own file`,
-  file_first: () => 'open the provisioning file first',
+  not_installed: () => 'this kiosk was started by its number, not installed, so it has no first screen to go back to',
+  setup_damaged: (file: string) => `the file ${file}, which says which kiosk this machine is, is damaged: set this kiosk up again`,
   page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
     `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : formatMessage(detail)}`}`,
 } as const;
