@@ -7,6 +7,8 @@ export function isKioskId(value: unknown): value is number {
   return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= KIOSK_ID_MAX;
 }
 
+export const KIOSK_NAME_LENGTH_MAX = 80;
+
 /** The clerk of a demo site, and the initial cash in the drawer in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '1234', float: 10_000 };
 

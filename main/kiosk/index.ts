@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskService } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import { appError, describeError, toEnglish } from '../../shared/i18n/messages';
@@ -161,6 +162,10 @@ class Kiosk implements DriverListener {
 
   get site() {
     return { uid: this.files.site.uid, ...currentLocality({ engine: this.engine, files: this.files }) };
+  }
+
+  get invitation(): InvitationView {
+    return this.requests.inviter.view();
   }
 
   /** Returns the text of a ticket's QR code. @throws AppError if this kiosk has no key */

@@ -1,17 +1,24 @@
 import { createHash } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Bonjour } from 'bonjour-service';
 import { kioskIdSchema } from '../../shared/ballot';
-import type { KioskSpec } from '../../shared/domain/site';
+import { type KioskSpec, portSchema } from '../../shared/domain/site';
 import { withTimeout } from '../timeout';
 import { isLoopback } from './addresses';
 import type { PeerAddress } from './index';
 
 const SERVICE_TYPE = 'quorum-kiosk';
+const SERVICE_NAME = `_${SERVICE_TYPE}._tcp.local`;
 const SITE_HASH_LENGTH = 16;
 const QUERY_INTERVAL_MS = 15_000;
 const UNPUBLISH_TIMEOUT_MS = 500;
-const LOOPBACK = '127.0.0.1';
+const LOOPBACK_OPTIONS = { interface: '127.0.0.1', bind: '0.0.0.0' };
+/** A search sends this many queries, because one may be lost, and waits this long after each. */
+const SEARCH_QUERIES = 4;
+const SEARCH_WAIT_MS = 750;
+/** A search ignores further answers, which anybody can forge, once it has this many. */
+const SEARCH_RESULTS_MAX = 100;
 
 export interface DiscoveryOptions {
   readonly uid: string;
@@ -20,6 +27,8 @@ export interface DiscoveryOptions {
   readonly onFound: (address: PeerAddress) => void;
   readonly log: (line: string) => void;
 }
+
+type Address = Pick<PeerAddress, 'host' | 'port'>;
 
 /** The part of multicast-dns, a dependency of bonjour-service, that is used here. */
 interface MulticastDns extends EventEmitter {
@@ -47,20 +56,14 @@ export class Discovery {
     const { uid, self } = options;
     // Publish only a hash of the site's uid.
     const siteHash = createHash('sha256').update(uid).digest('hex').slice(0, SITE_HASH_LENGTH);
-    const namePattern = new RegExp(`^${SERVICE_TYPE}-${siteHash}-(\\d+)\\._${SERVICE_TYPE}\\._tcp\\.local$`);
+    const namePattern = new RegExp(`^${SERVICE_TYPE}-${siteHash}-(\\d+)\\.`);
+    const onKiosk = (name: string, address: Address) => {
+      const parsedId = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
+      if (parsedId.success && parsedId.data !== self.id) options.onFound({ kiosk: parsedId.data, ...address });
+    };
     // A site on one machine is announced only on that machine.
-    const bindOptions: object = isLoopback(self.host) ? { interface: LOOPBACK, bind: '0.0.0.0' } : {};
-    this.bonjour = new Bonjour(bindOptions, (error: Error) => this.fail(error));
-    const { mdns } = (this.bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
-    // bonjour-service does not handle socket errors such as a port in use, and an unhandled `error` event would end the process.
-    mdns.on('error', (error: Error) => this.fail(error));
-    mdns.on('response', ({ answers, additionals }: DnsResponse, { address }: { readonly address: string }) => {
-      for (const { type, name, data } of [...answers, ...additionals]) {
-        const parsedId = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
-        if (type !== 'SRV' || !parsedId.success || parsedId.data === self.id) continue;
-        options.onFound({ kiosk: parsedId.data, host: address, port: (data as { readonly port: number }).port });
-      }
-    });
+    const { bonjour, sendQuery } = openMdns(isLoopback(self.host), onKiosk, (error) => this.fail(error));
+    this.bonjour = bonjour;
     this.bonjour.publish({
       name: `${SERVICE_TYPE}-${siteHash}-${self.id}`,
       type: SERVICE_TYPE,
@@ -68,7 +71,6 @@ export class Discovery {
       probe: false,
       disableIPv6: true,
     });
-    const sendQuery = () => mdns.query(`_${SERVICE_TYPE}._tcp.local`, 'PTR');
     sendQuery();
     this.queryTimer = setInterval(sendQuery, QUERY_INTERVAL_MS);
     this.queryTimer.unref();
@@ -87,4 +89,39 @@ export class Discovery {
     this.failed = true;
     this.options.log(`can't search this network for kiosks (${error.message}); only known addresses are tried`);
   }
+}
+
+/** Searches the network and this machine for kiosks of any site, and reports each address once. It ends after 3 s, or on `signal`. */
+export async function searchKiosks(signal: AbortSignal, onFound: (address: Address) => void): Promise<void> {
+  const found = new Set<string>();
+  const onKiosk = (_name: string, address: Address) => {
+    const key = `${address.host} ${address.port}`;
+    if (found.has(key) || found.size >= SEARCH_RESULTS_MAX) return;
+    found.add(key);
+    onFound(address);
+  };
+  // If a socket fails, it finds nothing, and the user is asked for the address.
+  const sockets = [false, true].map((isLocal) => openMdns(isLocal, onKiosk, () => undefined));
+  for (let query = 0; query < SEARCH_QUERIES && !signal.aborted; query++) {
+    for (const { sendQuery } of sockets) sendQuery();
+    await sleep(SEARCH_WAIT_MS, undefined, { signal }).catch(() => undefined);
+  }
+  for (const { bonjour } of sockets) bonjour.destroy();
+}
+
+/** Opens an mDNS socket on the network or, if `isLocal`, on loopback. `onKiosk` gets the service name of each kiosk that announces itself. */
+function openMdns(isLocal: boolean, onKiosk: (name: string, address: Address) => void, onError: (error: Error) => void) {
+  const bindOptions: object = isLocal ? LOOPBACK_OPTIONS : {};
+  const bonjour = new Bonjour(bindOptions, onError);
+  const { mdns } = (bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
+  // bonjour-service does not handle socket errors such as a port in use, and an unhandled `error` event would end the process.
+  mdns.on('error', onError);
+  mdns.on('response', ({ answers, additionals }: DnsResponse, { address: host }: { readonly address: string }) => {
+    for (const { type, name, data } of [...answers, ...additionals]) {
+      if (type !== 'SRV' || !name.endsWith(`.${SERVICE_NAME}`)) continue;
+      const port = portSchema.safeParse((data as { readonly port: number }).port);
+      if (port.success) onKiosk(name, { host, port: port.data });
+    }
+  });
+  return { bonjour, sendQuery: () => mdns.query(SERVICE_NAME, 'PTR') };
 }

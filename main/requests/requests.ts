@@ -18,6 +18,8 @@ import { OPERATOR } from '../../shared/domain/clerks';
 import { nextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
+import { createInviter, handleInvite } from '../pairing/invitations';
+import type { Inviter } from '../pairing/inviter';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
@@ -53,6 +55,7 @@ export class Requests implements KioskService {
   readonly actions: Actions;
   readonly session: ClerkSession;
   readonly reprinter: Reprinter;
+  readonly inviter: Inviter;
   readonly meter = new Meter(Date.now());
   private readonly submitter: Submitter;
   private readonly membership: MembershipHandler;
@@ -64,6 +67,7 @@ export class Requests implements KioskService {
     this.submitter = new Submitter(deps, this.actions);
     this.membership = new MembershipHandler(deps, this.actions);
     this.reprinter = new Reprinter(deps);
+    this.inviter = createInviter(deps);
   }
 
   async handle(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {
@@ -156,6 +160,8 @@ export class Requests implements KioskService {
           deps,
           request.timeoutMs,
         );
+      case 'invite':
+        return handleInvite(request, approver, this.inviter, deps);
       case 'recover':
         return handleRecover(request, deps);
       case 'show':

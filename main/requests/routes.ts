@@ -33,7 +33,7 @@ export interface Desktop {
 
 export interface RouteDeps {
   /** The running kiosk. Its `service` is an instance of the `Requests` class in `requests.ts`. */
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions'>;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions' | 'invitation'>;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
@@ -161,6 +161,8 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
       service.log(from, limit),
     ),
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
+    /** Returns the state of the invitation that the `invite` command has opened. Its expiry is not pushed, so a dialog must poll. */
+    invitation: route(['kiosks'], noArgument, () => kiosk.invitation),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),

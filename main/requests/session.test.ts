@@ -397,6 +397,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['void', 'void', { sale: '9.1' }],
     ['void', 'sell', { sale: '9.1', undo: true }],
     ['void', 'clerks', { sale: '9.1', manager: true }],
+    ['invite', 'kiosks'],
     ['payment', 'void'],
     ['print', ''],
     ['confirm', ''],

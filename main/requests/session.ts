@@ -259,7 +259,7 @@ function explainUnknownClerks({ op }: Request): MessageFields {
 
 /** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */
 function withClerk(request: Request, clerk: string): Request {
-  return isMutating(request) ? { ...request, clerk } : request;
+  return isMutating(request) || request.op === 'invite' ? { ...request, clerk } : request;
 }
 
 function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {

@@ -11,6 +11,7 @@ import { enrol } from './enrol';
 import { event } from './event';
 import { hold } from './hold';
 import { importLedger } from './import';
+import { invite } from './invite';
 import { lend } from './lend';
 import { payment } from './payment';
 import { print } from './print';
@@ -43,6 +44,7 @@ export const COMMANDS = [
   shift,
   show,
   status,
+  invite,
   addKiosk,
   change,
   stolen,

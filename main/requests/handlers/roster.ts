@@ -13,7 +13,11 @@ import { checkTheft } from '../../tickets';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
 /** A machine that has proved an invitation, and the clerk (with the approving manager, if any) who made that invitation. */
-export type Newcomer = PublicKeys & Pick<EnrolCommand, 'name' | 'host' | 'port' | 'clerk' | 'approver'>;
+export type Newcomer = PublicKeys &
+  Pick<EnrolCommand, 'host' | 'port' | 'clerk' | 'approver'> & {
+    /** Without a name, the kiosk is named after its number. */
+    readonly name: string | null;
+  };
 
 export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } | { readonly ok: false; readonly why: LocalizedMessage };
 
@@ -22,7 +26,7 @@ export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } |
  * keys: if the first attempt has reached the log after all, they get the same number.
  */
 export async function enrolKiosk(
-  { link, signing, approver, ...fields }: Newcomer,
+  { link, signing, name, approver, ...fields }: Newcomer,
   deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
@@ -42,6 +46,7 @@ export async function enrolKiosk(
       issued: engine.tickets.applied,
       at: engine.siteTime,
       ...fields,
+      name: name ?? `Kiosk ${kiosk}`,
       ...(approver === undefined ? {} : { approver }),
       enrolment: signEnrolment(files.site.uid, { kiosk, link, signing, by: self.id }, files.keys.signing),
     };

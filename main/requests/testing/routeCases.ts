@@ -33,6 +33,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   freshness: { roles: 'anyone', validArgument: undefined },
   log: { roles: 'kiosks', validArgument: { from: 1, limit: 10 } },
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
+  invitation: { roles: 'kiosks', validArgument: undefined },
   sale: { roles: SALES_ROLES, validArgument: '2.1' },
   search: { roles: SALES_ROLES, validArgument: { event: 'match', from: 0, kiosk: 1, limit: 20 }, optional: ['event', 'from', 'kiosk'] },
   refunds: { roles: SALES_ROLES, validArgument: undefined },

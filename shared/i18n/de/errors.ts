@@ -415,6 +415,33 @@ export const errors: Catalogue['errors'] = {
   not_valid_now: (kiosk, today) =>
     `wartet auf die richtige Uhrzeit: die Uhr dieses Rechners zeigt den ${today}, und an diesem Tag gilt das Zertifikat von Kiosk ${kiosk} nicht; die Uhr stellen oder, wenn sie stimmt, das Zertifikat erneuern`,
 
+  join_code_malformed: () => 'das ist kein Code für den Beitritt: alle 16 Buchstaben und Ziffern eingeben, die „Kiosk hinzufügen“ zeigt',
+  join_code_wrong: () =>
+    'dieser Code ist falsch oder wurde durch einen neueren ersetzt: mit dem Code vergleichen, den „Kiosk hinzufügen“ jetzt zeigt',
+  join_code_used: () =>
+    'dieser Code wurde gerade von einem anderen Gerät benutzt oder gilt nicht mehr: mit „Kiosk hinzufügen“ einen neuen holen',
+  join_name_invalid: (max) => `dieser Name lässt sich nicht verwenden: eine Zeile mit höchstens ${max} Zeichen eingeben`,
+  join_address_malformed: (address) =>
+    `„${address}“ ist keine Adresse: die Adresse eingeben, die „Kiosk hinzufügen“ zeigt, zum Beispiel 192.168.1.20:7401`,
+  join_unreachable: (address) =>
+    `unter ${address} antwortet kein Kiosk: die Adresse und das Netzwerkkabel prüfen, und ob beide Geräte dieselbe Version haben`,
+  join_not_invited: (address) =>
+    `der Kiosk unter ${address} hat keinen gültigen Code, denn er ist abgelaufen, benutzt oder zurückgezogen: dort mit „Kiosk hinzufügen“ einen neuen holen`,
+  join_nobody_invites: () =>
+    'keiner der gefundenen Kioske hat einen gültigen Code, denn er ist abgelaufen, benutzt oder zurückgezogen: mit „Kiosk hinzufügen“ einen neuen holen oder die dort gezeigte Adresse eingeben',
+  join_nobody_found: () =>
+    'in diesem Netz wurde kein Kiosk gefunden: das Netzwerkkabel prüfen oder die Adresse eingeben, die „Kiosk hinzufügen“ zeigt',
+  join_impostor: (address) =>
+    `das Gerät unter ${address} gibt sich als Kiosk aus, kennt aber den Code nicht: die Adresse prüfen und die Netzwerkbetreuung verständigen`,
+  join_other_site: (site, expectedSite) =>
+    `dieser Code ist für den Standort ${site}, aber dieses Programm wurde für ${expectedSite} erstellt: das Programm für ${site} installieren oder einen Code von ${expectedSite} holen`,
+  join_other_version: (siteVersion, ownVersion) =>
+    `der Standort hat Version ${siteVersion}, die nicht zur Version ${ownVersion} dieses Geräts passt: auf beiden dieselbe Version installieren`,
+  join_no_majority: () =>
+    'der Standort kann gerade keinen Kiosk aufnehmen, weil zu wenige seiner Kioske verbunden sind: die anderen starten und es erneut versuchen',
+  join_interrupted: () =>
+    'der Beitritt wurde unterbrochen, darum ist dieses Gerät noch kein Kiosk: mit „Kiosk hinzufügen“ einen neuen Code holen und es erneut versuchen',
+
   founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einem anderen Standort desselben Namens; allen dieselbe Standortdatei geben`,
   founder_of_earlier_data: (kiosk) =>
     `Kiosk ${kiosk} hat mit einem früheren Datenordner dieses Kiosks signiert: es ist noch nichts verkauft, also die Datenordner aller Gründer leeren und sie neu starten`,

@@ -414,6 +414,29 @@ export const errors = {
   not_valid_now: (kiosk: number, today: string) =>
     `the certificate of kiosk ${kiosk} is not valid on ${today}, the date of this machine's clock; correct the clock or renew the certificate`,
 
+  // Reasons why a machine could not join a site.
+  join_code_malformed: () => 'this is not a code for joining a site; enter all 16 letters and digits that "Add kiosk" shows',
+  join_code_wrong: () => 'this code is wrong, or a newer one has replaced it; compare it with the code that "Add kiosk" shows now',
+  join_code_used: () => 'this code has just been used by another machine, or has ended; get a new one with "Add kiosk"',
+  join_name_invalid: (max: number) => `this name can't be used; enter one line of at most ${max} characters`,
+  join_address_malformed: (address: string) =>
+    `"${address}" is not an address; enter the one that "Add kiosk" shows, for example 192.168.1.20:7401`,
+  join_unreachable: (address: string) =>
+    `no kiosk answers at ${address}; check the address, the network cable, and that both machines have the same version`,
+  join_not_invited: (address: string) =>
+    `the kiosk at ${address} has no valid code: it has expired, was used or was cancelled; get a new one there with "Add kiosk"`,
+  join_nobody_invites: () =>
+    'no kiosk that was found has a valid code: it has expired, was used or was cancelled; get a new one with "Add kiosk", or enter the address that is shown there',
+  join_nobody_found: () => 'no kiosk was found on this network; check the network cable, or enter the address that "Add kiosk" shows',
+  join_impostor: (address: string) =>
+    `the machine at ${address} poses as a kiosk, but does not know the code; check the address, and tell whoever looks after the network`,
+  join_other_site: (site: string, expectedSite: string) =>
+    `this code is for site ${site}, but this program was made for site ${expectedSite}; install the program for ${site}, or get a code of ${expectedSite}`,
+  join_other_version: (siteVersion: string, ownVersion: string) =>
+    `the site runs version ${siteVersion}, which does not work with this machine's version ${ownVersion}; install the same version on both`,
+  join_no_majority: () => "the site can't add a kiosk now, because too few of its kiosks are connected; start the others, then try again",
+  join_interrupted: () => 'joining was interrupted, so this machine is not a kiosk yet; get a new code with "Add kiosk", and try again',
+
   // Conflicts between the kiosks that bootstrap a site.
   founder_of_other_site: (kiosk: number) => `kiosk ${kiosk} belongs to another site with the same name; give all kiosks the same site file`,
   founder_of_earlier_data: (kiosk: number) =>

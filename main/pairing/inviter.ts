@@ -1,0 +1,132 @@
+import type { TLSSocket } from 'node:tls';
+import type { InvitationView, OpenInvitation } from '../../shared/commands/invite';
+import { PROTOCOL_VERSION } from '../../shared/constants';
+import { peerAddress } from '../mesh/connectionLimiter';
+import type { PublicKeys } from '../site/keys';
+import type { PeerKey } from '../site/peerKey';
+import { APP_VERSION } from '../version';
+import {
+  Channel,
+  formatCode,
+  generateCode,
+  type JoinRefusal,
+  type JoinRequest,
+  joinRequestSchema,
+  proofSchema,
+  type Welcome,
+} from './protocol';
+
+export const INVITATION_MS = 10 * 60_000;
+
+type Reason = JoinRefusal['refusal'];
+
+/** A machine that has proved that it has the code. `address` is the IP address from which it has connected. */
+export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string };
+
+/** Logs the enrolment of a joiner, and returns its welcome or the reason why it was not enrolled. */
+export type Enrol = (joiner: Joiner) => Promise<Welcome | Reason>;
+
+export interface InviterDeps {
+  /** The site's id. */
+  readonly site: string;
+  /** Returns the command version that the site uses, which a joiner must support. */
+  readonly commandsVersion: () => number;
+  readonly log: (line: string) => void;
+}
+
+interface Invitation {
+  readonly code: Uint8Array;
+  readonly enrol: Enrol;
+  /** The expiry by the monotonic clock, which can't be set back, but stops while the machine sleeps. */
+  readonly deadline: number;
+  view: InvitationView;
+  isEnrolling: boolean;
+  hasLoggedWrongCode: boolean;
+}
+
+/** The side of pairing that a kiosk of the site plays. It has at most one invitation, which exists only in memory. */
+export class Inviter {
+  private invitation: Invitation | null = null;
+
+  constructor(private readonly deps: InviterDeps) {}
+
+  /** Opens an invitation, which ends the previous one. `enrol` is called for the machine that proves that it has the code. */
+  open(addresses: readonly string[], enrol: Enrol): OpenInvitation {
+    const code = generateCode();
+    const fields = { code: formatCode(code), addresses, expiresAt: Date.now() + INVITATION_MS };
+    const deadline = performance.now() + INVITATION_MS;
+    this.invitation = { code, enrol, deadline, view: { state: 'open', ...fields }, isEnrolling: false, hasLoggedWrongCode: false };
+    return fields;
+  }
+
+  cancel(): void {
+    this.invitation = null;
+  }
+
+  view(): InvitationView {
+    const { invitation } = this;
+    if (invitation === null) return { state: 'none' };
+    const { view, deadline, isEnrolling } = invitation;
+    if (view.state === 'open' && !isEnrolling && (performance.now() >= deadline || Date.now() >= view.expiresAt))
+      invitation.view = { state: 'expired' };
+    return invitation.view;
+  }
+
+  /**
+   * Serves a pairing connection whose TLS handshake is complete, and closes it. Without an open invitation, nothing is read or sent.
+   * @param onProven called once the peer has proved that it has the code
+   */
+  async serve(socket: TLSSocket, { link }: PeerKey, onProven: () => void): Promise<void> {
+    const { invitation } = this;
+    if (invitation === null || !this.isOpen(invitation)) return void socket.destroy();
+    const address = peerAddress(socket);
+    const channel = new Channel(socket);
+    const request = await this.authenticate(channel, invitation, address, onProven);
+    if (request !== null) {
+      const outcome = await this.admit(invitation, request, link, address);
+      if (typeof outcome === 'string') {
+        this.deps.log(`the machine at ${address} has the code, but did not join (${outcome.replace('_', ' ')})`);
+        channel.send({ refusal: outcome, site: this.deps.site, version: APP_VERSION } satisfies JoinRefusal);
+      } else {
+        this.deps.log(`the machine at ${address} has joined as kiosk ${outcome.kiosk}`);
+        channel.send(outcome);
+      }
+    }
+    socket.destroySoon();
+  }
+
+  /** Exchanges the proofs, and returns the request that follows them. It returns null if the peer lacks the code or sends no request. */
+  private async authenticate(channel: Channel, invitation: Invitation, address: string, onProven: () => void): Promise<JoinRequest | null> {
+    const message = await channel.read(proofSchema);
+    if (message === null || !this.isOpen(invitation)) return null;
+    if (!channel.verify('joiner', invitation.code, message.proof)) {
+      // Log only the first wrong code, so that a flood of guesses can't fill the disk.
+      if (!invitation.hasLoggedWrongCode) this.deps.log(`the machine at ${address} tried to join with a wrong code`);
+      invitation.hasLoggedWrongCode = true;
+      channel.send({ refusal: 'wrong_code' });
+      return null;
+    }
+    onProven();
+    channel.send({ proof: channel.prove('inviter', invitation.code) });
+    return channel.read(joinRequestSchema);
+  }
+
+  /** Enrols a joiner that has the code. The code stays valid only if it is certain that nobody was enrolled. */
+  private async admit(invitation: Invitation, request: JoinRequest, link: string, address: string): ReturnType<Enrol> {
+    if (!this.isOpen(invitation) || invitation.isEnrolling) return 'used';
+    if (request.site !== null && request.site !== this.deps.site) return 'other_site';
+    if (request.protocol !== PROTOCOL_VERSION || request.supports < this.deps.commandsVersion()) return 'other_version';
+    invitation.isEnrolling = true;
+    const outcome = await invitation.enrol({ link, signing: request.signing, name: request.name, ports: request.ports, address });
+    invitation.isEnrolling = false;
+    if (outcome === 'unconfirmed') invitation.view = { state: 'failed' };
+    if (typeof outcome === 'string') return outcome;
+    const { kiosk, site } = outcome;
+    invitation.view = { state: 'used', kiosk, name: site.kiosks.find(({ id }) => id === kiosk)!.name };
+    return outcome;
+  }
+
+  private isOpen(invitation: Invitation): boolean {
+    return invitation === this.invitation && this.view().state === 'open';
+  }
+}

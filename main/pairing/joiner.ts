@@ -1,0 +1,202 @@
+import { once } from 'node:events';
+import net from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { joinerNameSchema } from '../../shared/commands/invite';
+import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
+import { hostSchema, listPins, portSchema, siteSchema } from '../../shared/domain/site';
+import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { isLoopback } from '../mesh/addresses';
+import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
+import { MEMBERS_MAX } from '../paxos';
+import { BASE_PORT, type KioskFiles } from '../site/create';
+import { derivePublicKeys, generateKeys, type PrivateKeys } from '../site/keys';
+import { type Result, refused } from '../site/load';
+import { APP_VERSION } from '../version';
+import {
+  Channel,
+  type JoinRefusal,
+  type JoinRequest,
+  PORTS_OFFERED,
+  parseCode,
+  proofSchema,
+  refusalSchema,
+  STEP_TIMEOUT_MS,
+  WELCOME_BYTES_MAX,
+  type Welcome,
+  welcomeSchema,
+  wrongCodeSchema,
+} from './protocol';
+
+/** How long the joiner waits for its enrolment. The inviter gives up earlier, and says so. */
+const WELCOME_TIMEOUT_MS = 30_000;
+/** A kiosk that is flooded with connections resets new ones. The joiner then tries again, this often and with this pause. */
+const DIAL_ATTEMPTS = 20;
+const REDIAL_MS = 100;
+
+export interface JoinOptions {
+  /** The code as it was typed. */
+  readonly code: string;
+  /** The inviter's address as it was typed, with or without a port. If it is null, every kiosk that mDNS finds is tried. */
+  readonly address: string | null;
+  /** The new kiosk's name. If it is null or blank, the name is "Kiosk N". A name that the inviter has chosen overrides it. */
+  readonly name: string | null;
+  /** The id of the site that this app was packaged for, or null if it may join any site. */
+  readonly expectedSite: string | null;
+}
+
+interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** A kiosk that has proved that it has the code. */
+interface ProvenInviter {
+  readonly address: Address;
+  readonly channel: Channel;
+}
+
+/**
+ * Makes new keys, and has them enrolled by the kiosk that shows the code. It writes nothing: the caller saves the result with
+ * `writeKioskFiles`. The new kiosk becomes a member once it runs. Every failure is returned with a message for the user.
+ */
+export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>> {
+  try {
+    return { ok: true, value: await join(options) };
+  } catch (error) {
+    if (error instanceof AppError) return refused(error.said);
+    throw error;
+  }
+}
+
+async function join({ code: typedCode, address: typedAddress, name: typedName, expectedSite }: JoinOptions): Promise<KioskFiles> {
+  const code = parseCode(typedCode);
+  if (code === null) throw appError('join_code_malformed');
+  const name = joinerNameSchema.nullable().safeParse(typedName?.trim() || null);
+  if (!name.success) throw appError('join_name_invalid', KIOSK_NAME_LENGTH_MAX);
+  const address = typedAddress === null ? null : parseAddress(typedAddress.trim());
+  const keys = generateKeys();
+  // The certificate library is large, and a running kiosk does not need it.
+  const { createCertificate } = await import('../site/certificate');
+  const linkKeys = { link: keys.link, certificate: await createCertificate(keys.link, []) };
+  const request: JoinRequest = {
+    name: name.data,
+    signing: derivePublicKeys(keys).signing,
+    ports: await findFreePorts(PORTS_OFFERED),
+    protocol: PROTOCOL_VERSION,
+    supports: COMMANDS_VERSION,
+    site: expectedSite,
+  };
+  const inviter = await (address === null ? findInviter(code, linkKeys) : authenticate(address, code, linkKeys));
+  const { channel } = inviter;
+  channel.send(request);
+  const answer = await channel.read(welcomeSchema.or(refusalSchema), WELCOME_TIMEOUT_MS, WELCOME_BYTES_MAX);
+  channel.socket.destroy();
+  if (answer === null) throw appError('join_interrupted');
+  if ('refusal' in answer) throw new AppError(explainRefusal(answer, expectedSite));
+  return buildFiles(answer, keys, inviter.address);
+}
+
+/** Parses `host`, `host:port`, an IPv6 address, or `[IPv6 address]:port`. @throws AppError */
+function parseAddress(text: string): Address {
+  const [, ipv6, name, digits] = net.isIPv6(text) ? ['', text] : (/^(?:\[(.*)\]|([^:]*))(?::(\d+))?$/.exec(text) ?? []);
+  const host = hostSchema.safeParse(ipv6 ?? name);
+  const port = portSchema.safeParse(Number(digits ?? BASE_PORT));
+  if (!host.success || !port.success) throw appError('join_address_malformed', text);
+  return { host: host.data, port: port.data };
+}
+
+/** Tries the code at every kiosk that mDNS finds, and returns the first that has it too. @throws AppError */
+async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
+  const { searchKiosks } = await import('../mesh/discovery');
+  const attempts: Promise<ProvenInviter>[] = [];
+  const search = new AbortController();
+  await searchKiosks(search.signal, (address) => {
+    const attempt = authenticate(address, code, keys);
+    attempts.push(attempt);
+    attempt.then(() => search.abort()).catch(() => undefined);
+  });
+  const inviter = await Promise.any(attempts).catch(({ errors }: AggregateError) => {
+    const codes = errors.map((error: AppError) => error.said?.code);
+    if (codes.includes('join_code_wrong')) throw appError('join_code_wrong');
+    throw appError(codes.includes('join_not_invited') ? 'join_nobody_invites' : 'join_nobody_found');
+  });
+  // A kiosk with several addresses may have answered more than once.
+  for (const attempt of attempts) attempt.then((other) => other === inviter || other.channel.socket.destroy()).catch(() => undefined);
+  return inviter;
+}
+
+/** Exchanges the proofs with the kiosk at an address. Nothing else is sent to a peer that lacks the code. @throws AppError */
+async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
+  const addressText = `${net.isIPv6(address.host) ? `[${address.host}]` : address.host}:${address.port}`;
+  const channel = await dial(address, keys);
+  if (channel === null) throw appError('join_unreachable', addressText);
+  channel.send({ proof: channel.prove('joiner', code) });
+  const answer = await channel.read(proofSchema.or(wrongCodeSchema));
+  if (answer !== null && 'proof' in answer && channel.verify('inviter', code, answer.proof)) return { address, channel };
+  channel.socket.destroy();
+  if (answer === null) throw appError('join_not_invited', addressText);
+  throw 'proof' in answer ? appError('join_impostor', addressText) : appError('join_code_wrong');
+}
+
+/** Opens a pairing connection, or returns null if no kiosk answers. The joiner knows no key of the site yet, so it accepts any. */
+async function dial(address: Address, keys: LinkKeys): Promise<Channel | null> {
+  for (let attempt = 0; attempt < DIAL_ATTEMPTS; attempt++) {
+    const handshake = new AbortController();
+    const timer = setTimeout(() => handshake.abort(), STEP_TIMEOUT_MS);
+    try {
+      const { socket } = await connectTls({ ...address, keys, protocol: PAIRING_PROTOCOL, signal: handshake.signal });
+      if (socket.alpnProtocol === PAIRING_PROTOCOL) return new Channel(socket);
+      socket.destroy();
+      return null;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ECONNRESET') return null;
+    } finally {
+      clearTimeout(timer);
+    }
+    await sleep(REDIAL_MS);
+  }
+  return null;
+}
+
+function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: string | null): LocalizedMessage {
+  switch (refusal) {
+    case 'used':
+      return localized('join_code_used');
+    case 'other_site':
+      return localized('join_other_site', site, expectedSite ?? '');
+    case 'other_version':
+      return localized('join_other_version', version, APP_VERSION);
+    case 'no_majority':
+      return localized('join_no_majority');
+    case 'full':
+      return localized('site_full', MEMBERS_MAX);
+    case 'unconfirmed':
+      return localized('join_interrupted');
+  }
+}
+
+/** Checks that a welcome is for these keys, and stores the address at which the inviter has answered in its site file. @throws AppError */
+function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: PrivateKeys, reachedAt: Address): KioskFiles {
+  const { link, signing } = derivePublicKeys(keys);
+  const enrolment = listPins(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
+  if (enrolment === undefined) throw appError('join_interrupted');
+  const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
+  // A loopback address is not stored, because `listenHost` would then hide this kiosk from other machines. Neither is another kiosk's.
+  const corrected = isLoopback(reachedAt.host) ? undefined : siteSchema.safeParse({ ...site, kiosks }).data;
+  return { site: corrected ?? site, kiosk, keys: { ...keys, backupCode }, keyring };
+}
+
+/** Returns the first `count` ports from `BASE_PORT` on that no process of this machine listens on. */
+export async function findFreePorts(count: number): Promise<number[]> {
+  const ports: number[] = [];
+  for (let port = BASE_PORT; ports.length < count; port++) {
+    const server = net.createServer().listen(port);
+    const error = await once(server, 'listening').then(
+      () => null,
+      (listenError: NodeJS.ErrnoException) => listenError,
+    );
+    await new Promise((resolve) => server.close(resolve));
+    if (error?.code !== 'EADDRINUSE') ports.push(port);
+  }
+  return ports;
+}

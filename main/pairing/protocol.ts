@@ -1,0 +1,130 @@
+import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import type { TLSSocket } from 'node:tls';
+import { z } from 'zod';
+import { kioskIdSchema } from '../../shared/ballot';
+import { joinerNameSchema } from '../../shared/commands/invite';
+import { publicKeySchema } from '../../shared/domain/enrolment';
+import { portSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
+import { tryParseJson } from '../json';
+import { fromBase32, toBase32 } from '../signing/base32';
+import { savedKeyringSchema } from '../site/keyring';
+import { withTimeout } from '../timeout';
+
+/** The messages with which a new machine joins a site. See "Pairing" in docs/protocol.md. */
+
+/** 80 bits. Whoever receives a proof can test guesses offline, so a shorter code would not be safe. */
+const CODE_BYTES = 10;
+/** The label and length of the value that is unique to one TLS connection (RFC 9266). */
+const EXPORTER_LABEL = 'EXPORTER-Channel-Binding';
+const EXPORTER_BYTES = 32;
+/** The size limit of every message except the welcome. */
+export const MESSAGE_BYTES_MAX = 2_048;
+export const WELCOME_BYTES_MAX = 1_000_000;
+/** How long each side waits for a message that the other can send at once. */
+export const STEP_TIMEOUT_MS = 5_000;
+export const PORTS_OFFERED = 32;
+const NEWLINE = 0x0a;
+
+/** Steps 1 and 2: each side proves that it knows the code. */
+export const proofSchema = z.strictObject({ proof: z.string().regex(/^[\w-]{43}$/) });
+export const wrongCodeSchema = z.strictObject({ refusal: z.literal('wrong_code') });
+
+/** Step 3. Unknown fields are ignored, so that a newer joiner gets a clear refusal. Its link key is that of its TLS certificate. */
+export const joinRequestSchema = z.object({
+  name: joinerNameSchema.nullable(),
+  signing: publicKeySchema,
+  /** Ports that are free at the joiner. The inviter picks the first that no kiosk on the same machine has. */
+  ports: z.array(portSchema).min(1).max(PORTS_OFFERED),
+  protocol: z.int(),
+  /** The newest command version that the joiner supports. */
+  supports: z.int(),
+  /** The id of the site that the joiner's installer was made for, or null if it may join any site. */
+  site: siteIdSchema.nullable(),
+});
+export type JoinRequest = z.infer<typeof joinRequestSchema>;
+
+/** Step 4, if the joiner was not enrolled. After `unconfirmed` it may have been, so the code is used up. */
+export const refusalSchema = z.object({
+  refusal: z.enum(['used', 'other_site', 'other_version', 'no_majority', 'full', 'unconfirmed']),
+  site: siteIdSchema,
+  /** The inviter's app version. */
+  version: z.string().regex(/^[\w.+-]{1,40}$/),
+});
+export type JoinRefusal = z.infer<typeof refusalSchema>;
+
+/** Step 4, if the joiner was enrolled. */
+export const welcomeSchema = z.object({
+  kiosk: kioskIdSchema,
+  /** It lists all kiosks at their current addresses. Its only member is the inviter, so that the joiner never founds the site. */
+  site: siteSchema,
+  keyring: savedKeyringSchema,
+  backupCode: z.string().min(1).max(200),
+});
+export type Welcome = z.infer<typeof welcomeSchema>;
+
+export function generateCode(): Uint8Array {
+  return randomBytes(CODE_BYTES);
+}
+
+/** Returns a code in four groups of four characters. */
+export function formatCode(code: Uint8Array): string {
+  return toBase32(code).replace(/.{4}(?=.)/g, '$&-');
+}
+
+/** Reads a typed code, ignoring case, spaces and dashes. Returns null if it can't be a code. */
+export function parseCode(text: string): Uint8Array | null {
+  const code = fromBase32(text.replace(/[\s-]/g, ''));
+  return code?.length === CODE_BYTES ? code : null;
+}
+
+type Role = 'joiner' | 'inviter';
+
+/** One end of a pairing connection, which carries one JSON message per line. It reads only while a message is awaited. */
+export class Channel {
+  private readonly chunks: AsyncIterator<Buffer>;
+  private readonly exporter: Buffer;
+  private buffered = Buffer.alloc(0);
+
+  /** @param socket a connection that has just completed its TLS handshake */
+  constructor(readonly socket: TLSSocket) {
+    // An error closes the socket, which `read` reports.
+    socket.on('error', () => socket.destroy());
+    this.exporter = socket.exportKeyingMaterial(EXPORTER_BYTES, EXPORTER_LABEL, Buffer.alloc(0));
+    this.chunks = socket[Symbol.asyncIterator]();
+  }
+
+  /** Returns the proof that `role` knows the code. It is valid on this connection only, so a relay can't pass it on. */
+  prove(role: Role, code: Uint8Array): string {
+    return createHmac('sha256', code).update(role).update(this.exporter).digest('base64url');
+  }
+
+  /** @param proof a proof that has passed `proofSchema` */
+  verify(role: Role, code: Uint8Array, proof: string): boolean {
+    return timingSafeEqual(Buffer.from(proof), Buffer.from(this.prove(role, code)));
+  }
+
+  send(message: object): void {
+    this.socket.write(`${JSON.stringify(message)}\n`);
+  }
+
+  /** Returns the next message. If it is late, too long or invalid, or the peer has hung up, it closes the connection and returns null. */
+  async read<T>(schema: z.ZodType<T>, timeoutMs = STEP_TIMEOUT_MS, bytesMax = MESSAGE_BYTES_MAX): Promise<T | null> {
+    const line = await withTimeout(this.readLine(bytesMax), timeoutMs, 'pairing').catch(() => '');
+    const parsed = schema.safeParse(tryParseJson(line));
+    if (!parsed.success) this.socket.destroy();
+    return parsed.data ?? null;
+  }
+
+  private async readLine(bytesMax: number): Promise<string> {
+    while (!this.buffered.includes(NEWLINE) && this.buffered.length <= bytesMax) {
+      const { done, value } = await this.chunks.next();
+      if (done) return '';
+      this.buffered = Buffer.concat([this.buffered, value]);
+    }
+    const end = this.buffered.indexOf(NEWLINE);
+    if (end < 0 || end > bytesMax) return '';
+    const line = this.buffered.toString('utf8', 0, end);
+    this.buffered = this.buffered.subarray(end + 1);
+    return line;
+  }
+}
