@@ -57,7 +57,12 @@ export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDo
     job.kind === 'receipt'
       ? receiptSvgs(sale, deps.site, deps.language, requireCopyNumber(job))
       : job.tickets.map((ticket) => drawTicket(ticket, sale, deps));
-  return printDocument(job.paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[job.paper]);
+  return printOnPaper(svgs, job.paper, printDocument);
+}
+
+/** Makes a document of ticket-sized pages: one to a page on ticket paper, four to a page on A4. */
+export function printOnPaper(svgs: readonly string[], paper: Paper, printDocument: DocumentPrinter): Promise<Uint8Array> {
+  return printDocument(paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[paper]);
 }
 
 function requireCopyNumber({ sale, copy }: PrintJob): number {

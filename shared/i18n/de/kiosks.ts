@@ -31,6 +31,22 @@ export const assistant: Catalogue['assistant'] = {
   startAtLogin: 'Bei der Anmeldung am Gerät starten',
   finish: 'Verkauf starten',
   finishing: 'Startet …',
+  testPage: 'Wenn der Rahmen vollständig ist, schneidet der Drucker nichts ab.',
+};
+
+export const recoverySheet: Catalogue['recoverySheet'] = {
+  title: 'Notfallblatt',
+  site: 'Standort',
+  date: 'Datum',
+  fingerprint: 'Fingerabdruck',
+  backupCode: 'Sicherungscode',
+  purpose:
+    'Wenn alle Kioske verloren sind, wählen Sie auf einem neuen Gerät „Wiederherstellen“. Der Sicherungscode öffnet Ihre Sicherungen, und der Fingerabdruck beweist, dass eine Sicherung von Ihnen stammt.',
+  keep: 'Schließen Sie dieses Blatt ein, getrennt von den Kiosken und den Sicherungen. Ohne das Blatt lässt sich keine Sicherung öffnen.',
+  print: 'Blatt drucken',
+  printed: 'Das Blatt wurde an den Drucker gesendet.',
+  save: 'Als PDF speichern',
+  saved: (file) => `Das Blatt wurde als ${file} gespeichert. Verschieben Sie es auf ein anderes Gerät.`,
 };
 
 export const kiosks: Catalogue['kiosks'] = {

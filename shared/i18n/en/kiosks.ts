@@ -30,6 +30,22 @@ export const assistant = {
   startAtLogin: 'Start at login',
   finish: 'Start selling',
   finishing: 'Starting …',
+  testPage: 'If the frame is whole, the printer cuts nothing off.',
+};
+
+export const recoverySheet = {
+  title: 'Recovery sheet',
+  site: 'Site',
+  date: 'Date',
+  fingerprint: 'Fingerprint',
+  backupCode: 'Backup code',
+  purpose:
+    'If all kiosks are lost, choose Restore on a new machine. The backup code opens your backups, and the fingerprint proves that a backup is yours.',
+  keep: 'Lock this sheet away, apart from the kiosks and the backups. Without it, no backup can be opened.',
+  print: 'Print the sheet',
+  printed: 'The sheet was sent to the printer.',
+  save: 'Save as PDF',
+  saved: (file: string) => `The sheet was saved as ${file}. Move it off this machine.`,
 };
 
 export const kiosks = {

@@ -1,0 +1,19 @@
+import type { RecoverySheet } from '../../shared/api/recoverySheet';
+import type { KioskId } from '../../shared/ballot';
+import { toDateInput } from '../../shared/domain/day';
+import type { SiteFile } from '../../shared/domain/site';
+import type { Keyring } from './keyring';
+import { formatFingerprint } from './keys';
+
+/** Returns today's recovery sheet of a kiosk's site. Its fingerprint is that of the root of the kiosk's chain. */
+export function buildRecoverySheet(
+  { site, keyring, keys }: { readonly site: SiteFile; readonly keyring: Keyring; readonly keys: { readonly backupCode: string } },
+  kiosk: KioskId,
+): RecoverySheet {
+  return {
+    site: site.place || site.site,
+    fingerprint: formatFingerprint(site.uid, keyring.chain(kiosk).at(-1)!),
+    backupCode: keys.backupCode,
+    date: toDateInput(Date.now(), site.timeZone),
+  };
+}
