@@ -1,9 +1,10 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { signTicketCode, verifyCode } from '../main/signing/code';
-import { loadSite } from '../main/site/load';
-import { loadTicketKey } from '../main/site/ticketKeys';
+import { encodeTicket } from '../main/kiosk/testing/codes';
+import { verifyCode } from '../main/signing/code';
+import { Keyring } from '../main/site/keyring';
+import { listPins } from '../shared/domain/site';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
 import {
@@ -368,11 +369,10 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
   // Forge a ticket with a key stolen from a kiosk: everything is valid except the sale's secret.
-  const site = await loadSite(soloSite.siteFile);
-  const key = await loadTicketKey(soloSite.siteFolder, 1, site.ok ? site.value.uid : '');
-  const decoded = key.ok ? verifyCode(code, key.value) : null;
-  if (!key.ok || !decoded?.ok) throw new Error('the code of the ticket cannot be read');
-  await scan(signTicketCode({ ...decoded.ticket, secret: 1 }, key.value));
+  const site = await soloSite.readSite();
+  const decoded = verifyCode(code, new Keyring(site.uid, listPins(site)));
+  if (!decoded.ok) throw new Error(decoded.message);
+  await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }));
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');
   await expect(verdict).toContainText('Not a ticket for this site');

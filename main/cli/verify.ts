@@ -1,38 +1,56 @@
 import path from 'node:path';
 import type { Command } from 'commander';
+import { listPins, type SiteFile } from '../../shared/domain/site';
+import { messageFields } from '../../shared/i18n/messages';
 import { verifyCode } from '../signing/code';
 import { demoSiteFile } from '../site/folders';
+import { readKeyring } from '../site/keyFiles';
+import { Keyring } from '../site/keyring';
 import { loadSite } from '../site/load';
-import { loadTicketPublicKeys } from '../site/ticketKeys';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { siteOption } from './options';
 
 export function define(command: Command, installedSite?: string): void {
   command
     .description(
-      "Checks the code of a ticket with the site's public keys (tickets.pub, next to the site file). It needs no network and no " +
-        'running kiosk, so it does not know whether the ticket was refunded or used. To check that, ask a kiosk (admit, verify).',
+      "Checks the code of a ticket with the kiosks' public keys in the site's folder. It needs no network and no running kiosk, so it " +
+        'does not know whether the ticket was refunded or used. To check that, ask a kiosk (admit, verify).',
     )
     .argument('<code>', 'the code, as a scanner reads it')
     .addOption(siteOption(installedSite))
     .option('--json', 'print the result as JSON')
-    .addHelpText('after', '\nExit status: 0 valid, 1 not valid, 2 wrong arguments or no key.')
+    .addHelpText('after', "\nExit status: 0 valid, 1 not valid or can't be checked here, 2 wrong arguments or unreadable files.")
     .action(verify);
 }
 
 async function verify(code: string, options: { readonly site?: string; readonly json?: true }): Promise<void> {
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
-  const publicKeys = unwrap(await loadTicketPublicKeys(path.dirname(siteFile)), USAGE_STATUS);
-  const result = verifyCode(code, { uid: site.uid, publicKeys });
+  const keyring = mergeKeyrings(path.dirname(siteFile), site);
+  const checked = verifyCode(code, keyring, site.oldTicketKeys);
+  const result =
+    checked.ok && checked.signer !== null && keyring.trust(checked.signer) === 'stolen'
+      ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', checked.signer) } as const)
+      : checked;
   if (!result.ok) {
-    print(options.json ? JSON.stringify(result) : `NOT VALID: ${result.message}`);
+    const verdict = result.reason === 'stolen_signer' || result.reason === 'unknown_signer' ? 'NOT CHECKED' : 'NOT VALID';
+    print(options.json ? JSON.stringify(result) : `${verdict}: ${result.message}`);
     process.exitCode = FAILURE_STATUS;
     return;
   }
   const { event, number, sale } = result.ticket;
   const name = site.events.find(({ id }) => id === event)?.name;
   const ticketText = `ticket ${number} of ${event}${name === undefined ? '' : ` (${name})`}, sale ${sale}`;
-  if (options.json) print(JSON.stringify({ ok: true, ...result.ticket }));
+  if (options.json) print(JSON.stringify({ ok: true, ...result.ticket, signer: result.signer }));
   else print(`signed by this site: ${ticketText}; only a kiosk knows whether it was refunded or used`);
+}
+
+/** Returns the keys in the site file, with everything that the kiosks in this folder have learned since. */
+function mergeKeyrings(folder: string, site: SiteFile): Keyring {
+  const saved = site.kiosks.map(({ id }) => unwrap(readKeyring(folder, id), USAGE_STATUS));
+  return new Keyring(site.uid, listPins(site), {
+    enrolments: saved.flatMap(({ enrolments }) => enrolments),
+    stolen: saved.flatMap(({ stolen }) => stolen),
+    lost: saved.flatMap(({ lost }) => lost),
+  });
 }

@@ -97,16 +97,6 @@ describe('with the command-line client', () => {
     expect(await run(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await run('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
     expect(await run(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
-    // The kiosk picks up a new signing key without a restart. Tickets signed with the old key stay valid.
-    expect(await site.runProgram('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
-    await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
-    const renewedCode = await encodeTicket('gala', 1, String(purchase.sale), secret);
-    expect(renewedCode).not.toBe(firstCode);
-    for (const code of [firstCode, renewedCode]) expect(await run(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(await site.runProgram('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
-    await expect.poll(() => site.stderr(1)).toContain('valid keys: 1');
-    expect(await run(`verify ${firstCode}`)).toMatchObject({ ok: false, reason: 'bad_code' });
-    expect(await run(`verify ${renewedCode}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await run(`reprint ${String(purchase.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await run('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });

@@ -72,8 +72,7 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
   const { kiosk: id, sitePath, rejoin, log } = options;
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
-  const { site, ticketKey } = files.value;
-  if (!ticketKey.ok) log(`no tickets can be printed here: ${ticketKey.message}`);
+  const { site } = files.value;
   const folder = options.dataPath ?? dataFolder(site.site, id);
   let store: Store | null = null;
   try {
@@ -168,9 +167,9 @@ class Kiosk implements DriverListener {
     return this.requests.inviter.view();
   }
 
-  /** Returns the text of a ticket's QR code. @throws AppError if this kiosk has no key */
+  /** Returns the text of a ticket's QR code. */
   encodeTicket(ticket: Omit<TicketCode, 'secret'>): string {
-    return writeCode(ticket, this.files.ticketKey, this.engine);
+    return writeCode(ticket, this.options.kiosk, this.files, this.engine);
   }
 
   setReprintHandler(port: EnqueueReprint): void {
@@ -358,7 +357,7 @@ function createReports(files: SiteFiles, history: History, engine: Engine, links
     unreported: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.sale(sale) ?? []),
     history,
     salesTotals: new SalesTotals({ tickets, hours: new HourBuckets(() => locality().timeZone), kioskName }),
-    readCode: (text) => readCode(text, files.ticketKey),
+    readCode: (text) => readCode(text, files),
     site: files.site.site,
     locality,
   });

@@ -145,7 +145,7 @@ describe('the log file', () => {
     await expect.poll(missingLines).toEqual([]);
     const text = await readLog();
     expect(text).toContain('kiosk 1 of site test runs');
-    const secrets = [pin, 'PRIVATE KEY', 'QK2'];
+    const secrets = [pin, 'PRIVATE KEY', 'QK3'];
     for (const name of ['kiosk.key', 'tickets.key']) {
       const [, line] = (await readFile(path.join(site.siteFolder, 'certificates/kiosk-1', name), 'utf8')).split('\n');
       secrets.push(line!);

@@ -34,7 +34,7 @@ beforeEach(async () => {
   const secret = await readSaleSecret(site, 3, 'first');
   codes = [];
   for (const number of offlineSale.tickets)
-    codes.push(await encodeTicket(site, { event: 'match', number, sale: offlineSale.sale, secret }));
+    codes.push(await encodeTicket(site, { event: 'match', number, sale: offlineSale.sale, secret }, 3));
 });
 
 describe('a reserve', () => {

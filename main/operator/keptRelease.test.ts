@@ -9,6 +9,8 @@ import { logEntryView } from '../history/logEntryView';
 import { RELEASES, unpackReleaseData } from '../kiosk/testing/keptRelease';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
+import { Keyring } from '../site/keyring';
+import { encodeSigningKey } from '../site/keys';
 import { readArchive, SnapshotFolder } from '../storage';
 import { Tickets } from '../tickets';
 import { NO_ANCHOR } from './anchor';
@@ -60,6 +62,9 @@ describe.each(RELEASES)('release %s', (version) => {
 
   it('printed tickets that are still valid', () => {
     const { uid, key, said } = release;
-    expect(verifyCode(said.code, { uid, publicKeys: [createPublicKey(key)] })).toMatchObject({ ok: true, ticket: { event: 'match' } });
+    expect(verifyCode(said.code, new Keyring(uid, []), [encodeSigningKey(createPublicKey(key))])).toMatchObject({
+      ok: true,
+      ticket: { event: 'match' },
+    });
   });
 });

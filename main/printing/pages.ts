@@ -15,7 +15,7 @@ export interface PageSize {
   readonly heightMm: number;
 }
 
-/** Returns the signed code of a ticket. Throws an AppError if this kiosk has no signing key. */
+/** Returns the signed code of a ticket. */
 export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 
 export interface PageDeps {

@@ -1,25 +1,45 @@
+import type { KioskId } from '../../shared/ballot';
 import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
-import { AppError, localized } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { signTicketCode, type TicketKey, verifyCode } from '../signing/code';
-import type { Result } from '../site/load';
-import type { Tickets } from '../tickets';
+import { signTicketCode, verifyCode } from '../signing/code';
+import type { SiteFiles } from '../site/siteFiles';
+import { reserveOfSale, type Tickets } from '../tickets';
 
-export function readCode(text: string, key: Result<TicketKey>): CodeCheck {
-  if (!key.ok) return { ok: false, why: localized('codes_uncheckable', key.said) };
-  const result = verifyCode(text, key.value);
+type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys'> };
+
+/** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */
+export function readCode(text: string, { keyring, site }: Verifier): CodeCheck {
+  const result = verifyCode(text, keyring, site.oldTicketKeys);
   return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
 }
 
-/** Reports whether a ticket code was not signed with the current key. The current key is the first in `publicKeys`. */
-export function failsCurrentKey(text: string, key: Result<TicketKey>): boolean {
-  return key.ok && !verifyCode(text, { ...key.value, publicKeys: key.value.publicKeys.slice(0, 1) }).ok;
+/**
+ * Checks a code for a gate. If the sale is in the log, any signer will do, because the log also checks the sale's secret. Otherwise the
+ * signature is the only proof, so it must be that of a kiosk that can have made the sale.
+ */
+export function readCodeAtGate(text: string, { keyring, site }: Verifier, tickets: Tickets): CodeCheck {
+  const result = verifyCode(text, keyring, site.oldTicketKeys);
+  if (!result.ok) return { ok: false, why: result.said };
+  const { ticket, signer } = result;
+  const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;
+  if (tickets.sales.find(ticket.sale) === null) {
+    if (signer === null) return refuse(localized('old_ticket_unknown', ticket.sale));
+    if (keyring.trust(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));
+    const holder = tickets.reserves.get(reserveOfSale(ticket.sale))?.kiosk ?? signer;
+    if (holder !== signer) return refuse(localized('not_reported_by', holder, signer));
+  }
+  return { ok: true, ...ticket };
 }
 
-/** Returns the signed code of a sold ticket. Throws an AppError if this kiosk has no key. */
-export function writeCode(ticket: Omit<TicketCode, 'secret'>, key: Result<TicketKey>, sales: Pick<Tickets, 'saleSecret'>): string {
-  if (!key.ok) throw new AppError(key.said);
+/** Returns the code of a sold ticket, signed by this kiosk. */
+export function writeCode(
+  ticket: Omit<TicketCode, 'secret'>,
+  kiosk: KioskId,
+  files: SiteFiles,
+  sales: Pick<Tickets, 'saleSecret'>,
+): string {
   const secret = sales.saleSecret(ticket.sale);
   invariant(secret !== null, `there is no sale ${ticket.sale} to print a ticket of`);
-  return signTicketCode({ ...ticket, secret }, key.value);
+  return signTicketCode({ ...ticket, secret }, { uid: files.site.uid, kiosk, key: files.keys.signing });
 }

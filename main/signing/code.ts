@@ -1,31 +1,42 @@
-import { createHash, type KeyObject, sign, verify } from 'node:crypto';
-import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
+import { createHash, type KeyObject, sign } from 'node:crypto';
+import type { KioskId } from '../../shared/ballot';
+import { CODE_PREFIX, OLD_CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
 import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
+import type { Keyring } from '../site/keyring';
+import { isSignedBy } from '../site/keys';
 import { fromBase32, toBase32 } from './base32';
 
-/** A site's key for signing tickets. Whoever has the private key can make tickets that pass a check without the log. */
-export interface TicketKey {
+/** A kiosk of the site `uid`, with its private signing key. */
+export interface TicketSigner {
   readonly uid: string;
-  readonly privateKey: KeyObject;
-  /** The public keys that are accepted for the site's tickets, including the one that matches `privateKey`. */
-  readonly publicKeys: readonly KeyObject[];
+  readonly kiosk: KioskId;
+  readonly key: KeyObject;
+}
+
+interface SignedTicket {
+  readonly ticket: TicketCode;
+  /** The kiosk that signed the code, or null for a code of version 0.1.0, in which all kiosks had the same key. */
+  readonly signer: KioskId | null;
 }
 
 export type CodeVerification =
-  | { readonly ok: true; readonly ticket: TicketCode }
+  | ({ readonly ok: true } & SignedTicket)
   | ({
       readonly ok: false;
-      /** The text is not a ticket code (`unreadable`), belongs to another site (`other_site`), or has a bad signature (`forged`). */
-      readonly reason: 'unreadable' | 'other_site' | 'forged';
+      /** The text is not a ticket code, belongs to another site, names a kiosk whose key is not known here, or has a bad signature. */
+      readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
     } & MessageFields);
 
-/** The domain separator for ticket signatures. Backups are signed with the same key, and their signatures must not be interchangeable. */
-const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
+/** The domain separators of ticket signatures. The same key signs backups and enrolments, and the signatures must not be interchangeable. */
+const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 3';
+const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /** How many bytes of the site's hash a code contains. They serve only to report "another site"; the signature is the actual proof. */
 const SITE_BYTES = 2;
 const SECRET_BYTES = 4;
+/** The site, the secret, and one byte for the signer's number. */
+const HEADER_BYTES = SITE_BYTES + SECRET_BYTES + 1;
 const SIGNATURE_BYTES = 64;
 /** No valid code is this long, so longer texts are refused without decoding. */
 const CODE_LENGTH_MAX = 400;
@@ -34,64 +45,74 @@ const VARINT_BYTES_MAX = 8;
 const VARINT_BASE = 128;
 
 /**
- * Returns the text in a ticket's QR code: site, event, number, sale and the sale's secret, signed with Ed25519. It has about 150 characters,
- * which gives a QR code of 41 modules at error correction M.
+ * Returns the text in a ticket's QR code: site, signer, event, number, sale and the sale's secret, signed with Ed25519. It has about 150
+ * characters, which gives a QR code of 41 modules at error correction M.
  */
-export function signTicketCode(ticket: TicketCode, { uid, privateKey }: TicketKey): string {
-  const payload = pack(ticket, uid);
-  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, signedMessage(payload, uid), privateKey)]));
+export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSigner): string {
+  const payload = pack(ticket, uid, kiosk);
+  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, signedMessage(DOMAIN_SEPARATOR, uid, payload), key)]));
 }
 
-/** Checks a code with a site's public keys, without network or log. Only the log knows whether the ticket was refunded or used. */
-export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'uid' | 'publicKeys'>): CodeVerification {
+/**
+ * Checks a code's signature, without network or log. The caller must still check whether the signer is stolen, and only the log knows
+ * whether the ticket was refunded or used.
+ * @param oldKeys the public keys that signed the site's tickets in version 0.1.0
+ */
+export function verifyCode(code: string, keyring: Keyring, oldKeys: readonly string[] = []): CodeVerification {
+  const { uid } = keyring;
   const text = code.trim().toUpperCase();
+  const isOld = text.startsWith(OLD_CODE_PREFIX);
   const unreadable: CodeVerification = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
-  if (!text.startsWith(CODE_PREFIX) || text.length > CODE_LENGTH_MAX) return unreadable;
+  if (!(isOld || text.startsWith(CODE_PREFIX)) || text.length > CODE_LENGTH_MAX) return unreadable;
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
-  if (bytes === null || bytes.length <= SITE_BYTES + SIGNATURE_BYTES) return unreadable;
-  const payload = bytes.subarray(0, bytes.length - SIGNATURE_BYTES);
-  const ticket = unpack(payload);
-  if (ticket === null) return unreadable;
-  if (!Buffer.from(payload.subarray(0, SITE_BYTES)).equals(hashSite(uid)))
+  if (bytes === null || bytes.length <= HEADER_BYTES + SIGNATURE_BYTES) return unreadable;
+  const payload = Buffer.from(bytes.subarray(0, -SIGNATURE_BYTES));
+  const contents = unpack(payload, isOld);
+  if (contents === null) return unreadable;
+  if (!payload.subarray(0, SITE_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
-  const signature = bytes.subarray(bytes.length - SIGNATURE_BYTES);
-  if (!publicKeys.some((key) => verify(null, signedMessage(payload, uid), key, signature)))
+  const { signer } = contents;
+  if (signer !== null && (keyring.trust(signer) === 'unknown' || keyring.get(signer) === undefined))
+    return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
+  const keys = signer === null ? oldKeys : [keyring.get(signer)!.signing];
+  const message = signedMessage(isOld ? OLD_DOMAIN_SEPARATOR : DOMAIN_SEPARATOR, uid, payload);
+  if (!keys.some((key) => isSignedBy(key, message, bytes.subarray(-SIGNATURE_BYTES))))
     return { ok: false, reason: 'forged', ...messageFields('code_forged') };
-  return { ok: true, ticket };
+  return { ok: true, ...contents };
 }
 
-function signedMessage(payload: Uint8Array, uid: string): Buffer {
-  return Buffer.concat([Buffer.from(`${DOMAIN_SEPARATOR}\0${uid}\0`), payload]);
+function signedMessage(separator: string, uid: string, payload: Uint8Array): Buffer {
+  return Buffer.concat([Buffer.from(`${separator}\0${uid}\0`), payload]);
 }
 
 function hashSite(uid: string): Buffer {
   return createHash('sha256').update(uid).digest().subarray(0, SITE_BYTES);
 }
 
-function pack({ event, number, sale, secret }: TicketCode, uid: string): Buffer {
+/** Encodes the header, then the ticket's number and the two parts of the sale id as varints, and last the event. */
+function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: KioskId): Buffer {
   const [slot = 0, index = 0] = sale.split('.').map(Number);
   const secretBytes = Buffer.alloc(SECRET_BYTES);
   secretBytes.writeUInt32BE(secret);
-  const eventBytes = Buffer.from(event);
   const varints = [number, slot, index].map(encodeVarint);
-  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([eventBytes.length]), eventBytes, ...varints]);
+  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([signer]), ...varints, Buffer.from(event)]);
 }
 
-/** Decodes a payload. Returns null for anything that `pack` can't have written. */
-function unpack(payload: Uint8Array): TicketCode | null {
-  const bytes = Buffer.from(payload);
-  const eventStart = SITE_BYTES + SECRET_BYTES + 1;
-  if (bytes.length < eventStart) return null;
-  const secret = bytes.readUInt32BE(SITE_BYTES);
-  const eventEnd = eventStart + bytes[eventStart - 1]!;
-  const event = bytes.toString('latin1', eventStart, eventEnd);
-  let offset = eventEnd;
+/**
+ * Decodes a payload. Returns null for anything that `pack` can't have written.
+ * @param isOld whether it is of version 0.1.0, which has the event's length in place of the signer, and the event before the varints
+ */
+function unpack(payload: Buffer, isOld: boolean): SignedTicket | null {
+  const secret = payload.readUInt32BE(SITE_BYTES);
+  const signerOrLength = payload[HEADER_BYTES - 1]!;
+  const varintsStart = HEADER_BYTES + (isOld ? signerOrLength : 0);
+  let offset = varintsStart;
   const numbers: number[] = [];
-  while (offset < bytes.length && numbers.length < 3) {
+  while (numbers.length < 3) {
     let value = 0;
     let weight = 1;
     for (let count = 0; ; count += 1) {
-      const byte = bytes[offset];
+      const byte = payload[offset];
       if (byte === undefined || count === VARINT_BYTES_MAX) return null;
       offset += 1;
       value += (byte % VARINT_BASE) * weight;
@@ -101,15 +122,16 @@ function unpack(payload: Uint8Array): TicketCode | null {
     numbers.push(value);
   }
   const [number, slot, index] = numbers;
-  if (offset !== bytes.length || index === undefined || !number) return null;
+  if (!number || signerOrLength === 0 || (isOld && offset !== payload.length)) return null;
+  const event = isOld ? payload.toString('latin1', HEADER_BYTES, varintsStart) : payload.toString('latin1', offset);
   const sale = `${slot}.${index}`;
   const isTicket =
     nameIdSchema.safeParse(event).success && saleIdSchema.safeParse(sale).success && saleSecretSchema.safeParse(secret).success;
-  return isTicket ? { event, number, sale, secret } : null;
+  return isTicket ? { ticket: { event, number, sale, secret }, signer: isOld ? null : signerOrLength } : null;
 }
 
 /** Encodes an integer in groups of 7 bits, lowest first. The high bit says that more follow. */
-function encodeVarint(value: number): Buffer {
+export function encodeVarint(value: number): Buffer {
   const bytes: number[] = [];
   let rest = value;
   for (; rest >= VARINT_BASE; rest = Math.floor(rest / VARINT_BASE)) bytes.push((rest % VARINT_BASE) + VARINT_BASE);

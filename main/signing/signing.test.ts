@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
+import { sign } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -6,18 +6,22 @@ import fc from 'fast-check';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TicketCode } from '../../shared/domain/codes';
+import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
+import { readKeys, writeKeyring } from '../site/keyFiles';
+import { Keyring } from '../site/keyring';
+import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite, siteFileIn } from '../site/load';
-import { loadTicketKey } from '../site/ticketKeys';
 import { fromBase32, toBase32 } from './base32';
-import { signTicketCode, type TicketKey, verifyCode } from './code';
+import { signTicketCode, type TicketSigner, verifyCode } from './code';
+import { OLD_TICKET } from './testing/oldTicket';
 
-function newKey(uid: string): TicketKey {
-  const { privateKey, publicKey } = generateKeyPairSync('ed25519');
-  return { uid, privateKey, publicKeys: [publicKey] };
+function newKey(uid: string, kiosk = 1): TicketSigner {
+  return { uid, kiosk, key: generateKeys().signing };
 }
 
-const KEY = newKey('aaaaaaaaaaaaaaaaaaaaaaaa');
+const KEY: TicketSigner = { uid: OLD_TICKET.uid, kiosk: 1, key: OLD_TICKET.privateKey };
+const KEYRING = new Keyring(KEY.uid, [enrolRoot(KEY.uid, 1, { ...generateKeys(), signing: KEY.key })]);
 const TICKET: TicketCode = { event: '2026-11-28-ucla', number: 417, sale: '1234.3', secret: 0xdead_beef };
 const eventIdArbitrary = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/);
 const positiveInt = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });
@@ -53,8 +57,8 @@ describe('the code of a ticket', () => {
         (event, number, slot, index, secret) => {
           const ticket = { event, number, sale: `${slot}.${index}`, secret };
           const code = signTicketCode(ticket, KEY);
-          expect(verifyCode(code, KEY)).toEqual({ ok: true, ticket });
-          expect(verifyCode(` ${code.toLowerCase()}\n`, KEY)).toEqual({ ok: true, ticket });
+          expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
+          expect(verifyCode(` ${code.toLowerCase()}\n`, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
         },
       ),
       { numRuns: 60 },
@@ -62,15 +66,22 @@ describe('the code of a ticket', () => {
   });
 
   it('never changes, because printed tickets outlive the program', () => {
-    // The key of RFC 8032, section 7.1, test 1. Ed25519 signatures are deterministic.
-    const seed = '9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60';
-    const der = Buffer.from(`302e020100300506032b657004220420${seed}`, 'hex');
-    const privateKey = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
-    const key: TicketKey = { uid: KEY.uid, privateKey, publicKeys: [createPublicKey(privateKey)] };
+    const code =
+      'QK317VDXBDYXW0T20YJ141K4C1J6RPK2C9D68W2TXB3DHGN0Q9V92241X5GDYH3SJJN89YPFJSMB5Y34V663SY1BA62PQH4KQEMK86DNA0P69YNCCE3GRNNB71BQZBWZ8W40VXQA2Y9JGPKG6E41G';
+    expect(signTicketCode(TICKET, KEY)).toBe(code);
+    expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
+  });
+
+  it("of version 0.1.0 is verified with that version's keys, and with no kiosk's", () => {
     const code =
       'QK217VDXBDYXW7K4C1J6RPK2C9D68W2TXB3DHGT20YJ141GYA78X3T0X69TRBD4QXFVD87ZFGMM13PQKX6QDJYDZ2EH8GZD9ZE0S69BJZH8Q67KW59D3QJD4DKZCCWHXJRPW5MSC1BEYDH143NW00';
-    expect(signTicketCode(TICKET, key)).toBe(code);
-    expect(verifyCode(code, key)).toEqual({ ok: true, ticket: TICKET });
+    expect(OLD_TICKET.sign(TICKET)).toBe(code);
+    expect(verifyCode(code, KEYRING, [OLD_TICKET.key])).toEqual({ ok: true, ticket: TICKET, signer: null });
+    expect(verifyCode(code, KEYRING)).toMatchObject({ ok: false, reason: 'forged' });
+  });
+
+  it('is as long as in version 0.1.0, whichever kiosk signs it', () => {
+    expect(signTicketCode(TICKET, { ...KEY, kiosk: 255 })).toHaveLength(OLD_TICKET.sign(TICKET).length);
   });
 
   it('is small enough for 40 mm at 203 dpi: at least six dots a module, five for the longest event', () => {
@@ -86,33 +97,37 @@ describe('the code of a ticket', () => {
     const code = signTicketCode(TICKET, KEY);
     for (let index = 0; index < code.length; index += 1) {
       const replacement = code[index] === '7' ? '8' : '7';
-      const result = verifyCode(code.slice(0, index) + replacement + code.slice(index + 1), KEY);
+      const result = verifyCode(code.slice(0, index) + replacement + code.slice(index + 1), KEYRING);
       expect(result.ok, `letter ${index}`).toBe(false);
     }
-    for (const badCode of ['', 'QK2', code.slice(0, -1), `${code}0`, code.slice(1), 'x'.repeat(5_000)])
-      expect(verifyCode(badCode, KEY)).toMatchObject({ ok: false, reason: expect.stringMatching(/unreadable|forged/) });
+    for (const badCode of ['', 'QK3', code.slice(0, -1), `${code}0`, code.slice(1), 'x'.repeat(5_000)])
+      expect(verifyCode(badCode, KEYRING)).toMatchObject({ ok: false, reason: expect.stringMatching(/unreadable|forged/) });
   });
 
   it('is refused if it has more content, even if that is signed', () => {
     const bytes = Buffer.from(fromBase32(signTicketCode(TICKET, KEY).slice(3))!);
     const signPayload = (payload: Buffer) => {
-      const message = Buffer.concat([Buffer.from(`quorum-kiosk ticket 2\0${KEY.uid}\0`), payload]);
-      return `QK2${toBase32(Buffer.concat([payload, sign(null, message, KEY.privateKey)]))}`;
+      const message = Buffer.concat([Buffer.from(`quorum-kiosk ticket 3\0${KEY.uid}\0`), payload]);
+      return `QK3${toBase32(Buffer.concat([payload, sign(null, message, KEY.key)]))}`;
     };
     const payload = bytes.subarray(0, -64);
-    expect(verifyCode(signPayload(payload), KEY)).toEqual({ ok: true, ticket: TICKET });
+    expect(verifyCode(signPayload(payload), KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
     for (const extraBytes of [[0], [1], [0x80], [1, 2, 3]])
-      expect(verifyCode(signPayload(Buffer.concat([payload, Buffer.from(extraBytes)])), KEY)).toMatchObject({
+      expect(verifyCode(signPayload(Buffer.concat([payload, Buffer.from(extraBytes)])), KEYRING)).toMatchObject({
         ok: false,
         reason: 'unreadable',
       });
-    expect(verifyCode(signPayload(payload.subarray(0, -1)), KEY)).toMatchObject({ ok: false, reason: 'unreadable' });
+    expect(verifyCode(signPayload(payload.subarray(0, -TICKET.event.length)), KEYRING)).toMatchObject({ ok: false, reason: 'unreadable' });
   });
 
   it('differs from one of another site, and from one that somebody else signed for this site', () => {
     const otherKey = newKey('bbbbbbbbbbbbbbbbbbbbbbbb');
-    expect(verifyCode(signTicketCode(TICKET, otherKey), KEY)).toMatchObject({ ok: false, reason: 'other_site' });
-    expect(verifyCode(signTicketCode(TICKET, newKey(KEY.uid)), KEY)).toMatchObject({ ok: false, reason: 'forged' });
+    expect(verifyCode(signTicketCode(TICKET, otherKey), KEYRING)).toMatchObject({ ok: false, reason: 'other_site' });
+    expect(verifyCode(signTicketCode(TICKET, newKey(KEY.uid)), KEYRING)).toMatchObject({ ok: false, reason: 'forged' });
+  });
+
+  it('is not called forged if its signer is unknown', () => {
+    expect(verifyCode(signTicketCode(TICKET, newKey(KEY.uid, 2)), KEYRING)).toMatchObject({ ok: false, reason: 'unknown_signer' });
   });
 });
 
@@ -130,14 +145,11 @@ describe('npm run verify', () => {
   }
 
   async function encodeTicket(kiosk: number): Promise<string> {
-    const site = await loadSite(siteFileIn(folder));
-    if (!site.ok) throw new Error(site.message);
-    const key = await loadTicketKey(folder, kiosk, site.value.uid);
-    if (!key.ok) throw new Error(key.message);
-    return signTicketCode(TICKET, key.value);
+    const { uid } = unwrap(await loadSite(siteFileIn(folder)));
+    return signTicketCode(TICKET, { uid, kiosk, key: unwrap(readKeys(folder, kiosk)).signing });
   }
 
-  it('reads a code of any kiosk of the site with only site.json and tickets.pub', async () => {
+  it('reads a code of any kiosk of the site with only site.json', async () => {
     for (const kiosk of [1, 5]) {
       const { status, text } = await run(await encodeTicket(kiosk), '--site', siteFileIn(folder));
       expect(text).toBe(
@@ -147,25 +159,24 @@ describe('npm run verify', () => {
     }
     expect(await run(await encodeTicket(2), '--site', siteFileIn(folder), '--json')).toEqual({
       status: 0,
-      text: '{"ok":true,"event":"2026-11-28-ucla","number":417,"sale":"1234.3","secret":3735928559}\n',
+      text: '{"ok":true,"event":"2026-11-28-ucla","number":417,"sale":"1234.3","secret":3735928559,"signer":2}\n',
     });
   });
 
-  it('accepts codes of the previous key until that is dropped', async () => {
-    const oldCode = await encodeTicket(1);
-    expect(await cli('site', 'rotate', folder)).toMatchObject({ status: 0 });
-    const newCode = await encodeTicket(1);
-    expect(newCode).not.toBe(oldCode);
-    for (const code of [oldCode, newCode]) expect(await run(code, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
-    expect(await cli('site', 'drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await run(oldCode, '--site', siteFileIn(folder))).toMatchObject({
-      status: 1,
-      text: expect.stringMatching(/^NOT VALID: .*forged/),
-    });
-    expect(await run(newCode, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
+  it('learns of enrolled and stolen kiosks from the saved keyrings', async () => {
+    const { uid } = unwrap(await loadSite(siteFileIn(folder)));
+    const keys = generateKeys();
+    const code = signTicketCode(TICKET, { uid, kiosk: 9, key: keys.signing });
+    const check = () => run(code, '--site', siteFileIn(folder));
+    expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: .*key of kiosk 9/) });
+    const enrolment = signEnrolment(uid, { kiosk: 9, ...derivePublicKeys(keys), by: 1 }, unwrap(readKeys(folder, 1)).signing);
+    await writeKeyring(folder, 2, { enrolments: [enrolment], stolen: [], lost: [] });
+    expect(await check()).toMatchObject({ status: 0 });
+    await writeKeyring(folder, 3, { enrolments: [], stolen: [9], lost: [] });
+    expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: kiosk 9.* was stolen/) });
   });
 
-  it('explains what is missing: a code, a site or its key', async () => {
+  it('explains what is missing: a code or a site', async () => {
     expect(await run()).toMatchObject({ status: 2, text: expect.stringContaining("missing required argument 'code'") });
     expect(await run('a', 'b')).toMatchObject({ status: 2 });
     expect(await run('a', '--sight', 'x')).toMatchObject({ status: 2 });
@@ -173,7 +184,5 @@ describe('npm run verify', () => {
       status: 2,
       text: expect.stringContaining('no site file'),
     });
-    await rm(path.join(folder, 'tickets.pub'));
-    expect(await run('QK2', '--site', siteFileIn(folder))).toMatchObject({ status: 2, text: expect.stringContaining('tickets.pub') });
   });
 });

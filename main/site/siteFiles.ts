@@ -3,13 +3,11 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { type KioskSpec, listPins, type SiteFile } from '../../shared/domain/site';
-import type { TicketKey } from '../signing/code';
 import { withTimeout } from '../timeout';
 import { Credentials } from './credentials';
 import { type KioskKeys, readKeyring, readKeys, writeKeyring } from './keyFiles';
 import { Keyring } from './keyring';
 import { type Bundle, findKiosk, loadBundle, loadSite, parseSiteText, type Result } from './load';
-import { loadTicketKey, ticketKeyFiles } from './ticketKeys';
 import { FileWatcher } from './watched';
 
 /** How long `add_kiosk` waits for the site file to be read again. */
@@ -21,8 +19,6 @@ export interface LoadedSiteFiles {
   readonly keys: KioskKeys;
   readonly keyring: Keyring;
   readonly bundle: Bundle;
-  /** The key for signing tickets, or the reason why there is none. Without a key, the kiosk can sell but can't print tickets. */
-  readonly ticketKey: Result<TicketKey>;
 }
 
 export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<LoadedSiteFiles>> {
@@ -31,18 +27,15 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
   const self = findKiosk(site.value, sitePath, kiosk);
   if (!self.ok) return self;
   const folder = path.dirname(sitePath);
-  const [bundle, ticketKey] = await Promise.all([
-    // Don't check the certificates' dates, because the machine's clock may only be set later, over the network.
-    loadBundle(folder, kiosk, site.value.uid, null),
-    loadTicketKey(folder, kiosk, site.value.uid),
-  ]);
+  // Don't check the certificates' dates, because the machine's clock may only be set later, over the network.
+  const bundle = await loadBundle(folder, kiosk, site.value.uid, null);
   if (!bundle.ok) return bundle;
   const keys = readKeys(folder, kiosk);
   if (!keys.ok) return keys;
   const saved = readKeyring(folder, kiosk);
   if (!saved.ok) return saved;
   const keyring = new Keyring(site.value.uid, listPins(site.value), saved.value);
-  return { ok: true, value: { site: site.value, self: self.value, keys: keys.value, keyring, bundle: bundle.value, ticketKey } };
+  return { ok: true, value: { site: site.value, self: self.value, keys: keys.value, keyring, bundle: bundle.value } };
 }
 
 export interface SiteFilesDeps {
@@ -55,11 +48,10 @@ export interface SiteFilesDeps {
   readonly log: (line: string) => void;
 }
 
-/** The site file, the kiosk's certificate and its ticket keys. Changes are loaded while the kiosk runs. */
+/** The site file and the kiosk's keys. Changes are loaded while the kiosk runs. */
 export class SiteFiles {
   readonly credentials: Credentials;
   private readonly siteWatcher: FileWatcher;
-  private readonly keyWatcher: FileWatcher;
   private isChecking = false;
   private latestReadId = 0;
   private appliedReadId = 0;
@@ -74,7 +66,6 @@ export class SiteFiles {
     const { self, site, bundle } = files;
     this.credentials = new Credentials({ sitePath, kiosk: self.id, uid: site.uid, now: Date.now, log: deps.log }, bundle);
     this.siteWatcher = new FileWatcher([sitePath]);
-    this.keyWatcher = new FileWatcher(ticketKeyFiles(path.dirname(sitePath), self.id));
   }
 
   get site(): SiteFile {
@@ -100,10 +91,6 @@ export class SiteFiles {
     return this.keyringWrite;
   }
 
-  get ticketKey(): Result<TicketKey> {
-    return this.files.ticketKey;
-  }
-
   isRevoked(serial: string): boolean {
     return this.site.revoked?.includes(serial) === true;
   }
@@ -122,7 +109,6 @@ export class SiteFiles {
     const renewedBundle = await this.credentials.reloadIfRenewed();
     if (renewedBundle !== null) this.deps.onRenewed(renewedBundle);
     if (await this.siteWatcher.changed()) await this.readSite();
-    if (await this.keyWatcher.changed()) await this.refreshKeys();
   }
 
   /** Reads the site file now, and waits at most READ_TIMEOUT_MS for it. Concurrent calls share one read. */
@@ -151,12 +137,5 @@ export class SiteFiles {
       this.deps.onRevoked();
     }
     this.deps.onSite(site);
-  }
-
-  private async refreshKeys(): Promise<void> {
-    const ticketKey = await loadTicketKey(path.dirname(this.sitePath), this.files.self.id, this.site.uid);
-    if (!ticketKey.ok) return;
-    this.files = { ...this.files, ticketKey };
-    this.deps.log(`the keys for tickets have changed; valid keys: ${ticketKey.value.publicKeys.length}`);
   }
 }

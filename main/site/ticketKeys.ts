@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
 import { readIfExists, writeKey } from './files';
 import { bundleFolder, type Result, refused } from './load';
@@ -24,12 +23,14 @@ const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY--
 /** The maximum number of valid public keys. It is limited because a forged ticket code has to be checked against every key. */
 const PUBLIC_KEYS_MAX = 16;
 
-export function ticketPublicFile(siteFolder: string): string {
-  return path.join(siteFolder, TICKET_PUBLIC_FILE);
+interface TicketKey {
+  readonly uid: string;
+  readonly privateKey: KeyObject;
+  readonly publicKeys: readonly KeyObject[];
 }
 
-export function ticketKeyFiles(siteFolder: string, kiosk: KioskId): readonly string[] {
-  return [path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE), ticketPublicFile(siteFolder)];
+export function ticketPublicFile(siteFolder: string): string {
+  return path.join(siteFolder, TICKET_PUBLIC_FILE);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { CODE_PREFIX } from '../../shared/domain/codes';
+import { CODE_PREFIX, OLD_CODE_PREFIX } from '../../shared/domain/codes';
 
 /** A pause this long ends a burst of key presses. It suggests a person, because a scanner types a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
@@ -76,5 +76,5 @@ export function isTicketScan({ fast, keys, text }: Scan): boolean {
 }
 
 function hasPrefix(keys: string, text: string): boolean {
-  return keys.startsWith(CODE_PREFIX) || text.startsWith(CODE_PREFIX);
+  return [CODE_PREFIX, OLD_CODE_PREFIX].some((prefix) => keys.startsWith(prefix) || text.startsWith(prefix));
 }

@@ -1,7 +1,9 @@
 import type { LocalizedMessage } from '../i18n/messages';
 
 /** The prefix of every ticket code. Like the rest of the code, it consists only of capital letters and digits. */
-export const CODE_PREFIX = 'QK2';
+export const CODE_PREFIX = 'QK3';
+/** The prefix of the codes that version 0.1.0 printed. */
+export const OLD_CODE_PREFIX = 'QK2';
 
 export interface TicketCode {
   readonly event: string;
@@ -11,5 +13,5 @@ export interface TicketCode {
   readonly secret: number;
 }
 
-/** The result of checking a ticket code's format and signature, without consulting the log. */
+/** The result of checking a ticket code's format and signature. */
 export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };

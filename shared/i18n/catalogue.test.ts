@@ -43,7 +43,6 @@ const STRUCTURED_KEYS = new Set([
   'errors.not_permitted',
   'errors.file_failed',
   'errors.start_again',
-  'errors.codes_uncheckable',
   'errors.page_not_taken',
   'errors.note_admitted_twice',
   'errors.note_admitted_invalid',
@@ -113,7 +112,6 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       [localized('file_failed', 'journal', '/data', 'ENOSPC'), ['/data', 'ENOSPC']],
       [localized('file_failed', 'history', '/data', 'EBADF'), ['/data', 'EBADF']],
       [localized('start_again', localized('disk_forgot', 2, 31, 32, 33, 34), 1), ['2', '31', '32', '33', '34']],
-      [localized('codes_uncheckable', localized('ticket_key_missing', '/site/tickets.key')), ['/site/tickets.key']],
       [localized('page_not_taken', 'office', localized('spooler_silent', 'ECONNREFUSED')), ['office', 'ECONNREFUSED']],
       ...(['add', 'remove', 'readmit', 'leader', 'address'] as const).map(
         (kind) => [localized('change_not_allowed', kind, 5), ['5']] as const,

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Site } from '../../../e2e/harness/site';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { signTicketCode } from '../../signing/code';
-import { loadTicketKey } from '../../site/ticketKeys';
+import { readKeys } from '../../site/keyFiles';
 
 const WRITE_TIMEOUT_MS = 30_000;
 
@@ -30,9 +30,10 @@ async function readAllFiles(folder: string, triesLeft = 10): Promise<readonly st
   }
 }
 
-export async function encodeTicket(site: Site, ticket: TicketCode): Promise<string> {
+/** Returns the code that a kiosk would print on a ticket. */
+export async function encodeTicket(site: Site, ticket: TicketCode, kiosk = 1): Promise<string> {
   const { uid } = await site.readSite();
-  const key = await loadTicketKey(site.siteFolder, 1, uid);
-  if (!key.ok) throw new Error(key.message);
-  return signTicketCode(ticket, key.value);
+  const keys = readKeys(site.siteFolder, kiosk);
+  if (!keys.ok) throw new Error(keys.message);
+  return signTicketCode(ticket, { uid, kiosk, key: keys.value.signing });
 }

@@ -2,13 +2,13 @@ import type { Refusal, Response } from '../../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import { OPERATOR } from '../../../shared/domain/clerks';
-import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
+import type { TicketCode } from '../../../shared/domain/codes';
 import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/eventTimes';
-import { localized, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
 import { reserveOfSale } from '../../tickets';
-import { failsCurrentKey, readCode } from '../codes';
+import { readCodeAtGate } from '../codes';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
 /** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
@@ -19,7 +19,7 @@ export async function handleAdmit(
   deps: HandlerDeps,
 ): Promise<Response> {
   const base = submitter.baseFields(request, approver);
-  const code = readTicket(request.code, deps);
+  const code = readCodeAtGate(request.code, deps.files, deps.engine.tickets);
   if (!code.ok) return refusalFactory('admit', base.requestId)('bad_code', toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
@@ -34,7 +34,7 @@ export async function submitAdmit(command: AdmitCommand, submitter: Submitter, d
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
 export function handleVerify(request: VerifyRequest, deps: HandlerDeps): VerifyResponse | Refusal {
-  const code = readTicket(request.code, deps);
+  const code = readCodeAtGate(request.code, deps.files, deps.engine.tickets);
   if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...toMessageFields(code.why) };
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
@@ -50,18 +50,6 @@ export function handleVerify(request: VerifyRequest, deps: HandlerDeps): VerifyR
   const details =
     verdict.ok && isKnown ? { check: verdict.check, ...(verdict.unreported && { unreported: true as const }) } : { check: null };
   return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown ? 'log' : 'signature' };
-}
-
-/** Checks a code's signature. Also refuses tickets of a stolen kiosk's unreported sales, even before the log records the theft. */
-function readTicket(text: string, { files, engine: { tickets, escrow } }: HandlerDeps): CodeCheck {
-  const code = readCode(text, files.ticketKey);
-  const reserve = code.ok && tickets.sale(code.sale) === null ? tickets.reserves.get(reserveOfSale(code.sale)) : undefined;
-  if (reserve === undefined) return code;
-  if (files.isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
-  // A thief could also use the old signing key to forge tickets from another kiosk's reserve. If that kiosk is reachable, refuse the
-  // ticket: a real sale would have been reported to the log within seconds.
-  const mayBeForged = Boolean(files.site.revoked?.length) && failsCurrentKey(text, files.ticketKey);
-  return mayBeForged && escrow.reachesHolder(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
 }
 
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {

@@ -3,6 +3,8 @@ import type { BuyCommand } from '../../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { Value } from '../../log/values';
+import { ALPHA, NO_OP } from '../../paxos';
+import { member } from '../../paxos/fixtures';
 import { batch, bootstrap, buy, event } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';
@@ -36,9 +38,18 @@ export class TestBoxOffice {
   }
 
   execute(fields: object) {
-    return this.apply(
-      batch(commandSchema.parse({ requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...fields })),
-    );
+    return this.apply(batch(commandSchema.parse({ ...this.baseFields(), ...fields })));
+  }
+
+  /** Makes these kiosks the members, and fills the slots until that is in force. */
+  setMembers(...kiosks: number[]) {
+    const command = { op: 'change', ...this.baseFields(), change: { kind: 'add', kiosk: kiosks.at(-1)! } } as const;
+    this.apply({ kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) });
+    for (let slot = 0; slot < ALPHA; slot += 1) this.apply(NO_OP);
+  }
+
+  private baseFields() {
+    return { requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0 };
   }
 
   changeEvent(settings: object) {

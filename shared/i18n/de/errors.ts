@@ -108,8 +108,10 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat Verkauf ${sale} noch nicht gemeldet; versuchen Sie es erneut, wenn er verbunden ist`,
   only_selling: (notDone) =>
     `${NOT_DONE[notDone]}: dieser Kiosk ist getrennt, und dafür wird das Netzwerk gebraucht; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
-  not_reported_by: (kiosk) =>
-    `Kiosk ${kiosk} ist verbunden, hat diesen Verkauf aber nicht gemeldet; scannen Sie in einigen Sekunden erneut und rufen Sie die Leitung, falls es dabei bleibt`,
+  not_reported_by: (holder, signer) =>
+    `Kiosk ${signer} hat dieses Ticket signiert, es stammt aber aus dem Vorrat von Kiosk ${holder}, dessen Verkauf hier nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
+  old_ticket_unknown: (sale) =>
+    `dieses Ticket wurde von einer früheren Version gedruckt, und sein Verkauf ${sale} wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
   sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
   ticket_of_thief: (kiosk) =>
     `dieses Ticket stammt vom gestohlenen Kiosk ${kiosk}, und sein Verkauf wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
@@ -274,7 +276,10 @@ export const errors: Catalogue['errors'] = {
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort: hier gilt es nicht',
   code_forged: () => 'diesen Code hat dieser Standort nicht signiert: das Ticket ist gefälscht oder verändert',
-  codes_uncheckable: (why) => `an diesem Kiosk lassen sich Codes nicht prüfen: ${formatMessage(why)}`,
+  signer_unknown: (kiosk) =>
+    `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
+  signer_stolen: (kiosk) =>
+    `Kiosk ${kiosk}, der dieses Ticket signiert hat, wurde gestohlen, daher beweist die Signatur nichts; scannen Sie es an einem Kiosk`,
   ticket_key_missing: (file) =>
     `der Signaturschlüssel ${file} fehlt: das Verzeichnis dieses Kiosks oder eine neue Einrichtungsdatei beim Betreiber anfordern`,
   ticket_key_unreadable: (file, code) =>

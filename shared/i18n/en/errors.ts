@@ -124,8 +124,10 @@ export const errors = {
   sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
   only_selling: (notDone: NotDone) =>
     `${NOT_DONE[notDone]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
-  not_reported_by: (kiosk: number) =>
-    `kiosk ${kiosk} is connected, but has not reported this sale; scan again in a few seconds, and call a manager if it is still refused`,
+  not_reported_by: (holder: number, signer: number) =>
+    `kiosk ${signer} signed this ticket, but it is from the reserve of kiosk ${holder}, whose sale is not known here; scan it at a connected kiosk, and call a manager if that refuses it too`,
+  old_ticket_unknown: (sale: string) =>
+    `this ticket was printed by an earlier version, and its sale ${sale} was never reported; don't admit anybody, and call a manager`,
   sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
   ticket_of_thief: (kiosk: number) =>
     `this ticket is from kiosk ${kiosk}, which was stolen, and its sale was never reported; don't admit anybody, and call a manager`,
@@ -274,7 +276,10 @@ export const errors = {
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site: it is not valid here',
   code_forged: () => 'this code was not signed by this site: the ticket is forged or was changed',
-  codes_uncheckable: (why: LocalizedMessage): string => `codes can't be checked at this kiosk: ${formatMessage(why)}`,
+  signer_unknown: (kiosk: number) =>
+    `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
+  signer_stolen: (kiosk: number) =>
+    `kiosk ${kiosk}, which signed this ticket, was stolen, so the signature proves nothing; scan it at a kiosk`,
   ticket_key_missing: (file: string) => `the signing key ${file} is missing; get this kiosk's bundle from the operator`,
   ticket_key_unreadable: (file: string, code: string) => `the signing key ${file} can't be read (${code}): correct its owner and mode`,
   ticket_key_wrong: (file: string) => `the signing key ${file} is invalid; get this kiosk's bundle from the operator`,
