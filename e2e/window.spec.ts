@@ -1,7 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
-import { runProgram } from './harness/process';
 import { call } from './helpers/api';
 import { eventTile, goToScreen, HUMAN_PACE, openSoloKiosk, print, resultPanel, runInConsole, sellAndDismiss } from './helpers/clerk';
 
@@ -126,17 +125,4 @@ test('exit in the console kills the process; a reloaded page connects to its kio
   await page.getByRole('textbox', { name: 'Command' }).fill('exit');
   await page.keyboard.press('Enter').catch(() => undefined);
   expect(await exitSignal).toBe('SIGKILL');
-});
-
-test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {
-  const renew = (...extraArgs: readonly string[]) => runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...extraArgs);
-  await renew('--days', '30');
-  await cluster.openSite(1, 2);
-  const notice = (kiosk: number) => cluster.page(kiosk).getByTestId('certificate');
-  await expect(notice(1)).toContainText(/expires on .*20\d\d/);
-  await expect(notice(1)).toContainText('Tell the operator');
-  await expect(notice(2)).toBeHidden();
-  await renew();
-  await expect(notice(1)).toBeHidden();
-  await sellAndDismiss(cluster.page(1), 1);
 });

@@ -30,8 +30,6 @@ export interface EngineConfig
   readonly certificate: () => string;
   /** Reports whether the site file revokes the certificate with this serial number. */
   readonly isRevoked: (certificate: string) => boolean;
-  /** Reports whether the machine's clock is known to be wrong, because it is earlier than the kiosk's certificate. */
-  readonly isClockEarly: () => boolean;
   /** The path of the data folder. The engine uses it only in messages. */
   readonly dataFolder: string;
 }
@@ -69,8 +67,10 @@ export type Event =
   | { readonly type: 'saved' }
   /** These fences are durable. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
-  /** This kiosk has learned that it was removed or that its certificate is revoked. */
+  /** This kiosk has learned that it was removed or entered as stolen. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
+  /** A reason not to sell has appeared outside the engine or, if `reason` is null, has gone. Unlike a fence, it is not saved. */
+  | { readonly type: 'obstacle'; readonly reason: LocalizedMessage | null }
   /** A peer has described its log in a handshake. The two kiosks do not link if their logs have diverged through a recovery. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
   /** The time of the newest command in the archive, in ms since 1970. It is needed only if the journal holds no command. */

@@ -238,6 +238,9 @@ export class Engine {
       case 'fence':
         this.fences.raise(event.kind, event.cause);
         return;
+      case 'obstacle':
+        this.guard.onObstacle(event.reason);
+        return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);
         this.guard.reevaluate();

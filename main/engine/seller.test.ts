@@ -21,7 +21,6 @@ describe('an offline kiosk', () => {
 
   it.each<[string, (rig: EscrowRig) => unknown]>([
     ['it is fenced', ({ guard }) => Object.assign(guard, { maySellOffline: false })],
-    ['its clock is known to be wrong', ({ config }) => Object.assign(config, { isClockEarly: () => true })],
     [
       'the certificate of its reserve is revoked',
       ({ config }) => Object.assign(config, { certificate: () => 'B', isRevoked: (serial: string) => serial === 'A' }),

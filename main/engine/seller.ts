@@ -163,9 +163,9 @@ export class Seller {
 
   /** Whether no leader is reachable or about to be elected, and nothing prevents this kiosk from working offline. */
   private get isCutOff(): boolean {
-    const { replica, config } = this.deps;
+    const { replica } = this.deps;
     if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
-    return this.guard.maySellOffline && !config.isClockEarly();
+    return this.guard.maySellOffline;
   }
 
   private get leaderlessMs(): Millis {

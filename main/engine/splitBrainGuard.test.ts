@@ -50,6 +50,16 @@ it('a recovery is dated after the last sale, even if the wall clock is behind', 
   expect(recoveryTime(EPOCH + HOUR, EPOCH)).toBeGreaterThan(EPOCH + HOUR);
 });
 
+it('an obstacle stops all sales, also from the reserve, only for as long as it lasts', () => {
+  const { guard, effects } = startGuard({}, [1]);
+  const reason = localized('lost_kiosk_runs', 2);
+  guard.onObstacle(reason);
+  expect([guard.problem, guard.maySellOffline]).toEqual([reason, false]);
+  guard.onObstacle(null);
+  expect([guard.problem, guard.maySellOffline]).toEqual([null, true]);
+  expect(effects.map(({ type }) => type)).toEqual(['log', 'log']);
+});
+
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
   const { guard, fences, view, effects } = startGuard({}, [1, 2, 3]);
   view.disputedBy = [2];

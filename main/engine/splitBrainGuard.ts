@@ -15,8 +15,8 @@ export const DISK_STALL_MS = 800;
 const DECISION_INTERVAL_MS = 100;
 
 /**
- * Decides whether this kiosk may sell. It may not while the site sells from another log, while the members' states differ, or while
- * its disk does not respond. All times are by the monotonic clock, except `soldAt`.
+ * Decides whether this kiosk may sell. It may not while the site sells from another log, while the members' states differ, while
+ * its disk does not respond, or while there is an obstacle. All times are by the monotonic clock, except `soldAt`.
  */
 export class SplitBrainGuard {
   /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
@@ -31,6 +31,7 @@ export class SplitBrainGuard {
   private leaderReachedAt: Millis = 0;
   private decidedAt: Millis = 0;
   private isLeaving = false;
+  private obstacle: LocalizedMessage | null = null;
   /** When the site started selling from this log; null if it has not sold since this run began or since the last recovery. */
   private openSince: Millis | null = null;
   /** When this kiosk first saw each recovery. The recovery can't have happened later than that, whatever the wall clock says. */
@@ -79,6 +80,11 @@ export class SplitBrainGuard {
     this.openSince = null;
   }
 
+  onObstacle(reason: LocalizedMessage | null): void {
+    this.obstacle = reason;
+    this.reevaluate();
+  }
+
   /** Freezes the current decision, because the kiosk is shutting down. */
   onLeave(): void {
     this.isLeaving = true;
@@ -122,6 +128,7 @@ export class SplitBrainGuard {
     this.problem =
       this.fence('other_log', otherLogReason) ??
       this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
+      this.obstacle ??
       (diskMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
       (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? successorReason : null);
     if (otherLogReason !== null) this.openSince = null;

@@ -62,7 +62,6 @@ async function bootstrapDriver() {
       snapshotCommands: 1_000,
       certificate: () => '',
       isRevoked: () => false,
-      isClockEarly: () => false,
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
       application: (snapshot) => new Tickets(snapshot),

@@ -2,7 +2,6 @@ import { randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { type KioskSpec, pickLocality } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
-import { readSerial } from '../site/load';
 import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
 import { Tickets } from '../tickets';
@@ -22,14 +21,14 @@ export function engineConfig(files: SiteFiles, self: KioskSpec, { incarnation, r
     events: site.events,
     locality: pickLocality(site),
     firstRound: randomInt(FIRST_ROUND_MAX) * ROUNDS_PER_PROCESS,
-    mayBootstrap: !rejoins,
+    // Enrolments prove that the site has a log, so a founder that has lost its data folder must not found it again.
+    mayBootstrap: !rejoins && files.keyring.save().enrolments.length === 0,
     random: Math.random,
     clock: Date.now,
     supports: COMMANDS_VERSION,
     bootstrapVersion: COMMANDS_VERSION,
-    certificate: () => readSerial(files.credentials.bundle.cert),
-    isRevoked: (serial) => files.isRevoked(serial),
-    isClockEarly: () => files.credentials.isNotYetValid,
+    certificate: () => '',
+    isRevoked: () => false,
     dataFolder,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskService } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
-import { appError, describeError, toEnglish } from '../../shared/i18n/messages';
+import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type Stop } from '../engine';
 import { History } from '../history/history';
@@ -36,6 +37,7 @@ import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
 import {
+  EARLIEST_TIME,
   HAND_OVER_MS,
   HOUSEKEEPING_MS,
   RELOAD_INTERVAL_MS,
@@ -47,7 +49,7 @@ import {
 
 export interface KioskOptions {
   readonly kiosk: KioskId;
-  /** Path of site.json. The kiosk's certificates are beside it. */
+  /** Path of site.json. The kiosk's keys are beside it. */
   readonly sitePath: string;
   /** The data folder, or null for the default. */
   readonly dataPath: string | null;
@@ -112,6 +114,7 @@ class Kiosk implements DriverListener {
   private housekeepingTimer: NodeJS.Timeout | undefined;
   private reloadTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
+  private obstacle: LocalizedMessage | null = null;
   private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopPromise: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
@@ -133,9 +136,10 @@ class Kiosk implements DriverListener {
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
 
     this.files = new SiteFiles(options.sitePath, siteFiles, {
-      onRenewed: () => undefined,
-      onRevoked: () => this.links.relink(),
-      onKeyring: () => this.links.tick(),
+      onKeyring: () => {
+        this.links.tick();
+        this.checkObstacles();
+      },
       onSite: (site) => this.links.learnSite(site),
       log,
     });
@@ -143,7 +147,7 @@ class Kiosk implements DriverListener {
     this.engine = new Engine(engineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
     this.driver = new Driver(this.engine, store, this.history, this);
     const { files, history, engine, driver, feed } = this;
-    this.links = new Links({ self, files, history, engine, driver, feed, log });
+    this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkObstacles() });
     const { links } = this;
     this.requests = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
     this.service = this.requests;
@@ -213,6 +217,7 @@ class Kiosk implements DriverListener {
     const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
     if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
     this.learnRoster();
+    this.checkObstacles();
     void this.reload();
     this.status.onOpen();
     try {
@@ -301,7 +306,20 @@ class Kiosk implements DriverListener {
     this.links.learnEnrolled();
   }
 
+  /** Tells the engine if a kiosk from before a restore is running or the site's time is impossible, and when that has ended. */
+  private checkObstacles(): void {
+    const lostKiosk = this.links.findLostKiosk();
+    const { siteTime } = this.engine;
+    const clockError =
+      siteTime < EARLIEST_TIME ? localized('not_valid_now', this.options.kiosk, new Date(siteTime).toISOString().slice(0, 10)) : null;
+    const reason = lostKiosk === null ? clockError : localized('lost_kiosk_runs', lostKiosk);
+    if (isDeepStrictEqual(reason, this.obstacle)) return;
+    this.obstacle = reason;
+    this.driver.input({ type: 'obstacle', reason });
+  }
+
   private tick(): void {
+    this.checkObstacles();
     this.status.tick();
     if (!this.hasFailed) this.links.historyExchange.tick();
   }

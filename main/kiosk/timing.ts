@@ -23,5 +23,7 @@ export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
-/** How often the site file, the certificate and the links with removed kiosks are checked. */
+/** How often the site file is checked for changes, and the links for whether they are still allowed. */
 export const RELOAD_INTERVAL_MS = 2_000;
+/** No kiosk sells at an earlier time, in ms since 1970. A clock that shows one was never set, or its battery is empty. */
+export const EARLIEST_TIME = Date.UTC(2025, 0, 1);

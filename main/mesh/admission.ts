@@ -28,7 +28,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, pee
   const trust = keyring.trust(kiosk);
   if (trust === 'lost') {
     onLostKey(kiosk);
-    return refused(`it is kiosk ${kiosk} from before the site was restored: switch it off, or let it leave the site`);
+    return refused(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
   }
   if (trust === 'vouched' && !acceptsVouched(kiosk))
     return refused(`kiosk ${kiosk} is neither in the site file nor in the log: add it with add_kiosk ${kiosk}`);

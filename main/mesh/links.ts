@@ -23,6 +23,8 @@ import type { PairingHandler } from './options';
 const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
 const ALIVE_MS = 3_000;
+/** A kiosk from before a restore counts as running for this long after it has proved its key. Kiosks redial every few seconds. */
+const LOST_ALIVE_MS = 15_000;
 
 export interface LinksDeps {
   readonly self: KioskSpec;
@@ -31,6 +33,8 @@ export interface LinksDeps {
   readonly engine: Engine;
   readonly driver: Driver;
   readonly feed: ViewFeed;
+  /** Called whenever a kiosk from before a restore proves its key. */
+  readonly onLostKiosk: () => void;
   readonly log: (line: string) => void;
 }
 
@@ -43,12 +47,14 @@ export class Links {
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | null = null;
   private closePromise: Promise<void> | null = null;
-  /** Kiosks that are being added. They are linked even if they were removed before. */
+  /** Kiosks that are being added. They are linked even if they were removed before, or if their keys are only vouched for. */
   private readonly joiningKiosks = new Set<KioskId>();
   /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
+  /** When each kiosk from before a restore last proved its key, by the monotonic clock. */
+  private readonly lostSeenAt = new Map<KioskId, number>();
   private hasDuplicateId = false;
   /** Whether the demo has pulled the cable. Changes queue on `plugQueue`, because the port must be released before it is reopened. */
   isUnplugged = false;
@@ -105,8 +111,11 @@ export class Links {
         this.reportLog(hello, hello);
         return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
-      acceptsVouched: () => true,
-      onLostKey: () => undefined,
+      acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
+      onLostKey: (kiosk) => {
+        this.lostSeenAt.set(kiosk, performance.now());
+        this.deps.onLostKiosk();
+      },
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
       onRevoked: () => this.onRevoked(),
@@ -142,6 +151,14 @@ export class Links {
   get linkError(): LocalizedMessage | null {
     const { engine, self } = this.deps;
     return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
+  }
+
+  /** Returns a kiosk from before a restore that is still running, and so may sell the same tickets, or null if there is none. */
+  findLostKiosk(): KioskId | null {
+    const { keyring } = this.deps.files;
+    for (const [kiosk, seenAt] of this.lostSeenAt)
+      if (performance.now() - seenAt < LOST_ALIVE_MS && keyring.trust(kiosk) === 'lost') return kiosk;
+    return null;
   }
 
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
@@ -197,6 +214,15 @@ export class Links {
   close(): Promise<void> {
     this.closePromise ??= this.shutDown();
     return this.closePromise;
+  }
+
+  /**
+   * A kiosk that is up to date has every enrolment of the log. It links with other keys only if the operator has added their kiosk, as
+   * after `site add`. One that is not may have missed the enrolment, and may need that kiosk for a majority.
+   */
+  private acceptsVouched(kiosk: KioskId): boolean {
+    const { engine, driver } = this.deps;
+    return !engine.canPropose || this.joiningKiosks.has(kiosk) || driver.view().members.some((member) => member.kiosk === kiosk);
   }
 
   private onRevoked(): void {

@@ -431,7 +431,6 @@ export class Site implements World {
       supports: options.supports?.get(id) ?? (keep === undefined ? 1 : COMMANDS_VERSION),
       certificate: () => String(id),
       isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
-      isClockEarly: () => false,
       dataFolder: `data${id}`,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,

@@ -1,14 +1,17 @@
+import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
+import { listPins, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
-import { EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
-import { exportKeys, importKeys, type PrivateKeys } from './keys';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
+import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './keys';
 import { type Result, refused } from './load';
+import { replacementRemedy, toolCommand } from './remedies';
 
 const KEYS_FILE = 'keys.json';
 const KEYRING_FILE = 'keyring.json';
@@ -44,7 +47,9 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
   const file = path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
   try {
     const { certificate, backupCode, ...pems } = keysFileSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
-    return { ok: true, value: { ...importKeys(pems), certificate, backupCode } };
+    const keys = importKeys(pems);
+    if (!new X509Certificate(certificate).checkPrivateKey(keys.link)) throw new Error('the certificate is for another key');
+    return { ok: true, value: { ...keys, certificate, backupCode } };
   } catch (error) {
     return refused(`the keys of kiosk ${kiosk} in ${file} ${describeFault(error)}`);
   }
@@ -69,6 +74,34 @@ export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKey
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { ok: true, value: EMPTY_KEYRING };
     return refused(`the other kiosks' keys in ${file} ${describeFault(error)}`);
   }
+}
+
+/** Reads a kiosk's keys and its keyring, and checks that the site file in `siteFolder` pins those keys. */
+export function loadKeys(
+  siteFolder: string,
+  site: SiteFile,
+  kiosk: KioskId,
+): Result<{ readonly keys: KioskKeys; readonly keyring: Keyring }> {
+  const folder = keysFolder(siteFolder, kiosk);
+  const pins = listPins(site);
+  if (pins.length === 0) {
+    const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
+    return refused(`the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0; ${remedy}`);
+  }
+  const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
+  const keys = readKeys(siteFolder, kiosk);
+  if (!keys.ok) return refused(`${keys.message}; ${remedy}`);
+  if (!isPinned(site, kiosk, keys.value))
+    return refused(`the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`);
+  const saved = readKeyring(siteFolder, kiosk);
+  if (!saved.ok) return refused(`${saved.message}; ${replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`)}`);
+  return { ok: true, value: { keys: keys.value, keyring: new Keyring(site.uid, pins, saved.value) } };
+}
+
+/** Reports whether a site file pins these keys for a kiosk. */
+export function isPinned(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): boolean {
+  const { link, signing } = derivePublicKeys(keys);
+  return listPins(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
 function describeFault(error: unknown): string {

@@ -65,21 +65,22 @@ export class Keyring {
 
   /**
    * Returns the kiosk that has a link key, or null if the key is not one of the site's. The caller must still check `trust`.
+   * A key that a lost kiosk has vouched for counts as that kiosk's, because its own number may have been given out again.
    * @param chain the enrolments that the peer shows, its own first. Those that lead to a pinned key are remembered, but replace no pin
    */
   identify(link: string, chain: readonly Enrolment[]): KioskId | null {
     const pinned = this.pinned().find((enrolment) => enrolment.link === link);
     if (pinned !== undefined) return pinned.kiosk;
     const [own] = chain;
-    const anchorIndex = chain.findIndex(({ by }) => by !== null && this.trust(by) === 'pinned');
-    const newEnrolments = chain.slice(0, anchorIndex + 1);
-    const isValid = (enrolment: Enrolment, index: number) => {
-      const signer = newEnrolments[index + 1] ?? this.getPinned(enrolment.by!)!;
-      const isNew = ['unknown', 'vouched'].includes(this.trust(enrolment.kiosk));
-      return isNew && enrolment.by === signer.kiosk && verifyEnrolment(this.uid, enrolment, signer);
-    };
-    if (own?.link !== link || anchorIndex < 0 || !newEnrolments.every(isValid)) return null;
-    for (const enrolment of newEnrolments) this.vouched.set(enrolment.kiosk, enrolment);
+    if (own?.link !== link) return null;
+    const anchorIndex = chain.findIndex((enrolment) => this.isSigned(enrolment, this.getPinned(enrolment.by)));
+    const shown = chain.slice(0, anchorIndex + 1);
+    if (shown.length === 0 || !shown.slice(1).every((signer, index) => this.isSigned(shown[index]!, signer))) return null;
+    if (shown.some(({ by }) => this.stolen.has(by!))) return null;
+    const anchor = shown.at(-1)!.by!;
+    if (this.lost.has(anchor)) return anchor;
+    if (byKiosk(shown).size < shown.length || shown.some((enrolment) => this.isTakenByOthers(enrolment))) return null;
+    for (const enrolment of shown) this.vouched.set(enrolment.kiosk, enrolment);
     return own.kiosk;
   }
 
@@ -125,13 +126,23 @@ export class Keyring {
     return { ...this.save(), enrolments: [...this.pinned()] };
   }
 
-  private getPinned(kiosk: KioskId): Enrolment | undefined {
-    return this.logPins.get(kiosk) ?? this.sitePins.get(kiosk);
+  private getPinned(kiosk: KioskId | null): Enrolment | undefined {
+    return kiosk === null ? undefined : (this.logPins.get(kiosk) ?? this.sitePins.get(kiosk));
+  }
+
+  /** Reports whether other keys have an enrolment's number. Vouched keys keep it only as long as their chain is trusted. */
+  private isTakenByOthers({ kiosk, signature }: Enrolment): boolean {
+    if (this.getPinned(kiosk) !== undefined || this.lost.has(kiosk)) return true;
+    return this.trust(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;
+  }
+
+  private isSigned(enrolment: Enrolment, signer: Enrolment | undefined): boolean {
+    return signer?.kiosk === enrolment.by && verifyEnrolment(this.uid, enrolment, signer);
   }
 
   private findSigner(enrolment: Enrolment): Enrolment | undefined {
     const signer = enrolment.by === null ? undefined : this.get(enrolment.by);
-    return signer !== undefined && verifyEnrolment(this.uid, enrolment, signer) ? signer : undefined;
+    return this.isSigned(enrolment, signer) ? signer : undefined;
   }
 }
 

@@ -4,10 +4,9 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { type KioskSpec, listPins, type SiteFile } from '../../shared/domain/site';
 import { withTimeout } from '../timeout';
-import { Credentials } from './credentials';
-import { type KioskKeys, readKeyring, readKeys, writeKeyring } from './keyFiles';
-import { Keyring } from './keyring';
-import { type Bundle, findKiosk, loadBundle, loadSite, parseSiteText, type Result } from './load';
+import { isPinned, type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
+import type { Keyring } from './keyring';
+import { findKiosk, loadSite, parseSiteText, type Result } from './load';
 import { FileWatcher } from './watched';
 
 /** How long `add_kiosk` waits for the site file to be read again. */
@@ -18,7 +17,6 @@ export interface LoadedSiteFiles {
   readonly self: KioskSpec;
   readonly keys: KioskKeys;
   readonly keyring: Keyring;
-  readonly bundle: Bundle;
 }
 
 export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<LoadedSiteFiles>> {
@@ -26,22 +24,12 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
   if (!site.ok) return site;
   const self = findKiosk(site.value, sitePath, kiosk);
   if (!self.ok) return self;
-  const folder = path.dirname(sitePath);
-  // Don't check the certificates' dates, because the machine's clock may only be set later, over the network.
-  const bundle = await loadBundle(folder, kiosk, site.value.uid, null);
-  if (!bundle.ok) return bundle;
-  const keys = readKeys(folder, kiosk);
+  const keys = loadKeys(path.dirname(sitePath), site.value, kiosk);
   if (!keys.ok) return keys;
-  const saved = readKeyring(folder, kiosk);
-  if (!saved.ok) return saved;
-  const keyring = new Keyring(site.value.uid, listPins(site.value), saved.value);
-  return { ok: true, value: { site: site.value, self: self.value, keys: keys.value, keyring, bundle: bundle.value } };
+  return { ok: true, value: { site: site.value, self: self.value, ...keys.value } };
 }
 
 export interface SiteFilesDeps {
-  readonly onRenewed: (bundle: Bundle) => void;
-  /** Called when the site file has changed and revokes additional certificates. */
-  readonly onRevoked: () => void;
   /** Called when the keyring has new pins or new stolen kiosks. */
   readonly onKeyring: () => void;
   readonly onSite: (site: SiteFile) => void;
@@ -50,7 +38,6 @@ export interface SiteFilesDeps {
 
 /** The site file and the kiosk's keys. Changes are loaded while the kiosk runs. */
 export class SiteFiles {
-  readonly credentials: Credentials;
   private readonly siteWatcher: FileWatcher;
   private isChecking = false;
   private latestReadId = 0;
@@ -63,8 +50,6 @@ export class SiteFiles {
     private files: LoadedSiteFiles,
     private readonly deps: SiteFilesDeps,
   ) {
-    const { self, site, bundle } = files;
-    this.credentials = new Credentials({ sitePath, kiosk: self.id, uid: site.uid, now: Date.now, log: deps.log }, bundle);
     this.siteWatcher = new FileWatcher([sitePath]);
   }
 
@@ -91,24 +76,16 @@ export class SiteFiles {
     return this.keyringWrite;
   }
 
-  isRevoked(serial: string): boolean {
-    return this.site.revoked?.includes(serial) === true;
-  }
-
-  /** Reloads any files that have changed. It is called periodically. */
+  /** Reloads the site file if it has changed. It is called periodically. */
   async tick(): Promise<void> {
     // Run one check at a time. If the disk hangs, overlapping checks would use up the I/O threads that the journal needs.
     if (this.isChecking) return;
     this.isChecking = true;
-    await this.readChanges().finally(() => {
+    try {
+      if (await this.siteWatcher.changed()) await this.readSite();
+    } finally {
       this.isChecking = false;
-    });
-  }
-
-  private async readChanges(): Promise<void> {
-    const renewedBundle = await this.credentials.reloadIfRenewed();
-    if (renewedBundle !== null) this.deps.onRenewed(renewedBundle);
-    if (await this.siteWatcher.changed()) await this.readSite();
+    }
   }
 
   /** Reads the site file now, and waits at most READ_TIMEOUT_MS for it. Concurrent calls share one read. */
@@ -119,23 +96,18 @@ export class SiteFiles {
     await withTimeout(this.pendingRefresh, READ_TIMEOUT_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
   }
 
-  /** Reloads the site file. An unreadable, invalid or half-copied file is ignored. */
+  /** Reloads the site file. One that is unreadable, invalid or half-copied, or does not pin this kiosk's keys, is ignored. */
   private async readSite(): Promise<void> {
     const readId = ++this.latestReadId;
     const siteResult = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
-    // A slow read must not undo a later one, which may have revoked a certificate.
+    // A slow read must not undo a later one, which may pin other keys.
     if (readId < this.appliedReadId) return;
     this.appliedReadId = readId;
-    if (!siteResult.ok || siteResult.value.uid !== this.site.uid) return;
-    const oldSerials = this.site.revoked ?? [];
+    if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !isPinned(siteResult.value, this.files.self.id, this.keys)) return;
     const site = siteResult.value;
     this.files = { ...this.files, site };
     this.keyring.setSitePins(listPins(site));
-    const newlyRevoked = (site.revoked ?? []).filter((serial) => !oldSerials.includes(serial));
-    if (newlyRevoked.length > 0) {
-      this.deps.log(`the site file revokes ${newlyRevoked.join(', ')}: all links are renewed without it`);
-      this.deps.onRevoked();
-    }
+    this.deps.onKeyring();
     this.deps.onSite(site);
   }
 }

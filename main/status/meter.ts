@@ -33,7 +33,7 @@ export class Meter {
   }
 
   render(view: KioskView, memoryBytes: number): string {
-    const { kiosk, site, kiosks, events, certificate } = view;
+    const { kiosk, site, kiosks, events } = view;
     const peers = kiosks.filter(({ self }) => !self);
     const families: readonly Family[] = [
       gauge('info', 'Which kiosk this is.', [
@@ -70,7 +70,6 @@ export class Meter {
         'Slots that another kiosk is behind.',
         peers.flatMap(({ id, lag }) => (lag === null ? [] : [[`peer="${id}"`, lag] as const])),
       ),
-      gauge('certificate_expiry_timestamp_seconds', 'When its certificate expires.', [['', certificate.expiresAt / MS_PER_SECOND]]),
       counter(
         'requests_total',
         'Answered requests of clerks and clients.',

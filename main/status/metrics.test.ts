@@ -27,7 +27,6 @@ const VIEW = {
   appVersion: '0.1.0',
   pending: [],
   generation: 1,
-  certificate: { expiresAt: 1_800_000_000_000, state: 'good' },
   problem: null,
 } as unknown as KioskView;
 
@@ -54,7 +53,6 @@ describe('metrics', () => {
     expect(text).toContain('quorum_kiosk_sale_seconds_sum 0.704\n');
     expect(text).toContain('quorum_kiosk_peer_lag_slots{peer="1"} 3\n');
     expect(text).not.toContain('peer="2"');
-    expect(text).toContain('quorum_kiosk_certificate_expiry_timestamp_seconds 1800000000\n');
   });
 
   it('are only served to this machine by default, and nothing else is served', { timeout: 30_000 }, async () => {

@@ -85,8 +85,6 @@ export class Status {
       awayMs: (kiosk) => links.msSinceHeard(kiosk),
       reportedRemovedFrom: engine.fences.removedFrom,
       linkError: links.linkError,
-      certificate: files.credentials.view,
-      early: files.credentials.isNotYetValid,
       problem: engine.problem,
       session: this.requests.session.view(),
       warnings: this.warnings(),

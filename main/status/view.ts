@@ -1,4 +1,4 @@
-import type { CertificateView, Connection, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
+import type { Connection, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
@@ -36,11 +36,8 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'u
   readonly session: SessionView;
   /** The slot at which this kiosk was removed, according to its peers. */
   readonly reportedRemovedFrom: number | null;
-  readonly certificate: CertificateView;
   /** Why this kiosk can't reach the others, if known. */
   readonly linkError: LocalizedMessage | null;
-  /** This machine's clock is known to be wrong. */
-  readonly early: boolean;
   readonly warnings: readonly LocalizedMessage[];
 }
 
@@ -75,7 +72,6 @@ export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
     })),
     lostData: replica.lostData,
     generation: replica.generation,
-    certificate: sources.certificate,
     problem: problem === null ? null : toEnglish(problem),
     warnings: sources.warnings,
     reserves: sources.reserves,
@@ -96,12 +92,12 @@ function reachedMembers(replica: EngineView, self: number): readonly number[] {
 
 /** Returns the connection state to display. `reached` lists the reachable members, including this kiosk if it is a member. */
 export function classifyConnection(
-  sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom' | 'early'>,
+  sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom'>,
   reached: readonly number[],
 ): Connection {
-  const { replica, self, problem, starting, reportedRemovedFrom, early } = sources;
+  const { replica, self, problem, starting, reportedRemovedFrom } = sources;
   if (problem !== null) return 'cut_off';
-  if (replica.canPropose && replica.role !== 'removed' && !early) return 'selling';
+  if (replica.canPropose && replica.role !== 'removed') return 'selling';
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (starting && !isCertain) return 'starting';
@@ -109,12 +105,9 @@ export function classifyConnection(
   return reachedPeers.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
 
-function explainNotSelling(
-  { replica, problem, reportedRemovedFrom, linkError, early }: ViewSources,
-  reached: readonly number[],
-): NotSelling {
+function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }: ViewSources, reached: readonly number[]): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
-  const isCutOff = early || (!replica.majority && replica.bootstrap?.kind !== 'disagreement');
+  const isCutOff = !replica.majority && replica.bootstrap?.kind !== 'disagreement';
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   const removedFrom = reportedRemovedFrom ?? replica.removedFrom;
   // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.

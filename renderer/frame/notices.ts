@@ -8,7 +8,7 @@ import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
 import { useEffect } from '../ui/effects';
-import { capitalize, formatDate } from '../ui/format';
+import { capitalize } from '../ui/format';
 
 /** A notice for the header of the window. */
 export interface NoticeItem {
@@ -61,14 +61,6 @@ export function stateNotices(
         text: self ? messages.state.dataLostText : messages.state.lostText,
         action: { label: messages.kiosks.readmitThis(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
       });
-  const { state, expiresAt } = view.certificate;
-  if (state !== 'good')
-    notices.push({
-      id: 'certificate',
-      kind: 'waiting',
-      title: messages.state.certificate[state](formatDate(expiresAt, view.site.timeZone)),
-      text: messages.state.certificateText,
-    });
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
     const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
     if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });

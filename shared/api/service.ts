@@ -53,14 +53,6 @@ export interface KioskSummary {
   readonly stolen: 'logged' | 'here' | null;
 }
 
-/** The validity of this kiosk's certificate. Other kiosks refuse to connect to a kiosk without a valid certificate. */
-export interface CertificateView {
-  /** The expiry time, in ms since 1970. */
-  readonly expiresAt: number;
-  /** The state is `soon` if the certificate expires within EXPIRY_WARNING_MS. */
-  readonly state: 'good' | 'soon' | 'expired';
-}
-
 /** A request whose outcome is unknown. */
 export interface PendingRequestView {
   readonly requestId: string;
@@ -102,7 +94,6 @@ export interface KioskView {
   /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
   readonly lostData: boolean;
   readonly generation: number;
-  readonly certificate: CertificateView;
   /** Why this kiosk has failed; null if it has not. */
   readonly problem: string | null;
   /** Problems that the operator should correct, but that don't stop sales. */

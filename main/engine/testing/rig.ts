@@ -39,7 +39,6 @@ export class EscrowRig {
     clock: () => 0,
     certificate: () => 'A',
     isRevoked: (_: string) => false,
-    isClockEarly: () => false,
   };
   readonly guard = { maySellOffline: true };
   readonly fences = { isFenced: false };

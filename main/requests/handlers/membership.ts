@@ -40,7 +40,8 @@ export class MembershipHandler {
         ? this.deps.links.addresses.get(kiosk)
         : { host: request.host, port: request.port }
       : undefined;
-    if (isAdd && address === undefined) {
+    // A kiosk that is missing from this site file, but has called with a valid chain, will call again, so it needs no address.
+    if (isAdd && address === undefined && this.deps.files.keyring.trust(kiosk) !== 'vouched') {
       const knownKiosks = this.deps.links.addresses.all().map((other) => other.kiosk);
       return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
     }

@@ -85,9 +85,7 @@ export class Submitter {
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const deadline = performance.now() + NO_MAJORITY_MS;
     while (deps.engine.tickets.applied === 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    return deps.engine.tickets.applied > 0 && !deps.files.credentials.isNotYetValid
-      ? null
-      : refuse('no_majority', explainNotSent(notDone, deps));
+    return deps.engine.tickets.applied > 0 ? null : refuse('no_majority', explainNotSent(notDone, deps));
   }
 
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */

@@ -410,7 +410,9 @@ export const errors: Catalogue['errors'] = {
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
   own_certificate_revoked: (kiosk) =>
-    `das Zertifikat von Kiosk ${kiosk} wurde widerrufen: ein neues einrichten und ihn mit den anderen Kiosken verbinden`,
+    `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, den Standort verlassen und als neuer Kiosk beitreten`,
+  lost_kiosk_runs: (kiosk) =>
+    `Kiosk ${kiosk} aus der Zeit vor der Wiederherstellung oder ein von ihm aufgenommener Kiosk läuft noch und könnte dieselben Tickets verkaufen: jenen Rechner ausschalten oder dort den Standort verlassen. Ist er in fremden Händen, Kiosk ${kiosk} als gestohlen eintragen`,
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>
@@ -418,7 +420,7 @@ export const errors: Catalogue['errors'] = {
   name_unknown: (kiosk, host) =>
     `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, den Namen in der Standortdatei korrigieren`,
   not_valid_now: (kiosk, today) =>
-    `wartet auf die richtige Uhrzeit: die Uhr dieses Rechners zeigt den ${today}, und an diesem Tag gilt das Zertifikat von Kiosk ${kiosk} nicht; die Uhr stellen oder, wenn sie stimmt, das Zertifikat erneuern`,
+    `die Uhr von Kiosk ${kiosk} zeigt den ${today}, was nicht stimmen kann: die Uhr stellen oder diesen Kiosk mit den anderen verbinden`,
 
   join_code_malformed: () => 'das ist kein Code für den Beitritt: alle 16 Buchstaben und Ziffern eingeben, die „Kiosk hinzufügen“ zeigt',
   join_code_wrong: () =>

@@ -66,11 +66,6 @@ export const state: Catalogue['state'] = {
   dataLost: 'Dieser Kiosk hat seine Daten verloren',
   dataLostText: 'Er kann verkaufen, ist aber erst nach erneuter Zulassung stimmberechtigt.',
   lost: (id) => `Kiosk ${id} hat seine Daten verloren`,
-  certificate: {
-    soon: (day) => `Das Zertifikat dieses Kiosks läuft am ${day} ab`,
-    expired: (day) => `Das Zertifikat dieses Kiosks ist am ${day} abgelaufen`,
-  },
-  certificateText: 'Danach verbindet sich kein anderer Kiosk mehr mit ihm. Bitte vom Betreiber erneuern lassen.',
   warning: 'Bitte den Betreiber informieren',
   lostText: 'Er läuft wieder, aber ohne seine Daten, und ist erst nach erneuter Zulassung stimmberechtigt.',
   lastKnown: (seconds) => `Die angezeigten Daten sind ${formatAge(seconds)} alt und nicht bestätigt.`,

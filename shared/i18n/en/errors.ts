@@ -409,7 +409,9 @@ export const errors = {
   // Conditions that make a kiosk wait. It resumes automatically once they are resolved.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
   own_certificate_revoked: (kiosk: number) =>
-    `the certificate of kiosk ${kiosk} was revoked; give it a new one, and connect it to the other kiosks`,
+    `kiosk ${kiosk} was entered as stolen; to use this machine again, let it leave the site and join as a new kiosk`,
+  lost_kiosk_runs: (kiosk: number) =>
+    `kiosk ${kiosk} from before the restore, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, enter kiosk ${kiosk} as stolen`,
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>
@@ -417,7 +419,7 @@ export const errors = {
   name_unknown: (kiosk: number, host: string) =>
     `waiting for the network: the address of ${host} (kiosk ${kiosk}) can't be found; if this does not change, correct the name in the site file`,
   not_valid_now: (kiosk: number, today: string) =>
-    `the certificate of kiosk ${kiosk} is not valid on ${today}, the date of this machine's clock; correct the clock or renew the certificate`,
+    `the clock of kiosk ${kiosk} says ${today}, which can't be right; correct the clock, or connect this kiosk to the others`,
 
   // Reasons why a machine could not join a site.
   join_code_malformed: () => 'this is not a code for joining a site; enter all 16 letters and digits that "Add kiosk" shows',

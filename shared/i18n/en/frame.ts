@@ -65,11 +65,6 @@ export const state = {
   dataLost: 'This kiosk lost its data',
   dataLostText: 'It can sell, but it has no vote until it is readmitted.',
   lost: (id: number) => `Kiosk ${id} lost its data`,
-  certificate: {
-    soon: (day: string) => `This kiosk's certificate expires on ${day}`,
-    expired: (day: string) => `This kiosk's certificate expired on ${day}`,
-  },
-  certificateText: 'After that, the other kiosks refuse to connect to it. Tell the operator to renew it.',
   warning: 'Tell the operator',
   lostText: 'It is back without its data, and has no vote until it is readmitted.',
   lastKnown: (seconds: number) => `The data on this screen is ${formatAge(seconds)} old and not confirmed.`,

@@ -1,0 +1,189 @@
+import { describe, expect, it } from 'vitest';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring } from './keyring';
+import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, isSignedBy, type PrivateKeys, signEnrolment } from './keys';
+
+const UID = 'uid00000';
+
+interface Machine {
+  readonly keys: PrivateKeys;
+  readonly enrolment: Enrolment;
+  readonly chain: readonly Enrolment[];
+}
+
+function makeRoot(kiosk: number, uid = UID): Machine {
+  const keys = generateKeys();
+  const enrolment = enrolRoot(uid, kiosk, keys);
+  return { keys, enrolment, chain: [enrolment] };
+}
+
+function enrol(kiosk: number, signer: Machine, { uid = UID, by = signer.enrolment.kiosk, keys = generateKeys() } = {}): Machine {
+  const enrolment = signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by }, signer.keys.signing);
+  return { keys, enrolment, chain: [enrolment, ...signer.chain] };
+}
+
+// The site file pins kiosks 1 to 3. Kiosk 2 has enrolled 4, and 4 has enrolled 5.
+const one = makeRoot(1);
+const two = enrol(2, one);
+const three = enrol(3, one);
+const four = enrol(4, two);
+const five = enrol(5, four);
+const sitePins = [one, two, three].map(({ enrolment }) => enrolment);
+
+function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
+  return new Keyring(UID, sitePins, { ...EMPTY_KEYRING, ...saved });
+}
+
+/** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
+function show(keyring: Keyring, { enrolment, chain }: Machine): string | null {
+  const kiosk = keyring.identify(enrolment.link, chain);
+  return kiosk === null ? null : `${kiosk} ${keyring.trust(kiosk)}`;
+}
+
+describe('a key', () => {
+  it('that is pinned identifies its kiosk, whatever chain comes with it', () => {
+    for (const chain of [[], three.chain, five.chain]) expect(show(makeKeyring(), { ...two, chain })).toBe('2 pinned');
+  });
+
+  it('is vouched for by a chain to a pinned key, which is not saved', () => {
+    const keyring = makeKeyring();
+    expect([show(keyring, five), keyring.trust(4), show(keyring, four)]).toEqual(['5 vouched', 'vouched', '4 vouched']);
+    expect(keyring.chain(5)).toEqual(five.chain);
+    expect([keyring.save(), keyring.export().enrolments]).toEqual([EMPTY_KEYRING, sitePins]);
+  });
+
+  it.each<[string, () => Machine]>([
+    ['no chain', () => ({ ...four, chain: [] })],
+    ["another kiosk's chain", () => ({ ...enrol(6, two), chain: four.chain })],
+    ['a root of its own', () => makeRoot(6)],
+    ['a root with the number of ours', () => enrol(6, makeRoot(1))],
+    ['a signature by a stranger', () => enrol(6, { ...one, keys: generateKeys() })],
+    ['a forged link in the middle', () => enrol(7, { ...four, keys: generateKeys() })],
+    ['a signer other than the one that it names', () => enrol(6, four, { by: 9 })],
+    ['a signature for another site', () => enrol(6, one, { uid: 'uid11111' })],
+    ['a gap', () => ({ ...five, chain: [five.enrolment, ...two.chain] })],
+    ['a changed number', () => ({ ...four, chain: [{ ...four.enrolment, kiosk: 6 }] })],
+    ['a changed signing key', () => ({ ...four, chain: [{ ...four.enrolment, signing: five.enrolment.signing }] })],
+    ['the number of a pinned kiosk', () => enrol(3, two)],
+    ['a signer with the number of a pinned kiosk', () => enrol(6, enrol(3, two))],
+    ['the same number twice', () => enrol(4, five)],
+    [
+      'a cycle',
+      () => {
+        const first = makeRoot(6);
+        const second = enrol(7, first);
+        const { enrolment } = enrol(6, second, { keys: first.keys });
+        return { ...first, chain: [enrolment, second.enrolment, enrolment, second.enrolment] };
+      },
+    ],
+  ])('with %s is unknown, and leaves nothing in the keyring', (_what, makeMachine) => {
+    const keyring = makeKeyring();
+    expect(show(keyring, makeMachine())).toBeNull();
+    expect([1, 2, 3, 4, 5, 6, 7].flatMap((kiosk) => keyring.get(kiosk) ?? [])).toEqual(sitePins);
+  });
+
+  it('does not take the number of a vouched kiosk, unless a stolen kiosk has enrolled that one', () => {
+    const keyring = makeKeyring();
+    const rival = enrol(4, three);
+    expect([show(keyring, four), show(keyring, rival), show(keyring, enrol(6, rival))]).toEqual(['4 vouched', null, null]);
+    keyring.markStolen([2]);
+    expect([show(keyring, rival), show(keyring, four)]).toEqual(['4 vouched', null]);
+  });
+});
+
+describe('a theft', () => {
+  it('breaks every chain through the stolen kiosk, also one that was accepted before', () => {
+    for (const stolen of [2, 4]) {
+      const keyring = makeKeyring();
+      show(keyring, five);
+      expect([keyring.markStolen([stolen]), keyring.markStolen([stolen])]).toEqual([true, false]);
+      expect([keyring.trust(5), show(keyring, five)]).toEqual(['unknown', null]);
+    }
+  });
+
+  it('spares what the log has, and what those kiosks enrol', () => {
+    const keyring = makeKeyring({ stolen: [2] });
+    keyring.learnFromLog([four.enrolment]);
+    expect([two, four, five].map((machine) => show(keyring, machine))).toEqual(['2 stolen', '4 pinned', '5 vouched']);
+  });
+
+  it('of a kiosk that was never pinned still identifies it, so that it can be told', () => {
+    expect(show(makeKeyring({ stolen: [4] }), four)).toBe('4 stolen');
+  });
+
+  it('is remembered after a restart', () => {
+    const keyring = makeKeyring();
+    keyring.learnFromLog([four.enrolment]);
+    keyring.markStolen([4]);
+    expect(show(makeKeyring(keyring.save()), four)).toBe('4 stolen');
+  });
+});
+
+describe('after a restore', () => {
+  // The backup was made before kiosk 4 joined, so the new root has got the same number.
+  const root = makeRoot(4);
+  const restore = (stolen: number[] = []) => new Keyring(UID, [root.enrolment], { enrolments: sitePins, stolen, lost: [1, 2, 3] });
+
+  it('the former kiosks are lost, and so is every key that they have enrolled', () => {
+    const keyring = restore();
+    expect([three, four, five, root].map((machine) => show(keyring, machine))).toEqual(['3 lost', '2 lost', '2 lost', '4 pinned']);
+    expect([keyring.get(4), keyring.get(5)]).toEqual([root.enrolment, undefined]);
+  });
+
+  it('neither a stranger nor a known thief passes for a lost kiosk, which would stop the sales', () => {
+    expect(show(restore(), enrol(6, { ...one, keys: generateKeys() }))).toBeNull();
+    expect([two, four].map((machine) => show(restore([2]), machine))).toEqual(['2 stolen', null]);
+  });
+});
+
+describe('the log', () => {
+  it('pins only enrolments that their signers have signed', () => {
+    const keyring = makeKeyring();
+    const forgeries = [enrol(6, { ...one, keys: generateKeys() }), makeRoot(7), enrol(8, one, { uid: 'uid11111' })];
+    expect(keyring.learnFromLog(forgeries.map(({ enrolment }) => enrolment))).toBe(false);
+    const enrolments = [four.enrolment, five.enrolment];
+    expect([keyring.learnFromLog(enrolments), keyring.learnFromLog(enrolments)]).toEqual([true, false]);
+    expect(keyring.save().enrolments).toEqual(enrolments);
+  });
+
+  it('overrules a vouched key, and the chains through it', () => {
+    const keyring = makeKeyring();
+    const rival = enrol(4, three);
+    show(keyring, five);
+    keyring.learnFromLog([rival.enrolment]);
+    expect([keyring.trust(5), ...[five, four, rival].map((machine) => show(keyring, machine))]).toEqual([
+      'unknown',
+      null,
+      null,
+      '4 pinned',
+    ]);
+  });
+
+  it('may give a number to other keys after a recovery, which does not let the former keys in', () => {
+    const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4] });
+    const successor = enrol(4, one);
+    keyring.learnFromLog([successor.enrolment]);
+    expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
+  });
+});
+
+it('a chain of pins ends at a cycle', () => {
+  const { enrolment } = enrol(1, two, { keys: one.keys });
+  expect(new Keyring(UID, [enrolment, two.enrolment]).chain(2)).toEqual([two.enrolment, enrolment]);
+});
+
+it('a fingerprint depends on the site and on both keys of its root', () => {
+  const { link, signing } = two.enrolment;
+  const fingerprints = [
+    formatFingerprint(UID, one.enrolment),
+    formatFingerprint('uid11111', one.enrolment),
+    formatFingerprint(UID, { ...one.enrolment, link }),
+    formatFingerprint(UID, { ...one.enrolment, signing }),
+  ];
+  expect(new Set(fingerprints).size).toBe(4);
+  expect(fingerprints[0]).toMatch(/^(\w{4}-){5}\w{4}$/);
+});
+
+it('a malformed key verifies nothing', () => {
+  expect(isSignedBy('short', Buffer.from('message'), Buffer.alloc(64))).toBe(false);
+});
