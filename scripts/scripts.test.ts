@@ -12,7 +12,7 @@ import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
 import { toRuntimePath } from './setup/runtime.mjs';
-import { lockDemo } from './start/demo.mjs';
+import { lockDemo, setOldDemoAside } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts, type TestOutcome } from './test/counts.mjs';
@@ -102,6 +102,22 @@ it.for([
 });
 
 describe('npm start', () => {
+  it('sets a demo site of version 0.1.0 aside with its data, and leaves a current one alone', async () => {
+    await mkdir(path.join(folder, 'kiosk-1'));
+    await writeFile(path.join(folder, 'start.pid'), '1');
+    await writeFile(path.join(folder, 'site.json'), JSON.stringify({ kiosks: [{ id: 1, keys: {} }] }));
+    setOldDemoAside(folder);
+    expect(await readdir(folder)).toContain('site.json');
+    await writeFile(path.join(folder, 'site.json'), JSON.stringify({ kiosks: [{ id: 1 }] }));
+    setOldDemoAside(folder);
+    expect((await readdir(folder, { recursive: true })).sort()).toEqual([
+      '0.1.0',
+      path.join('0.1.0', 'kiosk-1'),
+      path.join('0.1.0', 'site.json'),
+      'start.pid',
+    ]);
+  });
+
   it('runs once per demo folder, and takes over from a killed one', async () => {
     vi.stubEnv('QUORUM_HOME', tempPath());
     const pidFile = tempPath('demo', 'start.pid');

@@ -66,7 +66,7 @@ export class Site {
     return new Site().createFiles(options);
   }
 
-  /** Writes the site file and the certificates, and gives each kiosk a free port. */
+  /** Writes the site file and the keys, and gives each kiosk a free port. */
   async createFiles(options: SiteOptions = {}): Promise<this> {
     const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100:1200'] } = options;
     const { args = events.flatMap((event) => ['--event', event]) } = options;

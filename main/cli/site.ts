@@ -3,12 +3,10 @@ import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
 import { formatPlainAmount } from '../../shared/domain/money';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
-import { AUTHORITY_VALIDITY_DAYS, KIOSK_VALIDITY_DAYS } from '../site/authority';
 import { checkSite } from '../site/check';
-import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from '../site/create';
+import { addKiosk, BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFileIn } from '../site/load';
 import { toolCommand } from '../site/remedies';
-import { fenceStolenKiosk, renewSite, revokeKiosk } from '../site/renew';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { integerParser, parseKioskId, parsePath } from './options';
 
@@ -22,7 +20,7 @@ export function define(site: Command): void {
   const subcommand = (name: string, description: string) =>
     site.command(name).description(description).argument('<folder>', "the site's folder", parsePath);
 
-  subcommand('create', 'make a site: site.json, a certificate authority, a key for signing tickets, and a bundle of keys for each kiosk')
+  subcommand('create', 'make a site: site.json, and the keys of each kiosk')
     .option('--site <id>', "the site's name", parseSiteId)
     .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, integerParser('--kiosks', 1, KIOSK_ID_MAX))
     .option(
@@ -41,35 +39,19 @@ export function define(site: Command): void {
     )
     .option('--from <file>', 'copy the settings of another site file; the other options override them', parsePath)
     .action(create);
-  subcommand('add', 'add a kiosk to site.json and make its bundle')
+  subcommand('add', 'add a kiosk to site.json and make its keys')
     .requiredOption('--kiosk <id>', "the new kiosk's number", parseKioskId)
     .option('--host <host>', "its address (default: the other kiosks' address)", parseHost)
     .option('--port <port>', 'its port (default: the next free one)', integerParser('--port', 1, PORT_MAX))
     .action(add);
-  subcommand('renew', 'make new certificates. Copy each new bundle to its kiosk; no restart is needed')
-    .option('--kiosk <id>', 'only for this kiosk', parseKioskId)
-    .option('--days <n>', `how long they are valid (default: ${KIOSK_VALIDITY_DAYS})`, integerParser('--days', 1, AUTHORITY_VALIDITY_DAYS))
-    .action(renew);
-  subcommand('stolen', 'shut out a stolen kiosk: revoke its certificates, make a new key for signing tickets, and list the remaining steps')
-    .argument('[kiosk_id]', "the stolen kiosk's number", parseKioskId)
-    .option('--kiosk <id>', 'another way to give that number', parseKioskId)
-    .action(handleStolenKiosk);
-  subcommand('revoke', 'revoke all certificates of a kiosk. Copy site.json to every kiosk')
-    .requiredOption('--kiosk <id>', "the kiosk's number", parseKioskId)
-    .action(revoke);
-  subcommand(
-    'rotate',
-    'make a new key for signing tickets. Old tickets stay valid. Copy tickets.pub to every kiosk first, then each new bundle; no restart is needed',
-  ).action(rotate);
-  subcommand('drop-old-keys', 'make tickets signed with old keys invalid. Copy tickets.pub to every kiosk').action(dropOldKeys);
-  subcommand('check', 'check site.json and the bundles').action(check);
+  subcommand('check', 'check site.json and the keys').action(check);
   subcommand('list', 'list kiosks and events').action(list);
 
   site
     .usage('<command> <folder> [options]')
     .description(
-      "Makes and maintains a site. Copy only site.json and the kiosk's own bundle (certificates/kiosk-N) to a kiosk. " +
-        'Keep the folder "authority" to yourself: whoever has its key can make a kiosk of this site.',
+      "Makes and maintains a site from the command line. Copy only site.json and the kiosk's own keys (keys/kiosk-N) to a kiosk: " +
+        'whoever has them can act as that kiosk.',
     )
     .helpCommand(true)
     // Without a subcommand, `site` shows its help and succeeds. This setting comes after the subcommands, so that they don't inherit it.
@@ -130,50 +112,10 @@ async function add(folder: string, options: { kiosk: KioskId; host?: string; por
   print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }
 
-async function renew(folder: string, options: { kiosk?: KioskId; days?: number }): Promise<void> {
-  const { kiosks, until } = await unwrapFileResult(renewSite({ folder, kiosk: null, days: null, ...options }));
-  print(
-    `made new certificates for ${kiosks.length === 1 ? 'kiosk' : 'kiosks'} ${kiosks.join(' ')}, valid until ${until.toISOString().slice(0, 10)}; copy each new bundle (certificates/kiosk-N) to its kiosk`,
-  );
-}
-
-async function handleStolenKiosk(folder: string, positionalId: KioskId | undefined, options: { kiosk?: KioskId }): Promise<void> {
-  const kiosk = positionalId ?? options.kiosk;
-  if (kiosk === undefined) throw new UsageError('say which kiosk was stolen');
-  const { certificates, others } = await unwrapFileResult(fenceStolenKiosk(folder, kiosk));
-  print(`site.json revokes every certificate that kiosk ${kiosk} ever had (${certificates}), and there is a new key for signing tickets
-now do this, in this order:
-1. at a running kiosk: change remove ${kiosk}
-2. copy site.json and tickets.pub to the kiosks ${others.join(' ')}
-3. copy certificates/kiosk-N to each kiosk N
-4. after the last event with tickets that are already sold: ${toolCommand('site')} drop-old-keys ${folder}`);
-}
-
-async function revoke(folder: string, { kiosk }: { kiosk: KioskId }): Promise<void> {
-  const { certificates } = await unwrapFileResult(revokeKiosk(folder, kiosk));
-  print(
-    `every certificate that kiosk ${kiosk} ever had (${certificates}) is revoked; copy site.json to every kiosk, and remove kiosk ${kiosk} with change remove ${kiosk}`,
-  );
-}
-
-async function rotate(folder: string): Promise<void> {
-  const validKeyCount = await unwrapFileResult(changeTicketKeys(folder, false));
-  print(`made a new key for signing tickets; ${validKeyCount} keys are valid now
-copy tickets.pub to every kiosk first, then each new bundle (certificates/kiosk-N) to its kiosk
-when no tickets signed with the old keys are needed any more: ${toolCommand('site')} drop-old-keys ${folder}`);
-}
-
-async function dropOldKeys(folder: string): Promise<void> {
-  await unwrapFileResult(changeTicketKeys(folder, true));
-  print(
-    'only tickets signed with the newest key are valid now; copy tickets.pub to every kiosk. The old keys are in tickets.old.pub, for checking old backups',
-  );
-}
-
 async function check(folder: string): Promise<void> {
-  const { problems, bundles } = await unwrapFileResult(checkSite(folder));
+  const { problems, kiosks } = await unwrapFileResult(checkSite(folder));
   if (problems.length > 0) throw new CommandError(problems.join('\n'));
-  print(`site in ${folder}: no problems found (site.json and ${bundles} ${bundles === 1 ? 'bundle' : 'bundles'})`);
+  print(`site in ${folder}: no problems found (site.json and the keys of ${kiosks} ${kiosks === 1 ? 'kiosk' : 'kiosks'})`);
 }
 
 async function list(folder: string): Promise<void> {

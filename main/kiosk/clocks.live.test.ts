@@ -20,3 +20,18 @@ it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the ri
   expect(soldAt).toBeGreaterThanOrEqual(startedAt);
   expect(soldAt).toBeLessThanOrEqual(Date.now());
 });
+
+it('kiosks link with their clocks in 1970 and 2100, and the one in 1970 sells only while the others tell it the time', async (context) => {
+  const library = findClockLibrary() ?? skipBecause(context, 'libfaketime is not installed');
+  const site = await LiveSite.create();
+  const startIn = async (kiosk: number, year: number) => {
+    const clock = await FakeClock.create(library, `${site.folder}/clock-${kiosk}`);
+    await clock.setOffset(Math.round((Date.UTC(year, 6) - Date.now()) / 1_000));
+    await site.start(kiosk, { env: clock.environment });
+  };
+  await startIn(1, 1970);
+  expect(await site.buy(1, 'early')).toMatchObject({ ok: false, message: expect.stringMatching(/says 1970-0.*correct the clock/) });
+  await Promise.all([site.start(2), startIn(3, 2100)]);
+  await site.expectStatus(1, { connected: [2, 3], problem: null });
+  for (const kiosk of [1, 3]) await site.sellWithRetry(kiosk);
+});

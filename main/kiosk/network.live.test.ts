@@ -1,19 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { Hosts } from '../../e2e/harness/hosts';
 import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
-import { createKioskCertificate } from '../site/authority';
-import { bundleFolder } from '../site/load';
 
 /** Tests the problems of real networks: host names, firewalls, changing addresses, and a network that comes up after the kiosk. */
-
-const DAY_MS = 24 * 60 * 60 * 1000;
 
 const FLOOD_SCRIPT = `
   const knock = (to) => require('node:net').connect(to.port, to.host).on('error', () => {}).on('close', () => setTimeout(knock, 20, to));
@@ -113,31 +109,11 @@ it('the members find a kiosk that was away while the members changed', async () 
   await expectSale(1, 'back', 2);
 });
 
-it('a kiosk waits for a correct clock and for its port', async () => {
+it('a kiosk waits for its port', async () => {
   const { port } = (await site.readSite()).kiosks[0]!;
-  const folder = bundleFolder(site.siteFolder, 1);
-  const authorityFolder = path.join(site.siteFolder, 'authority');
-  const readFiles = (directory: string, fileNames: readonly string[]) =>
-    Promise.all(fileNames.map((name) => readFile(path.join(directory, name), 'utf8')));
-  const [key = '', cert = ''] = await readFiles(authorityFolder, ['ca.key', 'ca.crt']);
-  const [ownKey = '', ownCert = ''] = await readFiles(folder, ['kiosk.key', 'kiosk.crt']);
-  const installBundle = async (bundle: { readonly key: string; readonly cert: string }) => {
-    await writeFile(path.join(folder, 'kiosk.key'), bundle.key);
-    await writeFile(path.join(folder, 'kiosk.crt'), bundle.cert);
-  };
-  // Install a certificate that becomes valid only next week, from which the kiosk concludes that its clock is wrong.
-  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 8 * DAY_MS });
-  await installBundle(await createKioskCertificate({ key, cert }, 1, '127.0.0.1').finally(() => vi.useRealTimers()));
   const portBlocker = net.createServer().listen(port, '127.0.0.1');
   await once(portBlocker, 'listening');
   await site.startAll([1, 2, 3]);
-  await site.expectStatus(1, { notSelling: expect.stringMatching(/^the certificate of kiosk 1 is not valid on 20/) });
-  expect(await site.buy(1, 'early')).toMatchObject({
-    ok: false,
-    reason: 'no_majority',
-    message: expect.stringContaining('correct the clock'),
-  });
-  await installBundle({ key: ownKey, cert: ownCert });
   await site.sellWithRetry(1);
   expect(site.stderr(1)).toContain(`waiting for port ${port}, which another process is using`);
   portBlocker.close();

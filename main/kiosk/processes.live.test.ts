@@ -2,6 +2,7 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
+import { keysFile } from '../site/keyFiles';
 
 describe('three headless kiosks', () => {
   it('answer buy, show and status in JSON and as text', async () => {
@@ -132,9 +133,6 @@ describe('the log file', () => {
     expect(await site.runJsonCommand(1, `clerk add mia --pin ${pin} --may all`)).toMatchObject({ ok: true });
     expect(await site.runJsonCommand(1, `clerk change mia --pin ${pin}0`)).toMatchObject({ ok: true });
     expect(await site.runJsonCommand(1, `clerk add max --pin ${pin}x`)).toMatchObject({ ok: false });
-    await site.runProgram('site', ['rotate', site.siteFolder]);
-    await site.runProgram('site', ['renew', site.siteFolder]);
-    await expect.poll(() => site.stderr(1)).toMatch(/the certificate of kiosk 1 was renewed/);
     const readLog = () => readFile(path.join(site.dataFolder(1), 'logs', 'kiosk.log'), 'utf8');
     // The log file may lag slightly behind stderr, so poll until it has every line.
     const stderrLines = site.stderr(1).trim().split('\n');
@@ -146,10 +144,8 @@ describe('the log file', () => {
     const text = await readLog();
     expect(text).toContain('kiosk 1 of site test runs');
     const secrets = [pin, 'PRIVATE KEY', 'QK3'];
-    for (const name of ['kiosk.key', 'tickets.key']) {
-      const [, line] = (await readFile(path.join(site.siteFolder, 'certificates/kiosk-1', name), 'utf8')).split('\n');
-      secrets.push(line!);
-    }
+    const { link, signing, backupCode } = JSON.parse(await readFile(keysFile(site.siteFolder, 1), 'utf8'));
+    secrets.push(backupCode, ...[link, signing].map((pem) => pem.split('\n')[1]));
     for (const secret of secrets) expect(text).not.toContain(secret);
     // The PIN must not be in any other file either. Stop the kiosk first, because it may delete files while they are read.
     await site.kill(1, 'SIGTERM');
@@ -159,7 +155,7 @@ describe('the log file', () => {
 });
 
 describe('wrong input', () => {
-  it('is explained: an event, a site file, a certificate, a second process', async () => {
+  it('is explained: an event, a site file, keys, a second process', async () => {
     const site = await LiveSite.create();
     /** Runs a kiosk that is expected to refuse to start. */
     const runKiosk = (kiosk: number) => site.runProgram('kiosk', [...site.kioskArgs(kiosk), '--headless']);
@@ -181,9 +177,8 @@ describe('wrong input', () => {
     expect(await runKiosk(77)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk 77 is not in the site file/) });
 
     const originalSite = await site.readSite();
-    const certificateFile = path.join(site.siteFolder, 'certificates', 'kiosk-4', 'kiosk.crt');
-    await writeFile(certificateFile, await readFile(path.join(site.siteFolder, 'certificates', 'kiosk-5', 'kiosk.crt')));
-    expect(await runKiosk(4)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk-5/) });
+    await writeFile(keysFile(site.siteFolder, 4), await readFile(keysFile(site.siteFolder, 5)));
+    expect(await runKiosk(4)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not those that the site file pins for kiosk 4/) });
 
     await site.editSite(() => ({ ...originalSite, events: [{ ...originalSite.events[0]!, capacity: 0 }] }));
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });

@@ -1,4 +1,4 @@
-import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
@@ -186,18 +186,10 @@ describe('a kiosk that restarts without a network sells nothing', () => {
     await expectToSellOfflineAgain();
   });
 
-  it('after it has heard that its certificate is revoked, until it has a new one', async () => {
-    const oldSiteFolder = path.join(site.folder, 'old');
-    await cp(site.siteFolder, oldSiteFolder, { recursive: true });
-    await site.kill(3);
-    await site.runProgram('site', ['stolen', site.siteFolder, '3']);
-    await start(1, 2);
-    await expectToRemember(/revoked/, () => site.start(3, { args: ['--site', path.join(oldSiteFolder, 'site.json')] }));
-
-    await site.kill(3);
-    await site.runProgram('site', ['renew', site.siteFolder, '--kiosk', '3']);
-    await start(1, 2, 3);
-    await expectToSellOfflineAgain();
+  it('after it has heard that it was entered as stolen', async () => {
+    await continueWithoutThird();
+    await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
+    await expectToRemember(/entered as stolen/);
   });
 
   it('after it has heard of a newer generation, until it rejoins', async () => {

@@ -1,75 +1,128 @@
-import { cp, lstat, readdir, rm } from 'node:fs/promises';
+import { lstat, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
-import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Site } from '../../e2e/harness/site';
+import type { Response, ShowResponse } from '../../shared/api/responses';
+import { listPins } from '../../shared/domain/site';
+import { writeKeyring } from '../site/keyFiles';
+import { EMPTY_KEYRING } from '../site/keyring';
 
 /** Tests which machines can link with a running site, and what other local users can read. */
 
-let site: LiveSite;
+const POLL_OPTIONS = { timeout: 40_000, interval: 100 };
+const LONG_TIMEOUT = { timeout: 120_000 };
+
+let site: Site;
 beforeEach(async () => {
-  site = await LiveSite.create();
+  site = await Site.create({ events: ['match=1000:1200'] });
 });
+afterEach(() => site.remove());
 
-describe('a stolen kiosk', () => {
-  it('is excluded by change remove, with or without its data, until it is added again', async () => {
-    await site.startSelling();
-    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
+function buy(kiosk: number, id: string, timeoutMs = 5_000): Promise<Response> {
+  return site.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
+}
+
+async function startSelling(): Promise<void> {
+  await site.startAll([1, 2, 3]);
+  for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
+}
+
+function change(viaKiosk: number, kind: 'add' | 'remove', kiosk: number): Promise<Response> {
+  return site.ask(viaKiosk, { op: 'change', change: kind, kiosk, timeoutMs: 60_000 });
+}
+
+describe('a kiosk that has left the site', () => {
+  it('is excluded by change remove, with or without its data, until it is added again', LONG_TIMEOUT, async () => {
+    await startSelling();
+    expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
     // Kiosk 3 is told of its removal over its links, which are then closed.
-    await site.expectStatus(1, { connected: [2] });
-    await site.expectStatus(3, { role: 'removed', connected: [], majority: false });
+    await expect.poll(() => site.status(1), POLL_OPTIONS).toMatchObject({ connected: [2] });
+    await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ role: 'removed', connected: [], majority: false });
     const appliedSlot = (await site.status(3)).applied;
-    expect(await site.buy(3, 'stolen')).toMatchObject({ ok: false, reason: 'no_majority' });
-    expect(await site.buy(2, 'after')).toMatchObject({ ok: true });
+    expect(await buy(3, 'stolen')).toMatchObject({ ok: false, reason: 'no_majority' });
+    expect(await buy(2, 'after')).toMatchObject({ ok: true });
 
-    // With its data wiped, kiosk 3 is a new incarnation that appears in no log, but it still has a valid certificate.
+    // With its data wiped, kiosk 3 is a new incarnation that appears in no log, but it still has its keys.
     await site.kill(3);
     await rm(site.dataFolder(3), { recursive: true });
     await site.start(3);
     await expect
-      .poll(() => site.stderr(1) + site.stderr(2))
+      .poll(() => site.stderr(1) + site.stderr(2), POLL_OPTIONS)
       .toMatch(/kiosk 3 was removed from the site at slot \d+; add it again with add_kiosk 3/);
-    await site.expectStatus(3, { role: 'removed', connected: [], applied: 0 });
+    await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ role: 'removed', connected: [], applied: 0 });
     expect(appliedSlot).toBeGreaterThan(0);
-    expect(await site.buy(3, 'wiped', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'no_majority' });
+    expect(await buy(3, 'wiped', 1_000)).toMatchObject({ ok: false, reason: 'no_majority' });
 
-    expect(await site.changeMembership(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
-    await site.sellWithRetry(3);
-    expect((await site.firstEvent(1)).sold).toBe(5);
+    expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
+    await expect.poll(() => buy(3, 'back'), POLL_OPTIONS).toMatchObject({ ok: true });
+    const show = (await site.ask(1, { op: 'show' })) as ShowResponse;
+    expect(show.state.events[0]!.sold).toBe(5);
   });
 
-  it('is excluded by site stolen, also with an older certificate or after it was replaced', async () => {
-    const stolenFolder = path.join(site.folder, 'stolen');
-    await cp(site.siteFolder, stolenFolder, { recursive: true });
-    const startThief = () => site.start(3, { args: ['--site', path.join(stolenFolder, 'site.json')] });
-    await Promise.all([site.start(1), site.start(2), startThief()]);
-    for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
-    const runSiteTool = (...args: string[]) => site.runProgram('site', args);
-    expect(await runSiteTool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
-    expect(await runSiteTool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
-    // Wait for a new leader, in case the stolen kiosk was leading.
-    await expect.poll(async () => (await site.status(1)).leader).toBeOneOf([1, 2]);
-    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
+  it('is excluded for good by stolen, with or without its data', LONG_TIMEOUT, async () => {
+    await startSelling();
+    await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
+    await expect.poll(() => site.status(1), POLL_OPTIONS).toMatchObject({ connected: [2], members: [1, 2] });
+    await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ connected: [], notSelling: expect.stringMatching(/as stolen/) });
 
     await site.kill(3);
-    expect(await runSiteTool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
-    await site.start(3, { args: ['--data', path.join(site.folder, 'replacement')] });
-    expect(await site.changeMembership(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
-    await site.kill(3);
+    await rm(site.dataFolder(3), { recursive: true });
+    await writeKeyring(site.siteFolder, 3, EMPTY_KEYRING);
+    await site.start(3);
+    await expect.poll(() => site.status(3), POLL_OPTIONS).toMatchObject({ applied: 0, notSelling: expect.stringMatching(/as stolen/) });
+    expect(await change(2, 'add', 3)).toMatchObject({ ok: false });
+  });
+});
 
-    await startThief();
-    expect(await site.buy(3, 'thief')).toMatchObject({ ok: false, reason: 'no_majority' });
-    for (const kiosk of [1, 2]) expect(await site.buy(kiosk, `after-${kiosk}`)).toMatchObject({ ok: true });
-    const thiefStatus = await site.status(3);
-    expect(thiefStatus).toMatchObject({ connected: [], majority: false });
-    expect(thiefStatus.applied).toBeLessThan((await site.status(1)).applied);
+describe('kiosks that are missing from the site file', () => {
+  it('link only once they are added, and form a majority with a kiosk that was off meanwhile', LONG_TIMEOUT, async () => {
+    const oldFile = path.join(site.siteFolder, 'old.json');
+    const file = await site.readSite();
+    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 3) }));
+    const withOldFile = { args: ['--site', oldFile] };
+    await site.startAll([1, 2, 3], withOldFile);
+    await expect.poll(() => buy(3, 'first'), POLL_OPTIONS).toMatchObject({ ok: true });
+    await site.kill(3);
+    await expect.poll(() => buy(1, 'second'), POLL_OPTIONS).toMatchObject({ ok: true });
+
+    await site.startAll([4, 5]);
+    for (const kiosk of [4, 5]) {
+      await expect.poll(() => site.stderr(1), POLL_OPTIONS).toContain(`kiosk ${kiosk} is neither in the site file nor in the log`);
+      expect(await change(1, 'add', kiosk)).toMatchObject({ ok: true });
+    }
+    await site.killKiosks([1, 2]);
+    await site.start(3, withOldFile);
+    for (const kiosk of [3, 4]) await expect.poll(() => buy(kiosk, `last-${kiosk}`), POLL_OPTIONS).toMatchObject({ ok: true });
+  });
+});
+
+describe('the only member of a site', () => {
+  beforeEach(() => site.editSite((file) => ({ ...file, members: [1] })).then(() => undefined));
+
+  it('sells nothing while a kiosk from before a restore answers, unless that is entered as stolen', LONG_TIMEOUT, async () => {
+    await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });
+    await site.start(1);
+    await expect.poll(() => buy(1, 'before'), POLL_OPTIONS).toMatchObject({ ok: true });
+    await site.start(2);
+    await expect.poll(async () => (await site.status(1)).problem, POLL_OPTIONS).toMatch(/^kiosk 2 from before the restore/);
+    expect(await buy(1, 'during')).toMatchObject({ ok: false, said: { code: 'lost_kiosk_runs' } });
+    await site.askUntilOk(1, { op: 'stolen', kiosks: [2], id: 'stolen' });
+    expect(await buy(1, 'after')).toMatchObject({ ok: true, tickets: [2] });
+  });
+
+  it('does not found it again after losing its data, once it has enrolled a kiosk', LONG_TIMEOUT, async () => {
+    await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, enrolments: listPins(await site.readSite()).slice(1, 2) });
+    await site.start(1);
+    expect(await buy(1, 'again')).toMatchObject({ ok: false, reason: 'no_majority' });
+    expect(await site.status(1)).toMatchObject({ applied: 0 });
   });
 });
 
 describe('other users of the machine', () => {
-  it('can neither read the data folder nor use the socket', async () => {
+  it('can neither read the data folder nor use the socket', LONG_TIMEOUT, async () => {
     // The permissions must not depend on the umask.
     const previousUmask = process.umask(0);
-    await site.startSelling().finally(() => process.umask(previousUmask));
+    await startSelling().finally(() => process.umask(previousUmask));
     const exposedFiles: string[] = [];
     const checkModes = async (folder: string): Promise<void> => {
       for (const name of await readdir(folder)) {

@@ -1,14 +1,20 @@
-import { once } from 'node:events';
+import { webcrypto } from 'node:crypto';
+import { once, setMaxListeners } from 'node:events';
 import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import { Manager } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import 'reflect-metadata';
+import * as x509 from '@peculiar/x509';
+import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
-import { at, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
+import { derivePublicKeys } from '../site/keys';
+import type { PeerKey } from '../site/peerKey';
+import { at, enrol, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
 import type { LinkRefusal } from './index';
 import { CONNECT_TIMEOUT_MS, FIRST_BYTE_TIMEOUT_MS, REMOVED_GRACE_MS, UNAUTHENTICATED_PER_ADDRESS } from './settings';
-import { tlsOptions } from './tls';
+import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 const network = new TestNetwork();
 let keys1: TestKeys;
@@ -36,6 +42,120 @@ describe('a stolen kiosk', () => {
     for (const node of [dialer, stolenNode]) await node.waitForRefusal(/told that it is revoked/);
     expect(caller.links).toEqual([]);
   });
+
+  it('loses its open link at once, and so does a kiosk that it has enrolled', async () => {
+    const keyring = makeKeyring();
+    const one = await network.startMesh(1, keys1, { keyring });
+    const two = await network.startMesh(2, keys2);
+    const four = await network.startMesh(4, await enrol(4, keys2));
+    one.mesh.setPeers([at(2, two), at(4, four)]);
+    await Promise.all([two.waitForLinks('+1'), four.waitForLinks('+1')]);
+    keyring.markStolen([2]);
+    one.mesh.closeDisallowedLinks();
+    expect(one.mesh.linkedKiosks()).toEqual([]);
+    await two.waitForRefusal(/told that it is revoked/);
+    await one.waitForRefusal(/no link with kiosk 4 .*a stolen kiosk has enrolled it/);
+  });
+});
+
+describe('a vouched kiosk', () => {
+  it('links with one that has never seen its key, only for as long as that one accepts it', async () => {
+    let isAccepted = true;
+    const two = await network.startMesh(2, keys2, { acceptsVouched: () => isAccepted });
+    const five = await network.startMesh(5, await enrol(5, await enrol(4, keys1)), { peers: [at(2, two)] });
+    await Promise.all([two.waitForLinks('+5'), five.waitForLinks('+2')]);
+    isAccepted = false;
+    two.mesh.closeDisallowedLinks();
+    await two.waitForRefusal(/refused a link from .*: kiosk 5 is neither in the site file nor in the log/);
+    expect(two.links).toEqual(['+5', '-5']);
+  });
+
+  it('shows at most 16 enrolments, so it links only with a kiosk that pins the signer of one of them', async () => {
+    const generations = [keys1];
+    for (let kiosk = 4; kiosk <= 20; kiosk += 1) generations.push(await enrol(kiosk, generations.at(-1)!));
+    const two = await network.startMesh(2, keys2);
+    const [sixteenth, seventeenth] = generations.slice(-2) as [TestKeys, TestKeys];
+    two.mesh.setPeers([at(20, await network.startMesh(20, seventeenth)), at(19, await network.startMesh(19, sixteenth))]);
+    await Promise.all([two.waitForLinks('+19'), two.waitForRefusal(/no link with kiosk 20 .*: its key is not known here/)]);
+  });
+});
+
+it('a kiosk from before a restore is reported and never linked, whichever side dials', async () => {
+  const listener = await network.startMesh(2, keys2, { keyring: makeKeyring({ lost: [1] }) });
+  const lostNode = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
+  await listener.until(() => listener.lostKeys.includes(1));
+  lostNode.mesh.setPeers([]);
+  const dialer = await network.startMesh(2, keys2, { keyring: makeKeyring({ lost: [1] }), peers: [at(1, lostNode)] });
+  await dialer.until(() => dialer.lostKeys.includes(1));
+  expect([listener.links, dialer.links, lostNode.links]).toEqual([[], [], []]);
+});
+
+describe('a certificate', () => {
+  it.each([
+    ['has expired', 1971],
+    ['is not valid yet', 2100],
+  ])('that %s links on both sides, because only its key counts', async (_what, year) => {
+    const withDates = async (keys: TestKeys): Promise<TestKeys> => {
+      const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+      const crypto = webcrypto as unknown as Crypto;
+      const der = new Uint8Array(keys.link.export({ type: 'pkcs8', format: 'der' }));
+      const privateKey = await crypto.subtle.importKey('pkcs8', der, algorithm, false, ['sign']);
+      const publicKey = await new x509.X509Certificate(keys.certificate).publicKey.export(crypto);
+      const dates = { notBefore: new Date(year, 0), notAfter: new Date(year, 1) };
+      const fields = { name: 'CN=dated', ...dates, signingAlgorithm: algorithm, keys: { privateKey, publicKey } };
+      return { ...keys, certificate: (await x509.X509CertificateGenerator.createSelfSigned(fields, crypto)).toString('pem') };
+    };
+    const two = await network.startMesh(2, await withDates(keys2));
+    const one = await network.startMesh(1, await withDates(keys1), { peers: [at(2, two)] });
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+  });
+
+  it('without a chain, as of version 0.1.0, is named in the log by either side', async () => {
+    const stranger = await enrol(3, keys1);
+    const oldKeys = { ...stranger, certificate: await createCertificate(stranger.link, []) };
+    const two = await network.startMesh(2, keys2);
+    const oldNode = await network.startMesh(1, oldKeys, { peers: [at(2, two)] });
+    two.mesh.setPeers([at(3, oldNode)]);
+    for (const start of ['refused a link from', 'no link with kiosk 3'])
+      await two.waitForRefusal(new RegExp(`^${start} .*version 0\\.1\\.0`));
+  });
+
+  it('must be proved on every connection: a session is not resumed', async () => {
+    const two = await network.startMesh(2, keys2);
+    const address = { host: '127.0.0.1', port: two.mesh.port };
+    const first = tls.connect({ ...address, ...tlsOptions(keys1), secureOptions: 0 });
+    const [session] = await once(first.resume(), 'session');
+    const second = tls.connect({ ...address, rejectUnauthorized: false, session }).on('error', () => undefined);
+    await two.waitForRefusal(/it shows no key/);
+    for (const socket of [first, second]) socket.destroy();
+  });
+});
+
+it('a machine that wants to pair is handed over unread, and counts as a stranger until it is authenticated', async () => {
+  const peers: PeerKey[] = [];
+  const two = await network.startMesh(2, keys2, {
+    onPairing: (socket, peer, onAuthenticated) => {
+      if (peers.push(peer) === 1) onAuthenticated();
+      socket.pipe(socket);
+    },
+  });
+  const [keys] = await makeSiteKeys('uid11111');
+  const controller = new AbortController();
+  network.onCleanup(() => controller.abort());
+  const connect = async () => {
+    const target = { host: '127.0.0.1', port: two.mesh.port, keys, signal: controller.signal };
+    const { socket, peer } = await connectTls({ ...target, protocol: PAIRING_PROTOCOL });
+    expect(peer).toEqual({ link: keys2.chain[0]!.link, chain: keys2.chain });
+    socket.write('first bytes');
+    expect(String(await once(socket, 'data'))).toBe('first bytes');
+    return socket;
+  };
+  setMaxListeners(0, controller.signal);
+  const authenticated = await connect();
+  const evicted = once(await connect(), 'close');
+  for (let count = 0; count < UNAUTHENTICATED_PER_ADDRESS; count += 1) await connect();
+  await evicted;
+  expect([authenticated.destroyed, peers[0]!.link]).toEqual([false, derivePublicKeys(keys).link]);
 });
 
 describe('a kiosk that is removed while it is linked', () => {

@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sortByDate } from '../../shared/domain/eventTimes';
+import { listPins } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
 import { logEntryView } from '../history/logEntryView';
 import { RELEASES, unpackReleaseData } from '../kiosk/testing/keptRelease';
@@ -11,6 +12,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
 import { Keyring } from '../site/keyring';
 import { encodeSigningKey } from '../site/keys';
+import { loadSite } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { Tickets } from '../tickets';
 import { NO_ANCHOR } from './anchor';
@@ -60,9 +62,11 @@ describe.each(RELEASES)('release %s', (version) => {
     expect(commandsBySlot).toStrictEqual(release.said.show.log.map(({ commands }) => commands));
   });
 
-  it('printed tickets that are still valid', () => {
+  it('printed tickets that are still valid', async () => {
     const { uid, key, said } = release;
-    expect(verifyCode(said.code, new Keyring(uid, []), [encodeSigningKey(createPublicKey(key))])).toMatchObject({
+    const pins = key === undefined ? listPins(unwrap(await loadSite(path.join(folder, 'site', 'site.json')))) : [];
+    const oldKeys = key === undefined ? [] : [encodeSigningKey(createPublicKey(key))];
+    expect(verifyCode(said.code, new Keyring(uid, pins), oldKeys)).toMatchObject({
       ok: true,
       ticket: { event: 'match' },
     });

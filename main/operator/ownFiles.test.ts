@@ -40,9 +40,8 @@ describe('git add .', () => {
   };
   beforeEach(() => void git('init'));
 
-  it('takes nothing of a site or a copied bundle', async () => {
-    for (const command of ['rotate', 'drop-old-keys']) expect(await run('site', command, inRoot('site'))).toBe(0);
-    await cp(inRoot('site/certificates/kiosk-2'), inRoot('bundle'), { recursive: true });
+  it('takes nothing of a site or a copied folder of keys', async () => {
+    await cp(inRoot('site/keys/kiosk-2'), inRoot('copy'), { recursive: true });
     await createFile('site/notes');
     expect(stageAll()).toEqual(['site/notes']);
   });
@@ -62,7 +61,7 @@ describe('git add .', () => {
     expect(await create('.')).toBe(0);
     await writeSales();
     expect([await backup('backup'), await backup('backup')]).toEqual([0, 0]);
-    expect(stageAll()).toEqual(['.gitignore', 'data/notes', 'notes', 'site.json', 'tickets.pub']);
+    expect(stageAll()).toEqual(['.gitignore', 'data/notes', 'notes', 'site.json']);
     expect(await readFile(inRoot('.gitignore'), 'utf8')).toBe('*.tmp\n/backup\n/backup.new\n');
   });
 });
@@ -73,16 +72,10 @@ describe('a program refuses, and changes no file', () => {
     const files = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
     return Object.fromEntries(await Promise.all(files.map(async (file) => [file, await readFile(file, 'latin1')])));
   }
-  const siteCommand = (command: string) => () => run('site', command, inRoot('site'));
-  const fromOtherSite = (name: string) => () =>
-    create('other').then(() => cp(inRoot(`other/${name}`), inRoot(`site/${name}`), { recursive: true }));
 
   it.each<[string, () => Promise<unknown>, () => Promise<number>]>([
-    ["renew, with another site's authority", fromOtherSite('authority'), siteCommand('renew')],
-    ["renew, with another authority's key", fromOtherSite('authority/ca.key'), siteCommand('renew')],
-    ["drop-old-keys, with another site's signing key", fromOtherSite('authority/tickets.key'), siteCommand('drop-old-keys')],
-    ["create, over another site's public keys", () => createFile('gate/tickets.pub'), () => create('gate')],
-    ["backup, over the authority's key", writeSales, () => backup('site/authority/ca.key')],
+    ["create, over another site's keys", () => createFile('gate/keys/kiosk-1/keys.json'), () => create('gate')],
+    ["backup, over a kiosk's keys", writeSales, () => backup('site/keys/kiosk-1/keys.json')],
     ['restore, into a folder with other files', () => writeSales().then(() => createFile('mine/snapshot/photo')), () => restore('mine')],
   ])('%s', async (_, prepare, attempt) => {
     await prepare();

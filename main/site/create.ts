@@ -1,24 +1,19 @@
-import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
-import { readFile, rm, stat } from 'node:fs/promises';
+import { randomBytes } from 'node:crypto';
+import { rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { type EventSpec, type KioskSpec, listPins, parseSite, type SiteFile } from '../../shared/domain/site';
 import { FOLDER_MODE, writeDurably } from '../storage/files';
-import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
-import { makeSiteFolder, writeKey } from './files';
-import { kiosksInUse, recordIssued } from './issued';
-import { type KioskKeys, readKeys, writeKeyring, writeKeys } from './keyFiles';
-import { Keyring, type SavedKeyring } from './keyring';
+import { makeSiteFolder } from './files';
+import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
-import { authorityFolder, BUNDLE_FILES, bundleFolder, loadSite, type Result, readSerial, refused, siteFileIn, subjectField } from './load';
+import { loadSite, type Result, refused, siteFileIn } from './load';
 import { newCode } from './seal';
-import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey, ticketPublicFile } from './ticketKeys';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
-
-export const AUTHORITY_FILES = { key: 'ca.key', cert: 'ca.crt' } as const;
 
 /** Default port of the first kiosk. The others count up from it. */
 export const BASE_PORT = 7401;
@@ -40,7 +35,7 @@ export interface CreateOptions {
   readonly from: SiteFile | null;
 }
 
-/** Makes a site: site.json, its authority and a bundle per kiosk. Never overwrites an existing site. */
+/** Makes a site: site.json, and the keys of each kiosk. Never overwrites an existing site. */
 export async function createSite(options: CreateOptions): Promise<Result<{ readonly site: SiteFile }>> {
   const { folder } = options;
   const file = siteFileIn(folder);
@@ -50,24 +45,25 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
   // This marker file exists while a site is being created. If an interrupted run has left it behind, creation may start over.
   const markerFile = path.join(folder, '.unfinished');
-  const leftovers = [authorityFolder(folder), path.join(folder, 'certificates'), ticketPublicFile(folder)];
-  if (!(await exists(markerFile)) && (await Promise.all(leftovers.map(exists))).includes(true)) {
-    return refused(`${folder} holds certificates of a site whose site.json is gone; bring that file back, or choose another folder`);
-  }
+  if (!(await exists(markerFile)) && (await exists(path.dirname(keysFolder(folder, 1)))))
+    return refused(`${folder} holds the keys of a site whose site.json is gone; bring that file back, or choose another folder`);
   await makeSiteFolder(folder);
   await writeDurably(markerFile, '');
-  const authority = await createAuthority(options.site, draft.uid);
-  await writeAuthority(folder, authority);
-  for (const { id, host } of parsed.site.kiosks) await writeBundle(folder, authority, id, host);
-  await makeTicketKey(folder, authorityFolder(folder), await listBundleFolders(folder, parsed.site));
+  const site = await makeSiteKeys(folder, parsed.site);
   // Write this file last: a folder with a site file is complete.
-  const root = { ...generateKeys(), backupCode: newCode() };
-  let site = pin(parsed.site, enrolRoot(draft.uid, 1, root));
-  await writeKeys(folder, 1, root, new Keyring(site.uid, listPins(site)));
-  for (const { id } of parsed.site.kiosks.slice(1)) site = await makeKeys(folder, site, id, 1, root);
   await writeSite(file, site);
   await rm(markerFile);
   return { ok: true, value: { site } };
+}
+
+/** Makes and writes the keys of all kiosks. The first kiosk is the root, and enrols the others. Returns the site with the keys pinned. */
+export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
+  const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
+  const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: newCode() }, keyring: EMPTY_KEYRING };
+  let site = pin(draft, enrolRoot(draft.uid, rootId, root.keys));
+  await writeKeys(folder, rootId, root.keys, new Keyring(site.uid, listPins(site)));
+  for (const id of otherIds) site = await makeKeys(folder, site, id, root);
+  return site;
 }
 
 /** Returns the site with a kiosk's keys pinned. */
@@ -75,17 +71,11 @@ export function pin(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile {
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
 
-/** Makes and writes the keys of a kiosk, enrolled by kiosk `by`. Returns the site with these keys pinned. */
-async function makeKeys(
-  folder: string,
-  site: SiteFile,
-  kiosk: KioskId,
-  by: KioskId,
-  signer: Omit<KioskKeys, 'certificate'>,
-): Promise<SiteFile> {
-  const keys = { ...generateKeys(), backupCode: signer.backupCode };
-  const pinnedSite = pin(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by }, signer.signing));
-  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(pinnedSite)));
+/** Makes and writes the keys of a kiosk that `signer` enrols. Returns the site with these keys pinned. */
+async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
+  const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
+  const pinnedSite = pin(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
+  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(pinnedSite), signer.keyring));
   return pinnedSite;
 }
 
@@ -106,24 +96,6 @@ export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyri
   await writeSite(siteFileIn(folder), site);
 }
 
-/** Creates a new key for signing tickets or, with `dropOldKeys`, invalidates the old keys instead. Returns the number of valid keys. */
-export async function changeTicketKeys(folder: string, dropOldKeys: boolean): Promise<Result<number>> {
-  const loaded = await loadSiteWithAuthority(folder);
-  if (!loaded.ok) return loaded;
-  const bundles = await listBundleFolders(folder, loaded.value.site);
-  return (dropOldKeys ? dropOldTicketKeys : rotateTicketKey)(folder, authorityFolder(folder), bundles);
-}
-
-/** The folders of the bundles that get a signing key: all except those of stolen kiosks. */
-async function listBundleFolders(folder: string, site: SiteFile): Promise<readonly string[]> {
-  const bundles: string[] = [];
-  for (const kiosk of await kiosksInUse(folder, site)) {
-    const bundle = bundleFolder(folder, kiosk);
-    if (await exists(bundle)) bundles.push(bundle);
-  }
-  return bundles;
-}
-
 export interface AddOptions {
   readonly folder: string;
   readonly kiosk: KioskId;
@@ -133,36 +105,29 @@ export interface AddOptions {
   readonly port: number | null;
 }
 
-/** Adds a kiosk to the site file and makes its bundle, or makes a missing bundle of a kiosk that is already in the file. */
+/** Adds a kiosk to the site file and makes its keys. They are enrolled by a kiosk whose keys are in the folder and are not stolen. */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
   const file = siteFileIn(folder);
-  const loaded = await loadSiteWithAuthority(folder);
+  const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
-  const { site, authority } = loaded.value;
-  const existingSpec = site.kiosks.find(({ id }) => id === kiosk);
-  if (existingSpec !== undefined) {
-    // The CA certificate is written last, so the bundle is complete if it exists.
-    if (await exists(path.join(bundleFolder(folder, kiosk), BUNDLE_FILES.ca)))
-      return refused(`kiosk ${kiosk} is in the site file ${file} already`);
-    if ((options.host ?? existingSpec.host) !== existingSpec.host || (options.port ?? existingSpec.port) !== existingSpec.port) {
-      return refused(
-        `kiosk ${kiosk} is in the site file ${file} at ${existingSpec.host}:${existingSpec.port}; change its address there first`,
-      );
-    }
-    await writeBundle(folder, authority, kiosk, existingSpec.host);
-    return { ok: true, value: existingSpec };
-  }
+  const site = loaded.value;
+  const localKiosks = site.kiosks.flatMap(({ id }) => {
+    const files = loadKeys(folder, site, id);
+    return files.ok ? [{ kiosk: id, ...files.value }] : [];
+  });
+  if (site.kiosks.some(({ id }) => id === kiosk) || localKiosks.some(({ keyring }) => keyring.trust(kiosk) !== 'unknown'))
+    return refused(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
+  const signer = localKiosks.find((candidate) => localKiosks.every(({ keyring }) => keyring.trust(candidate.kiosk) === 'pinned'));
+  if (signer === undefined)
+    return refused(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
   const address = findFreeAddress(site, options);
   if (!address.ok) return address;
   const spec: KioskSpec = { id: kiosk, name: `Kiosk ${kiosk}`, ...address.value, priority: 0 };
   const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
   const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
   if (!parsed.ok) return refused(`kiosk ${kiosk} can't be added: ${parsed.message}`);
-  await writeBundle(folder, authority, kiosk, spec.host);
-  const signer = readKeys(folder, 1);
-  if (!signer.ok) return signer;
-  await writeSite(file, await makeKeys(folder, parsed.site, kiosk, 1, signer.value));
+  await writeSite(file, await makeKeys(folder, parsed.site, kiosk, { ...signer, keyring: signer.keyring.save() }));
   return { ok: true, value: spec };
 }
 
@@ -198,52 +163,6 @@ function findFreeAddress(site: SiteFile, options: AddOptions): Result<{ host: st
   if (host === undefined) return refused(`the kiosks of this site have several hosts: say --host for kiosk ${options.kiosk}`);
   const ports = site.kiosks.filter((kiosk) => kiosk.host === host).map(({ port }) => port);
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
-}
-
-/** Reads a site and its authority, and checks that they belong together. Another site's would issue unusable bundles over good ones. */
-export async function loadSiteWithAuthority(folder: string): Promise<Result<{ site: SiteFile; authority: KeyAndCertificate }>> {
-  const site = await loadSite(siteFileIn(folder));
-  if (!site.ok) return site;
-  const authorityPath = authorityFolder(folder);
-  try {
-    const [key, cert] = await Promise.all([
-      readFile(path.join(authorityPath, AUTHORITY_FILES.key), 'utf8'),
-      readFile(path.join(authorityPath, AUTHORITY_FILES.cert), 'utf8'),
-    ]);
-    const certificate = new X509Certificate(cert);
-    if (subjectField(certificate, 'OU') !== site.value.uid || !certificate.checkPrivateKey(createPrivateKey(key)))
-      return refused(`the authority in ${authorityPath} is not this site's; restore it from your copy of the site's folder`);
-    return { ok: true, value: { site: site.value, authority: { key, cert } } };
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return refused(`the site's authority is not in ${authorityPath}; certificates are made where the site was made`);
-    return refused(`the site's authority in ${authorityPath} can't be read (${code ?? String(error)})`);
-  }
-}
-
-/** Issues a new key and certificate for a kiosk, valid for `days` days, and writes the kiosk's bundle. */
-export async function writeBundle(
-  folder: string,
-  authority: KeyAndCertificate,
-  kiosk: KioskId,
-  host: string,
-  days?: number,
-): Promise<void> {
-  const bundlePath = bundleFolder(folder, kiosk);
-  const pair = await createKioskCertificate(authority, kiosk, host, days);
-  await recordIssued(folder, kiosk, readSerial(pair.cert));
-  await writePair(bundlePath, BUNDLE_FILES, pair);
-  await copyTicketKey(authorityFolder(folder), bundlePath);
-  await writeDurably(path.join(bundlePath, BUNDLE_FILES.ca), authority.cert, FILE_MODE);
-}
-
-export async function writeAuthority(folder: string, authority: KeyAndCertificate): Promise<void> {
-  await writePair(authorityFolder(folder), AUTHORITY_FILES, authority);
-}
-
-async function writePair(folder: string, names: { readonly key: string; readonly cert: string }, pair: KeyAndCertificate): Promise<void> {
-  await writeKey(path.join(folder, names.key), pair.key);
-  await writeDurably(path.join(folder, names.cert), pair.cert, FILE_MODE);
 }
 
 export function writeSite(file: string, site: SiteFile): Promise<void> {

@@ -10,10 +10,10 @@ export async function readIfExists(file: string): Promise<string | null> {
   });
 }
 
-/** Creates a site's folder. If the folder is new or empty, the site's public files are git-ignored too. Throws file system errors. */
+/** Creates a site's folder. If the folder is new or empty, the site file is git-ignored too. Throws file system errors. */
 export async function makeSiteFolder(folder: string, mode?: number): Promise<void> {
   await makeFolder(folder, mode);
-  if ((await readdir(folder)).length === 0) await ignoreInGit(folder, ['site.json', 'tickets.pub', 'tickets.old.pub']);
+  if ((await readdir(folder)).length === 0) await ignoreInGit(folder, ['site.json']);
 }
 
 /**

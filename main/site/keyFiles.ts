@@ -31,6 +31,10 @@ export function keysFolder(siteFolder: string, kiosk: KioskId): string {
   return path.join(siteFolder, 'keys', `kiosk-${kiosk}`);
 }
 
+export function keysFile(siteFolder: string, kiosk: KioskId): string {
+  return path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
+}
+
 /** Writes a kiosk's keys, with a new certificate that carries its chain from `keyring`. @throws the system's error */
 export async function writeKeys(siteFolder: string, kiosk: KioskId, keys: Omit<KioskKeys, 'certificate'>, keyring: Keyring): Promise<void> {
   // The certificate library is large, and a running kiosk does not need it.
@@ -39,12 +43,12 @@ export async function writeKeys(siteFolder: string, kiosk: KioskId, keys: Omit<K
   const folder = keysFolder(siteFolder, kiosk);
   await makeFolder(folder, FOLDER_MODE);
   await ignoreInGit(folder, ['*']);
-  await writeDurably(path.join(folder, KEYS_FILE), JSON.stringify({ ...exportKeys(keys), certificate, backupCode: keys.backupCode }));
+  await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), certificate, backupCode: keys.backupCode }));
 }
 
 /** Reads a kiosk's keys. It is synchronous, because at start-up the thread pool takes longer than reading a small file. */
 export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> {
-  const file = path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
+  const file = keysFile(siteFolder, kiosk);
   try {
     const { certificate, backupCode, ...pems } = keysFileSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
     const keys = importKeys(pems);
@@ -57,7 +61,7 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
 
 /** Deletes a kiosk's private keys. Its keyring stays, because that is needed to restore its data. @throws the system's error */
 export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
-  return rm(path.join(keysFolder(siteFolder, kiosk), KEYS_FILE), { force: true });
+  return rm(keysFile(siteFolder, kiosk), { force: true });
 }
 
 /** Saves a kiosk's keyring beside its keys. @throws the system's error */

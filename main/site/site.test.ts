@@ -1,14 +1,15 @@
-import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { parseSite, type SiteFile } from '../../shared/domain/site';
+import { listPins, parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
-import { createAuthority, createKioskCertificate } from './authority';
-import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, readSerial, siteFileIn } from './load';
+import { keysFile, keysFolder, loadKeys, writeKeyring } from './keyFiles';
+import { EMPTY_KEYRING } from './keyring';
+import { findKiosk, loadSite, siteFileIn } from './load';
+import { readSiteFiles } from './siteFiles';
 
 let root: string;
 /** A site of three kiosks. Tests may read and copy it but not change it. */
@@ -43,7 +44,7 @@ async function editSite(siteFolder: string, change: (site: SiteFile) => unknown)
 }
 
 describe('create', () => {
-  it('makes site.json, the authority and a bundle per kiosk, with private keys', async () => {
+  it('makes site.json, and private keys for each kiosk', async () => {
     const result = await run('create', folder, '--site', 'arena');
     expect(result).toMatchObject({ status: 0, stderr: '' });
     expect(result.stdout).toContain(`made site arena in ${folder}: 5 kiosks, members 1 2 3, events demo`);
@@ -54,35 +55,15 @@ describe('create', () => {
       [1, 2, 3, 4, 5].map((id) => [id, `Kiosk ${id}`, '127.0.0.1', 7400 + id]),
     );
     expect(site.events).toEqual([{ id: 'demo', name: 'demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1200 }] }]);
-    expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'authority', 'certificates', 'site.json', 'tickets.pub']);
-    expect((await readdir(path.join(folder, 'certificates', 'kiosk-2'))).sort()).toEqual([
-      '.gitignore',
-      'ca.crt',
-      'kiosk.crt',
-      'kiosk.key',
-      'tickets.key',
-    ]);
+    expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'keys', 'site.json']);
+    expect(listPins(site).map(({ by }) => by)).toEqual([null, 1, 1, 1, 1]);
     expectMode(await stat(path.join(folder, 'site.json')), 0o644 & ~process.umask());
-    for (const key of ['authority/ca.key', 'certificates/kiosk-2/kiosk.key']) {
-      expectMode(await stat(path.join(folder, key)), 0o600);
-      expectMode(await stat(path.join(folder, path.dirname(key))), 0o700);
-    }
+    expectMode(await stat(keysFile(folder, 2)), 0o600);
+    expectMode(await stat(keysFolder(folder, 2)), 0o700);
     expect(await run('check', folder)).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining('no problems found (site.json and 5 bundles)'),
+      stdout: expect.stringContaining('no problems found (site.json and the keys of 5 kiosks)'),
     });
-  });
-
-  it('gives an added kiosk the signing key of the site', async () => {
-    await copyTemplate();
-    expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
-    const keyFile = path.join(folder, 'certificates', 'kiosk-4', 'tickets.key');
-    expect(await readFile(keyFile, 'utf8')).toBe(await readFile(path.join(folder, 'authority', 'tickets.key'), 'utf8'));
-    const foreignKey = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
-    await writeFile(keyFile, foreignKey);
-    expect(await run('check', folder)).toMatchObject(failure('is not that of'));
-    await rm(keyFile);
-    expect(await run('check', folder)).toMatchObject(failure('signing key'));
   });
 
   it('accepts every option', async () => {
@@ -112,13 +93,17 @@ describe('create', () => {
     );
   });
 
-  it('copies the settings of another site file, with its own certificates and uid', async () => {
+  it('copies the settings of another site file, with its own keys and uid', async () => {
     const example = path.resolve('examples/ucsb-soccer/site.json');
     const season = parseSite(await readFile(example, 'utf8'));
     if (!season.ok) throw new Error(season.message);
     expect(await run('create', folder, '--from', example)).toMatchObject({ status: 0 });
     const site = await readSite(folder);
-    expect(site).toEqual({ ...season.site, uid: site.uid });
+    expect(site).toEqual({
+      ...season.site,
+      uid: site.uid,
+      kiosks: season.site.kiosks.map((kiosk) => ({ ...kiosk, keys: expect.any(Object) })),
+    });
     expect(site.uid).not.toBe(season.site.uid);
     await rm(folder, { recursive: true });
     expect(await run('create', folder, '--from', example, '--site', 'mine', '--kiosks', '6', '--event', 'one=1')).toMatchObject({
@@ -134,9 +119,9 @@ describe('create', () => {
     const originalSite = await readFile(siteFileIn(folder), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('there is a site in'));
     await rm(siteFileIn(folder));
-    const authority = await readFile(path.join(folder, 'authority', 'ca.key'), 'utf8');
+    const keys = await readFile(keysFile(folder, 1), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('site.json is gone'));
-    expect(await readFile(path.join(folder, 'authority', 'ca.key'), 'utf8')).toBe(authority);
+    expect(await readFile(keysFile(folder, 1), 'utf8')).toBe(keys);
     expect(originalSite).toBe(await readFile(siteFileIn(templateFolder), 'utf8'));
   });
 
@@ -146,7 +131,7 @@ describe('create', () => {
     await writeFile(path.join(folder, '.unfinished'), '');
     expect(await run('create', folder, '--site', 'arena', '--kiosks', '3')).toMatchObject({ status: 0 });
     expect(await run('check', folder)).toMatchObject({ status: 0 });
-    expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'authority', 'certificates', 'site.json', 'tickets.pub']);
+    expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'keys', 'site.json']);
   });
 
   it("explains why it can't write", async () => {
@@ -214,60 +199,10 @@ describe('an impossible folder', () => {
   });
 });
 
-describe('signing keys', () => {
-  beforeEach(copyTemplate);
-  const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
-  const countValidKeys = async () => (await readFile(path.join(folder, 'tickets.pub'), 'utf8')).match(/BEGIN/g)?.length;
-
-  it('are replaced on every kiosk, and old tickets stay valid until the old keys are dropped', async () => {
-    const oldKey = await readKey('authority');
-    const oldPublicKeys = await readFile(path.join(folder, 'tickets.pub'), 'utf8');
-    expect(await run('rotate', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('2 keys are valid') });
-    const newKey = await readKey('authority');
-    expect(newKey).not.toBe(oldKey);
-    for (const kiosk of [1, 2, 3]) expect(await readKey(`certificates/kiosk-${kiosk}`)).toBe(newKey);
-    expectMode(await stat(path.join(folder, 'certificates/kiosk-1/tickets.key')), 0o600);
-    expect((await readFile(path.join(folder, 'tickets.pub'), 'utf8')).endsWith(oldPublicKeys)).toBe(true);
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-    expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
-    expect(await readKey('certificates/kiosk-4')).toBe(newKey);
-
-    expect(await run('rotate', folder)).toMatchObject({ status: 0 });
-    expect(await countValidKeys()).toBe(3);
-    expect(await run('drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await countValidKeys()).toBe(1);
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-    // The dropped public keys are kept, because they are needed to verify old backups.
-    const droppedKeys = await readFile(path.join(folder, 'tickets.old.pub'), 'utf8');
-    expect(droppedKeys.match(/BEGIN/g)).toHaveLength(2);
-    expect(droppedKeys.endsWith(oldPublicKeys)).toBe(true);
-    expect(await run('drop-old-keys', folder)).toMatchObject({ status: 0 });
-    expect(await readFile(path.join(folder, 'tickets.old.pub'), 'utf8')).toBe(droppedKeys);
-  });
-
-  it('are reported as old after an interrupted change, which can be repeated', async () => {
-    const oldKey = await readKey('certificates/kiosk-2');
-    await run('rotate', folder);
-    await writeFile(path.join(folder, 'certificates/kiosk-2/tickets.key'), oldKey, { mode: 0o600 });
-    expect(await run('check', folder)).toMatchObject(failure('is an old one'));
-    expect(await run('rotate', folder)).toMatchObject({ status: 0 });
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-  });
-
-  it('are only made where the authority is, and only up to a limit', async () => {
-    for (let count = 2; count <= 16; count += 1) expect(await run('rotate', folder)).toMatchObject({ status: 0 });
-    expect(await run('rotate', folder)).toMatchObject(failure('drop-old-keys first'));
-    await rm(path.join(folder, 'authority'), { recursive: true });
-    for (const command of ['rotate', 'drop-old-keys']) expect(await run(command, folder)).toMatchObject(failure('authority is not in'));
-    // Without the authority, this is a kiosk's folder, which passes even if it has the new public keys but not yet its new bundle.
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-  });
-});
-
 describe('add', () => {
   beforeEach(copyTemplate);
 
-  it('adds a kiosk to site.json and makes its bundle with the same authority', async () => {
+  it('adds a kiosk to site.json and makes its keys', async () => {
     expect(await run('add', folder, '--kiosk', '6')).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('kiosk 6 added at 127.0.0.1:7404'),
@@ -276,7 +211,7 @@ describe('add', () => {
     const { kiosks, members } = await readSite(folder);
     expect(kiosks.map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
     expect(members).toEqual([1, 2, 3]);
-    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('5 bundles') });
+    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('5 kiosks') });
     // The hosts differ now, so there is no default.
     expect(await run('add', folder, '--kiosk', '7')).toMatchObject(failure('say --host for kiosk 7'));
     expect(await run('add', folder, '--kiosk', '7', '--host', 'hall.example')).toMatchObject({
@@ -285,21 +220,28 @@ describe('add', () => {
     });
   });
 
-  it('makes a missing bundle of a kiosk in the file, and refuses one that exists', async () => {
-    expect(await run('add', folder, '--kiosk', '2')).toMatchObject(failure('kiosk 2 is in the site file'));
-    await rm(bundleFolder(folder, 2), { recursive: true });
-    expect(await run('add', folder, '--kiosk', '2', '--port', '9999')).toMatchObject(
-      failure('at 127.0.0.1:7402; change its address there first'),
-    );
-    expect(await run('add', folder, '--kiosk', '2')).toMatchObject({ status: 0 });
-    expect(await loadBundle(folder, 2)).toMatchObject({ ok: true });
-    expect((await readSite(folder)).kiosks).toHaveLength(3);
+  it('never uses a number twice, even if its keys are gone or only a keyring knows it', async () => {
+    await rm(keysFolder(folder, 2), { recursive: true });
+    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [7] });
+    for (const kiosk of ['2', '7']) expect(await run('add', folder, '--kiosk', kiosk)).toMatchObject(failure('never used twice'));
   });
 
-  it('refuses a used address, a missing authority and a missing site', async () => {
+  it('enrols with any key in the folder that no keyring there lists as stolen', async () => {
+    await rm(keysFolder(folder, 1), { recursive: true });
+    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2] });
+    expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
+    const site = await readSite(folder);
+    expect(listPins(site).at(-1)).toMatchObject({ kiosk: 4, by: 3 });
+    const [signer, added] = [3, 4].map((kiosk) => unwrap(loadKeys(folder, site, kiosk)).keys.backupCode);
+    expect(added).toBe(signer);
+    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2, 3, 4] });
+    expect(await run('add', folder, '--kiosk', '5')).toMatchObject(failure('no keys of a kiosk that may enrol'));
+  });
+
+  it('refuses a used address, missing keys and a missing site', async () => {
     expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject(failure('address 127.0.0.1:7402 appears twice'));
-    await rm(path.join(folder, 'authority'), { recursive: true });
-    expect(await run('add', folder, '--kiosk', '4')).toMatchObject(failure('certificates are made where the site was made'));
+    await rm(path.join(folder, 'keys'), { recursive: true });
+    expect(await run('add', folder, '--kiosk', '4')).toMatchObject(failure('add the kiosk where the site was made'));
     expect(await run('add', path.join(root, 'nowhere'), '--kiosk', '4')).toMatchObject(failure('there is no site file'));
   });
 });
@@ -314,43 +256,27 @@ describe('check and list', () => {
   });
 
   it.each<[string, (siteFolder: string) => Promise<unknown>, RegExp]>([
+    ['missing keys', (siteFolder) => rm(keysFile(siteFolder, 2)), /keys of kiosk 2 .* are missing; copy site\.json and keys\/kiosk-2/],
+    ['damaged keys', (siteFolder) => writeFile(keysFile(siteFolder, 2), 'x'), /keys of kiosk 2 .* are damaged/],
     [
-      'a missing bundle',
-      (siteFolder) => rm(bundleFolder(siteFolder, 2), { recursive: true }),
-      /kiosk 2 has no bundle: make it with `npm run site -- add .* --kiosk 2`/,
-    ],
-    ['half a bundle', (siteFolder) => rm(path.join(bundleFolder(siteFolder, 2), 'kiosk.crt')), /lacks kiosk\.crt/],
-    [
-      "another kiosk's bundle",
-      async (siteFolder) => cp(bundleFolder(siteFolder, 1), bundleFolder(siteFolder, 2), { recursive: true }),
-      /is that of kiosk-1, not of kiosk-2: each kiosk has its own bundle/,
+      "another kiosk's keys",
+      (siteFolder) => cp(keysFile(siteFolder, 1), keysFile(siteFolder, 2)),
+      /are not those that the site file pins for kiosk 2/,
     ],
     [
-      "another kiosk's key",
-      (siteFolder) => cp(path.join(bundleFolder(siteFolder, 1), 'kiosk.key'), path.join(bundleFolder(siteFolder, 2), 'kiosk.key')),
-      /the key in .* does not belong to its certificate/,
+      "another kiosk's certificate",
+      async (siteFolder) => {
+        const [other, own] = await Promise.all([1, 2].map(async (id) => JSON.parse(await readFile(keysFile(siteFolder, id), 'utf8'))));
+        await writeFile(keysFile(siteFolder, 2), JSON.stringify({ ...own, certificate: other.certificate }));
+      },
+      /keys of kiosk 2 .* are damaged/,
     ],
     [
-      'a key that is none',
-      (siteFolder) => writeFile(path.join(bundleFolder(siteFolder, 2), 'kiosk.key'), 'x'),
-      /kiosk\.key can't be read: it is not a PEM key/,
+      'a damaged keyring',
+      (siteFolder) => writeFile(path.join(keysFolder(siteFolder, 2), 'keyring.json'), '{'),
+      /keyring\.json are damaged; copy keyring\.json from another kiosk/,
     ],
-    [
-      'a certificate that is none',
-      (siteFolder) => writeFile(path.join(bundleFolder(siteFolder, 2), 'kiosk.crt'), 'x'),
-      /kiosk\.crt can't be read: it is not a PEM certificate/,
-    ],
-    ['an authority without its key', (siteFolder) => rm(path.join(siteFolder, 'authority', 'ca.key')), /the authority in .* lacks ca\.key/],
-    [
-      'an authority of another key',
-      (siteFolder) => cp(path.join(bundleFolder(siteFolder, 1), 'kiosk.key'), path.join(siteFolder, 'authority', 'ca.key')),
-      /the authority's key in .* does not belong/,
-    ],
-    [
-      'another uid',
-      (siteFolder) => editSite(siteFolder, (site) => ({ ...site, uid: 'another0' })),
-      /of another site \(uid [a-f0-9]+\), not of this one \(uid another0\)/,
-    ],
+    ['another uid', (siteFolder) => editSite(siteFolder, (site) => ({ ...site, uid: 'another0' })), /were not signed for this site/],
     ['a broken site file', (siteFolder) => writeFile(siteFileIn(siteFolder), '{"site": '), /site\.json is invalid: not valid JSON/],
     [
       'a wrong value',
@@ -366,34 +292,37 @@ describe('check and list', () => {
   it('finds an open key', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
     await copyTemplate();
-    await chmod(path.join(bundleFolder(folder, 2), 'kiosk.key'), 0o644);
+    await chmod(keysFile(folder, 2), 0o644);
     expect(await run('check', folder)).toMatchObject({
       status: 1,
       stdout: '',
-      stderr: expect.stringMatching(/kiosk\.key can be read by others: chmod 600 it/),
+      stderr: expect.stringMatching(/keys\.json can be read by others: chmod 600 it/),
     });
   });
 
-  it("an installed kiosk's folder only needs its own bundle", async () => {
-    await mkdir(path.join(folder, 'certificates'), { recursive: true });
+  it("an installed kiosk's folder only needs its own keys", async () => {
+    await mkdir(folder, { recursive: true });
     await cp(siteFileIn(templateFolder), siteFileIn(folder));
-    expect(await run('check', folder)).toMatchObject(failure("neither an authority nor any kiosk's bundle"));
-    await cp(bundleFolder(templateFolder, 2), bundleFolder(folder, 2), { recursive: true });
-    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('site.json and 1 bundle)') });
+    expect(await run('check', folder)).toMatchObject(failure("there are no kiosk's keys"));
+    await cp(keysFolder(templateFolder, 2), keysFolder(folder, 2), { recursive: true });
+    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('the keys of 1 kiosk)') });
   });
 });
 
 describe('loading at the start of a kiosk', () => {
-  it('reads site and bundle', async () => {
-    const site = await readSite(templateFolder);
-    expect(findKiosk(site, 'site.json', 2)).toMatchObject({ ok: true, value: { id: 2, port: 7402 } });
-    const bundle = unwrap(await loadBundle(templateFolder, 2, site.uid));
-    const certificate = new X509Certificate(bundle.cert);
-    expect(certificate.subject).toBe('CN=kiosk-2');
-    expect(certificate.subjectAltName).toBe('DNS:kiosk-2, IP Address:127.0.0.1');
-    expect(certificate.ca).toBe(false);
-    const years = (Date.parse(certificate.validTo) - Date.parse(certificate.validFrom)) / (365.25 * 24 * 3600 * 1000);
-    expect(years).toBeCloseTo(801 / 365.25, 1);
+  it('reads the site file, the keys and the keyring', async () => {
+    const { self, keyring } = unwrap(await readSiteFiles(siteFileIn(templateFolder), 2));
+    expect(self).toMatchObject({ id: 2, port: 7402 });
+    expect([1, 2, 3, 4].map((kiosk) => keyring.trust(kiosk))).toEqual(['pinned', 'pinned', 'pinned', 'unknown']);
+  });
+
+  it('reads a site file of version 0.1.0, but starts no kiosk with it', async () => {
+    await copyTemplate();
+    await editSite(folder, (site) => ({ ...site, kiosks: site.kiosks.map(({ keys: _, ...kiosk }) => kiosk), revoked: ['4AF0'] }));
+    expect(await loadSite(siteFileIn(folder))).toMatchObject({ ok: true });
+    expect(await readSiteFiles(siteFileIn(folder), 1)).toMatchObject({
+      message: expect.stringMatching(/made by version 0\.1\.0; restore its data as a new site \(npm run restore -- --help\)/),
+    });
   });
 
   it('ignores a byte order mark', async () => {
@@ -412,23 +341,6 @@ describe('loading at the start of a kiosk', () => {
       ok: false,
       message: 'kiosk 9 is not in the site file f.json; it names kiosks 1, 2, 3',
     });
-    expect(await messageOf(loadBundle(templateFolder, 9))).toMatch(
-      /there is no key .*kiosk-9.*; make it with `npm run site -- add .* --kiosk 9`, or copy it/,
-    );
-    expect(await messageOf(loadBundle(templateFolder, 2, 'another0'))).toMatch(/of another site/);
-  });
-
-  it('refuses a certificate of another authority, and one that is not valid now', async () => {
-    const [ownAuthority, otherAuthority] = await Promise.all([createAuthority('a', 'uid00000'), createAuthority('a', 'uid00000')]);
-    const bundle = { ...(await createKioskCertificate(ownAuthority, 1, 'till.example')), ca: ownAuthority.cert };
-    const now = new Date();
-    const inYears = (years: number) => new Date(now.getTime() + years * 366 * 24 * 3600 * 1000);
-    expect(checkBundle('f', 1, bundle, now, 'uid00000')).toBeNull();
-    expect(checkBundle('f', 1, { ...bundle, ca: otherAuthority.cert }, now)).toMatch(/was not made by the authority in its ca\.crt/);
-    expect(checkBundle('f', 1, bundle, inYears(11))).toMatch(/are good from .* to .*, and now is .*: set the clock/);
-    expect(checkBundle('f', 1, bundle, inYears(-1))).toMatch(/set the clock/);
-    expect(checkBundle('f', 1, bundle, inYears(2))).toBeNull();
-    expect(new X509Certificate(bundle.cert).subjectAltName).toBe('DNS:kiosk-1, DNS:till.example');
   });
 });
 
@@ -458,95 +370,5 @@ describe('the season of examples/', () => {
       ok: false,
       message: expect.stringMatching(/events: take \d+ bytes, and at most 262144/),
     });
-  });
-});
-
-describe('renew and revoke', () => {
-  beforeEach(copyTemplate);
-
-  it('renew makes new certificates for one kiosk or all, which work with the old ones', async () => {
-    const oldBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(folder, kiosk)));
-    const renewRun = await run('renew', folder, '--kiosk', '2');
-    expect(renewRun).toMatchObject({ status: 0, stderr: '' });
-    expect(renewRun.stdout).toMatch(/^made new certificates for kiosk 2, valid until 20\d\d-\d\d-\d\d; copy each new bundle/);
-    const newBundles = await Promise.all([1, 2, 3].map((kiosk) => loadBundle(folder, kiosk)));
-    expect([newBundles[0], newBundles[2]]).toEqual([oldBundles[0], oldBundles[2]]);
-    if (!oldBundles[1]!.ok || !newBundles[1]!.ok) throw new Error('a bundle cannot be loaded');
-    expect(newBundles[1]!.value.key).not.toBe(oldBundles[1]!.value.key);
-    expect(newBundles[1]!.value.ca).toBe(oldBundles[1]!.value.ca);
-    expectMode(await stat(path.join(bundleFolder(folder, 2), 'kiosk.key')), 0o600);
-    expect((await run('renew', folder)).stdout).toMatch(/^made new certificates for kiosks 1 2 3/);
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-  });
-
-  it('renew also renews an authority that would expire first, with the same key, so that old bundles stay valid', async () => {
-    const { uid } = await readSite(folder);
-    const authority = await createAuthority('model', uid, 60);
-    await writeFile(path.join(folder, 'authority', 'ca.key'), authority.key);
-    await writeFile(path.join(folder, 'authority', 'ca.crt'), authority.cert);
-    const oldBundle = { ...(await createKioskCertificate(authority, 1, '127.0.0.1')), ca: authority.cert };
-    expect(await run('renew', folder)).toMatchObject({ status: 0 });
-    const ca = await readFile(path.join(folder, 'authority', 'ca.crt'), 'utf8');
-    expect(ca).not.toBe(authority.cert);
-    const renewedBundle = unwrap(await loadBundle(folder, 2, uid));
-    expect(checkBundle('f', 1, { ...oldBundle, ca }, new Date(), uid)).toBeNull();
-    expect(checkBundle('f', 2, { ...renewedBundle, ca: authority.cert }, new Date(), uid)).toBeNull();
-  });
-
-  it('check reports certificates that will expire soon or are revoked', async () => {
-    await run('renew', folder, '--kiosk', '1', '--days', '30');
-    const checkRun = await run('check', folder);
-    expect(checkRun.status).toBe(1);
-    expect(checkRun.stderr).toMatch(
-      /^the certificate in .*kiosk-1 expires on 20\d\d-\d\d-\d\d: make a new one with `npm run site -- renew .* --kiosk 1`\n$/,
-    );
-    expect(await run('revoke', folder, '--kiosk', '1')).toMatchObject({ status: 0 });
-    expect((await run('check', folder)).stderr).toMatch(/the certificate in .*kiosk-1 is revoked: make a new one/);
-    await run('renew', folder, '--kiosk', '1');
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-  });
-
-  it.each([
-    ['revoke', ['--kiosk', '2']],
-    ['stolen', ['2']],
-  ])('%s revokes every certificate that the kiosk ever had, and no other', async (command, kioskArgs) => {
-    const serialOf = async (id: number) => readSerial(await readFile(path.join(bundleFolder(folder, id), 'kiosk.crt'), 'utf8'));
-    const first = await serialOf(2);
-    await run('renew', folder);
-    const second = await serialOf(2);
-    // A certificate must be revoked even if the bundle that held it has been deleted.
-    await rm(bundleFolder(folder, 2), { recursive: true });
-    await run('add', folder, '--kiosk', '2');
-    const third = await serialOf(2);
-    expect(await run(command, folder, ...kioskArgs)).toMatchObject({ status: 0, stdout: expect.stringContaining('(3)') });
-    expect((await readSite(folder)).revoked).toEqual([first, second, third]);
-    expect(await run(command, folder, '9')).toMatchObject({ status: command === 'stolen' ? 1 : 2 });
-    await rm(path.join(folder, 'authority'), { recursive: true });
-    expect(await run(command, folder, ...kioskArgs)).toMatchObject(failure('authority is not in'));
-  });
-
-  it('a stolen kiosk does not get the new key for tickets until it is renewed', async () => {
-    const readKey = (subfolder: string) => readFile(path.join(folder, subfolder, 'tickets.key'), 'utf8');
-    const oldKey = await readKey('authority');
-    const result = await run('stolen', folder, '2');
-    expect(result.stdout).toMatch(/^1\. .*change remove 2\n2\. copy site\.json and tickets\.pub to the kiosks 1 3\n3\. copy certificates/m);
-    const key = await readKey('authority');
-    expect(key).not.toBe(oldKey);
-    await run('renew', folder);
-    expect(await Promise.all([1, 2, 3].map((id) => readKey(`certificates/kiosk-${id}`)))).toEqual([key, oldKey, key]);
-    await run('renew', folder, '--kiosk', '2');
-    expect(await readKey('certificates/kiosk-2')).toBe(key);
-    expect(await run('check', folder)).toMatchObject({ status: 0 });
-  });
-
-  it.each([
-    [['renew'], "missing required argument 'folder'"],
-    [['renew', 'f', '--kiosk', 'x'], 'a kiosk id is a whole number from 1 to 255, not "x"'],
-    [['renew', 'f', '--days', '0'], '--days is a whole number from 1 to 3650'],
-    [['revoke', 'f'], "required option '--kiosk <id>' not specified"],
-    [['stolen', 'f'], 'say which kiosk'],
-    [['stolen', 'f', '2', '3'], 'too many arguments'],
-  ])('%j is a usage error', async (args, expectedError) => {
-    expect(await run(...args)).toMatchObject({ status: 2, stderr: expect.stringContaining(expectedError) });
   });
 });

@@ -1,16 +1,18 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { isAlive } from '../setup/lock.mjs';
 import { builtProgramPath, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
-import { errorCode, SetupError } from '../setup/report.mjs';
+import { errorCode, log, SetupError } from '../setup/report.mjs';
 import { createSeason, writeSeasonFile } from './season.mjs';
 
 /** ALL_KIOSKS lists every kiosk of the demo site, and DEMO_KIOSKS those that `npm start` opens. */
 export const ALL_KIOSKS = [1, 2, 3, 4, 5];
 export const DEMO_KIOSKS = [1, 2, 3];
+const LOCK_FILE = 'start.pid';
+const OLD_DEMO_FOLDER = '0.1.0';
 
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
 function homeFolder() {
@@ -32,6 +34,7 @@ export function demoFolder() {
 export function makeDemoSite() {
   const folder = demoFolder();
   const site = path.join(folder, 'site.json');
+  if (existsSync(site)) setOldDemoAside(folder);
   const existed = existsSync(site);
   if (!existed) {
     mkdirSync(folder, { recursive: true });
@@ -44,6 +47,17 @@ export function makeDemoSite() {
   const settings = readJson(site);
   if (settings.demo !== true) writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
   return { site, isNew: !existed };
+}
+
+/** If the demo site is of version 0.1.0, whose kiosks have no keys of their own, moves it into a subfolder. @param {string} folder */
+export function setOldDemoAside(folder) {
+  if (readJson(path.join(folder, 'site.json')).kiosks[0].keys !== undefined) return;
+  const target = path.join(folder, OLD_DEMO_FOLDER);
+  mkdirSync(target, { recursive: true });
+  const names = readdirSync(folder).filter((name) => ![OLD_DEMO_FOLDER, LOCK_FILE, 'site.json'].includes(name));
+  // Move the site file last, so that an interrupted move is finished at the next start.
+  for (const name of [...names, 'site.json']) renameSync(path.join(folder, name), path.join(target, name));
+  log(`The demo site of version 0.1.0 can't be opened by this version. It was moved to ${target}.`);
 }
 
 /**
@@ -88,7 +102,7 @@ export async function renewSeason(siteFile) {
 export function lockDemo() {
   const folder = demoFolder();
   mkdirSync(folder, { recursive: true });
-  const file = path.join(folder, 'start.pid');
+  const file = path.join(folder, LOCK_FILE);
   // Write a draft and hard-link it into place, so that the lock file is never seen empty.
   const tempFile = `${file}.${process.pid}`;
   for (let attempt = 0; attempt < 2; attempt += 1) {

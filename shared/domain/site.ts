@@ -108,8 +108,8 @@ export const siteSchema = z
     events: z.array(eventSchema).min(1).max(200),
     /** The public keys that signed the tickets of version 0.1.0, if the site was restored from that version. */
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
-    /** Serial numbers of revoked certificates. */
-    revoked: z.array(z.string().regex(/^[0-9A-F]{1,40}$/, "must be a certificate's serial number")).optional(),
+    /** The certificates that version 0.1.0 had revoked. It is ignored, and only allowed so that such a file can still be read. */
+    revoked: z.array(z.string()).optional(),
   })
   .superRefine((site, context) => {
     checkUnique(site.kiosks, (kiosk) => kiosk.id, 'kiosk', 'kiosks', context);

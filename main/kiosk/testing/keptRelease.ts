@@ -1,15 +1,16 @@
+import { createPublicKey } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { BUILD_FOLDER } from '../../../e2e/harness/process';
 import { Site } from '../../../e2e/harness/site';
+import { assignFreePorts } from '../../../scripts/ports.mjs';
 import type { ShowResponse } from '../../../shared/api/responses';
 import type { RefundsResponse } from '../../../shared/commands/refunds';
-import { createAuthority } from '../../site/authority';
-import { writeAuthority } from '../../site/create';
+import { makeSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
-import { renewSite } from '../../site/renew';
-import { ticketPublicFile } from '../../site/ticketKeys';
+import { encodeSigningKey } from '../../site/keys';
 import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
 import { APP_VERSION } from '../../version';
@@ -18,8 +19,6 @@ import { APP_VERSION } from '../../version';
 
 const FOLDER = path.join(import.meta.dirname, 'releases');
 const PROGRAM = path.join(FOLDER, 'cli.js.br');
-/** The program of a release that predates cli.js. It contains only the kiosk, and takes no subcommand. */
-const KIOSK_PROGRAM = path.join(FOLDER, 'kiosk.js.br');
 const DATA_FILE_PATTERN = /^data-(.+)\.json\.br$/;
 const MARKER = 'journal.exists';
 const KIOSKS = [1, 2, 3];
@@ -44,8 +43,8 @@ export interface RecordedResponses {
 
 interface ReleaseData {
   readonly uid: string;
-  /** The public key that verifies the release's tickets. */
-  readonly key: string;
+  /** The public key that verifies the tickets of 0.1.0. Later releases have their site file and their kiosks' keys in `files` instead. */
+  readonly key?: string;
   /** The responses that the release gave for these data. */
   readonly said: RecordedResponses;
   /** The contents of all data files as Latin-1 strings, keyed by their paths relative to the site's folder. */
@@ -54,26 +53,23 @@ interface ReleaseData {
 
 export async function saveRelease(site: Site, program: string, responses: RecordedResponses): Promise<void> {
   const files: Record<string, string> = {};
-  for (const kiosk of KIOSKS) {
-    for (const entry of await readdir(site.dataFolder(kiosk), { recursive: true, withFileTypes: true })) {
+  for (const folder of [site.siteFolder, ...KIOSKS.map((kiosk) => site.dataFolder(kiosk))]) {
+    for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
       const file = path.join(entry.parentPath, entry.name);
       if (entry.isFile()) files[path.relative(site.folder, file)] = await readFile(file, 'latin1');
     }
   }
   const { uid } = await site.readSite();
-  const release: ReleaseData = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said: responses, files };
+  const release: ReleaseData = { uid, said: responses, files };
   await writeFile(PROGRAM, brotliCompressSync(await readFile(program)));
-  await rm(KIOSK_PROGRAM, { force: true });
   await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(release)));
 }
 
-/** Unpacks the program of the last release into a folder, as cli.js. */
+/** Returns a folder with the last release's program. Nothing links with 0.1.0, so until the next release the current build stands in. */
 export async function unpackReleaseProgram(folder: string): Promise<string> {
+  if (!existsSync(PROGRAM)) return BUILD_FOLDER;
   await mkdir(folder, { recursive: true });
-  const isKioskOnly = existsSync(KIOSK_PROGRAM);
-  const program = brotliDecompressSync(await readFile(isKioskOnly ? KIOSK_PROGRAM : PROGRAM));
-  await writeFile(path.join(folder, isKioskOnly ? 'kiosk.js' : 'cli.js'), program);
-  if (isKioskOnly) await writeFile(path.join(folder, 'cli.js'), "process.argv.splice(2, 1);\nrequire('./kiosk.js');\n");
+  await writeFile(path.join(folder, 'cli.js'), brotliDecompressSync(await readFile(PROGRAM)));
   return folder;
 }
 
@@ -95,14 +91,14 @@ async function rewriteMarker(file: string, owner: { readonly incarnation: string
   for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(highWaterMarkFolder(), name), { force: true });
 }
 
-/** Creates a site with the data of the last release. It gets new certificates, because the original ones would eventually expire. */
+/** Creates a site with the data of the last release. The kiosks of 0.1.0 had no keys of their own, so they get new ones. */
 export async function createSiteFromRelease(): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
   const site = await Site.create();
   const { said, uid, key } = await unpackReleaseData(site.folder);
-  await site.editSite((file) => ({ ...file, uid }));
-  await writeAuthority(site.siteFolder, await createAuthority('test', uid));
-  await renewSite({ folder: site.siteFolder, kiosk: null, days: null });
-  const publicKeysFile = ticketPublicFile(site.siteFolder);
-  await writeFile(publicKeysFile, `${await readFile(publicKeysFile, 'utf8')}${key}`);
+  if (key === undefined) await assignFreePorts(site.siteFile);
+  else {
+    const draft = { ...(await site.readSite()), uid, oldTicketKeys: [encodeSigningKey(createPublicKey(key))] };
+    await writeSite(site.siteFile, await makeSiteKeys(site.siteFolder, draft));
+  }
   return { site, said };
 }

@@ -16,8 +16,6 @@ import { skipBecause } from '../../../shared/testing/skip';
 import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
-import { createKioskCertificate } from '../../site/authority';
-import { loadSiteWithAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
 import { checkRuntime } from './checks';
 import { runChecks } from './doctor';
@@ -130,15 +128,6 @@ describe('the doctor', () => {
     expect(await findCheck('keys')).toMatchObject({
       state: 'warning',
       what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
-    });
-    const { authority } = unwrap(await loadSiteWithAuthority(folder));
-    const expiredPair = await createKioskCertificate(authority, 1, '127.0.0.1', -1);
-    await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expiredPair.key);
-    await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.crt'), expiredPair.cert);
-    expect(await findCheck('certificate')).toMatchObject({
-      state: 'bad',
-      what: expect.stringContaining('set the clock, or renew them'),
-      remedy: expect.stringMatching(/^if this machine's clock is right: a new bundle, .* renew <folder> --kiosk 1/),
     });
     await rm(path.join(bundleFolder(folder, 1), 'kiosk.crt'));
     expect(await findCheck('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('there is no certificate') });
