@@ -1,10 +1,10 @@
 import os from 'node:os';
 import type { Refusal, Response } from '../../shared/api/responses';
-import type { KioskId } from '../../shared/ballot';
 import type { InviteRequest } from '../../shared/commands/invite';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
+import type { PeerAddress } from '../mesh';
 import { isLoopback, listenHost } from '../mesh/addresses';
 import { MEMBERS_MAX } from '../paxos';
 import { enrolKiosk, type Newcomer } from '../requests/handlers/roster';
@@ -15,20 +15,30 @@ import type { Welcome } from './protocol';
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
 export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
   const inviter = new Inviter({ site: files.site.site, commandsVersion: () => engine.tickets.commandsVersion, log });
-  links.onPairing = (...connection) => void inviter.serve(...connection);
+  // An error must not end the process, or a stranger could stop the kiosk.
+  links.onPairing = (socket, peer, onProven) =>
+    void inviter.serve(socket, peer, onProven).catch((error: Error) => {
+      log(`pairing has failed: ${error.message}`);
+      socket.destroy();
+    });
   return inviter;
 }
 
 /** Opens or cancels an invitation. It refuses to show a code that could not work now. */
-export function handleInvite(request: InviteRequest, approver: string | undefined, inviter: Inviter, deps: HandlerDeps): Response {
+export async function handleInvite(
+  request: InviteRequest,
+  approver: string | undefined,
+  inviter: Inviter,
+  deps: HandlerDeps,
+): Promise<Response> {
   const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'invite', reason, ...explanation });
   if (request.cancel) {
     inviter.cancel();
     return { ok: true, op: 'invite', cancelled: true };
   }
-  const { self, engine } = deps;
+  const { self, engine, driver } = deps;
+  if (!(await driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
   const { members } = engine.tickets;
-  if (!engine.canPropose) return refuse('no_majority', explainNotSent('changed', deps));
   if (!members.some(({ kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
   if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
   const inviting = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
@@ -45,22 +55,27 @@ function listAddresses({ self, files, links }: HandlerDeps): readonly string[] {
 
 async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'approver'>, deps: HandlerDeps): ReturnType<Enrol> {
   const { link, signing, name, address, ports } = joiner;
-  const { self, engine, links } = deps;
-  if (!engine.canPropose) return 'no_majority';
+  const { self, engine, driver, links } = deps;
+  // Check for a majority first, because a failed enrolment uses the code up.
+  if (!(await driver.confirm())) return 'no_majority';
   // A joiner on this machine shares this kiosk's host, and must leave alone the ports of the kiosks here that are not running now.
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
   const result = await enrolKiosk({ link, signing, name, host, port, ...inviting }, deps);
   if (!result.ok) return result.why.code === 'site_full' ? 'full' : 'unconfirmed';
-  return buildWelcome(result.enrolment.kiosk, deps);
+  const { kiosk } = result.enrolment;
+  return buildWelcome({ kiosk, name: engine.tickets.roster.get(kiosk)!.name, host, port }, deps);
 }
 
-/** Returns the welcome of a kiosk that was just enrolled, and so is in the address book. */
-function buildWelcome(kiosk: KioskId, { self, files, links }: HandlerDeps): Welcome {
+/** Returns the welcome of a kiosk that was just enrolled. */
+function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, files, links }: HandlerDeps): Welcome {
   const { site, keyring } = files;
-  const others = links.addresses.all().filter((other) => other.kiosk !== self.id && keyring.trust(other.kiosk) === 'pinned');
-  const specs = [...others, { ...self, kiosk: self.id }].map(({ kiosk: id, name, host, port }): KioskSpec => {
+  const { kiosk } = joiner;
+  const others = links.addresses
+    .all()
+    .filter((other) => ![self.id, kiosk].includes(other.kiosk) && keyring.trust(other.kiosk) === 'pinned');
+  const specs = [...others, { ...self, kiosk: self.id }, joiner].map(({ kiosk: id, name, host, port }): KioskSpec => {
     const { kiosk: _, ...keys } = keyring.get(id)!;
     return { id, name, host, port, priority: site.kiosks.find((spec) => spec.id === id)?.priority ?? 0, keys };
   });

@@ -1,6 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import type { InvitationView, OpenInvitation } from '../../shared/commands/invite';
 import { PROTOCOL_VERSION } from '../../shared/constants';
+import { hostSchema } from '../../shared/domain/site';
 import { peerAddress } from '../mesh/connectionLimiter';
 import type { PublicKeys } from '../site/keys';
 import type { PeerKey } from '../site/peerKey';
@@ -78,8 +79,9 @@ export class Inviter {
    */
   async serve(socket: TLSSocket, { link }: PeerKey, onProven: () => void): Promise<void> {
     const { invitation } = this;
-    if (invitation === null || !this.isOpen(invitation)) return void socket.destroy();
     const address = peerAddress(socket);
+    // The log can't hold every address, for example a link-local one with its interface.
+    if (invitation === null || !this.isOpen(invitation) || !hostSchema.safeParse(address).success) return void socket.destroy();
     const channel = new Channel(socket);
     const request = await this.authenticate(channel, invitation, address, onProven);
     if (request !== null) {
