@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -6,7 +7,7 @@ import { hasDisplay } from './setup/libraries.mjs';
 import { builtProgramPath, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { DEMO_KIOSKS, demoFolder } from './start/demo.mjs';
+import { DEMO_KIOSKS, demoFolder, homeFolder } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -50,15 +51,18 @@ async function runWithWindow(kiosk, siteFile) {
 
 /** Returns the kiosk to open a window for. It returns null for `--headless`, `--help` and wrong arguments, which cli.js handles. */
 function findWindowKiosk() {
-  const stringOption = /** @type {const} */ ({ type: 'string' });
+  const text = /** @type {const} */ ({ type: 'string' });
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { site: stringOption, data: stringOption, metrics: stringOption, rejoin: { type: 'boolean' } },
+      options: { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text, rejoin: { type: 'boolean' } },
       allowPositionals: true,
     });
-    const siteFile = resolveFromInitCwd(values.site ?? path.join(demoFolder(), 'site.json'));
-    return positionals[0] === undefined ? null : { id: positionals[0], siteFile };
+    const joinedFile = path.join(homeFolder(), 'joined.json');
+    // A kiosk that joins has no number and no site file yet, so its picture is saved under the home folder.
+    if (positionals[0] === undefined)
+      return values.join !== undefined || existsSync(joinedFile) ? { id: 'joined', siteFile: joinedFile } : null;
+    return { id: positionals[0], siteFile: resolveFromInitCwd(values.site ?? path.join(demoFolder(), 'site.json')) };
   } catch {
     return null;
   }

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import type { Check } from '../operator/doctor/checks';
 import { runChecks } from '../operator/doctor/doctor';
-import { demoSiteFile } from '../site/folders';
+import { defaultSiteFile } from '../site/folders';
 import { FAILURE_STATUS, print } from './command';
 import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
 
@@ -21,7 +21,7 @@ export function define(command: Command, installedSite?: string): void {
     .option('--json', 'print the results as JSON')
     .addHelpText('after', '\nExit status: 0 good or only warnings, 1 something is bad, 2 wrong arguments.')
     .action(async (kiosk: KioskId, { site, data, json }: PathOptions & { readonly json?: true }) => {
-      const checks = await runChecks(kiosk, site ?? demoSiteFile(), data ?? null);
+      const checks = await runChecks(kiosk, site ?? defaultSiteFile(kiosk), data ?? null);
       print(json ? JSON.stringify(checks) : checks.map(formatCheck).join('\n'));
       if (checks.some(({ state }) => state === 'bad')) process.exitCode = FAILURE_STATUS;
     });

@@ -3,19 +3,23 @@ import type { KioskId } from '../../shared/ballot';
 import { startKiosk } from '../kiosk';
 import { armShutdownWatchdog, attachLogFile, flushLog, installFailStop, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
-import { FAILURE_STATUS, print, printError } from './command';
-import { addKioskOptions, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
-import { parseKioskId } from './options';
+import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
+import { addKioskOptions, findJoinedKiosk, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
 
 /** Defines the `kiosk` subcommand, which has no window. `npm run kiosk` only runs it with `--headless`, and otherwise starts Electron. */
 export function define(command: Command): void {
   addKioskOptions(command)
     .description(
       "Runs one kiosk in a window. Ctrl-C stops it, and so does the client's command stop. Closing the window kills the process, " +
-        'like a power cut. The same command starts the kiosk again, with its data.',
+        'like a power cut. The same command, without --join and its options, starts the kiosk again with its data.',
     )
-    .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
-    .action((kiosk: KioskId, options: KioskOptions) => runHeadless({ kiosk, ...resolveKioskOptions(options) }));
+    .action(async (kiosk: KioskId | undefined, options: KioskOptions) => {
+      const args = resolveKioskOptions(kiosk, options);
+      if ('kiosk' in args) return runHeadless(args);
+      const joined = await findJoinedKiosk(args);
+      if (joined === null) throw new UsageError("give the kiosk's number, or --join");
+      return runHeadless(unwrap(joined));
+    });
 }
 
 async function runHeadless(args: KioskArguments): Promise<never> {

@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import { demoSiteFile } from '../site/folders';
+import type { JoinArguments } from '../pairing/unattended';
+import { defaultSiteFile, readJoinedKiosk } from '../site/folders';
+import type { Result } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { type MetricsAddress, parseMetricsAddress } from '../status/metricsAddress';
 import { createProgram, describeUsageError, UsageError } from './command';
@@ -17,26 +19,31 @@ export interface KioskArguments {
   readonly metrics: MetricsAddress | null;
 }
 
-export type KioskArgumentsResult =
-  | { readonly ok: true; readonly value: KioskArguments }
-  | {
-      readonly ok: false;
-      readonly message: string;
-      /** The remaining arguments if only the kiosk id is missing, else null. An installed kiosk can use them, since it knows its id. */
-      readonly unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'> | null;
-    };
+/** The arguments of a command line that names no kiosk. It runs the kiosk of this machine, or makes this machine one. */
+export interface UnnamedArguments {
+  readonly base: Omit<KioskArguments, 'kiosk' | 'sitePath'>;
+  readonly join: JoinArguments | null;
+}
 
 export interface KioskOptions extends PathOptions {
   readonly rejoin?: true;
   readonly metrics?: MetricsAddress | 'off';
+  readonly join?: string;
+  readonly codeFile?: string;
+  readonly name?: string;
 }
 
-const USAGE = '<kiosk_id> [--site FILE] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
+const USAGE =
+  '[<kiosk_id> [--site FILE] | --join ADDRESS --code-file FILE [--name NAME]] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
 
 export function addKioskOptions(command: Command): Command {
   return command
+    .argument('[kiosk_id]', "the kiosk's number (default: the kiosk that has joined with --join)", parseKioskId)
     .addOption(siteOption())
     .addOption(dataOption())
+    .option('--join <address>', 'join the site of the kiosk at HOST[:PORT], and run as a new kiosk. Give it at the first start only')
+    .option('--code-file <file>', 'with --join: the file with the code that the command invite has shown there', parsePath)
+    .option('--name <name>', "with --join: the new kiosk's name")
     .option('--headless', 'run without a window, on plain Node')
     .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics)
     .option('--rejoin', 'set the data aside and join the site as a new kiosk. To let it vote again: change readmit <kiosk_id>');
@@ -48,26 +55,42 @@ function parseMetrics(text: string): MetricsAddress | 'off' {
   return address;
 }
 
-/** Fills in the defaults of the options that `addKioskOptions` defines. */
-export function resolveKioskOptions({ site, data, rejoin, metrics = 'off' }: KioskOptions): Omit<KioskArguments, 'kiosk'> {
-  return { sitePath: site ?? demoSiteFile(), dataPath: data ?? null, rejoin: rejoin === true, metrics: metrics === 'off' ? null : metrics };
+/** Checks the values of the options that `addKioskOptions` defines, and fills in their defaults. @throws UsageError */
+export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOptions): KioskArguments | UnnamedArguments {
+  const { site, data = null, rejoin, metrics = 'off', join, codeFile, name = null } = options;
+  const base = { dataPath: data, rejoin: rejoin === true, metrics: metrics === 'off' ? null : metrics };
+  if (join !== undefined || codeFile !== undefined || name !== null) {
+    if (join === undefined || codeFile === undefined) throw new UsageError('to join a site, give both --join and --code-file');
+    if (kiosk !== undefined || site !== undefined) throw new UsageError('--join takes no kiosk id and no --site: the site provides both');
+    return { base, join: { address: join, codeFile, name } };
+  }
+  if (kiosk !== undefined) return { kiosk, sitePath: site ?? defaultSiteFile(kiosk), ...base };
+  if (site !== undefined) throw new UsageError("give the kiosk's number");
+  return { base, join: null };
+}
+
+/** Returns the kiosk that a checkout runs if none is named: the one that joins now, or that has joined earlier. It is null if none has. */
+export async function findJoinedKiosk({ base, join }: UnnamedArguments): Promise<Result<KioskArguments> | null> {
+  const result = join === null ? null : await (await import('../pairing/unattended')).joinCheckout(join);
+  if (result?.ok === false) return result;
+  const kiosk = readJoinedKiosk()?.kiosk;
+  return kiosk === undefined ? null : { ok: true, value: { kiosk, sitePath: defaultSiteFile(kiosk), ...base } };
 }
 
 /** Reads the app's command line. It ignores unknown switches, because they may be for Chromium or for the window. */
-export function parseKioskArguments(args: readonly string[]): KioskArgumentsResult {
-  const command = addKioskOptions(createProgram(toolCommand('kiosk')))
-    .argument('[kiosk_id]', '', parseKioskId)
-    // The setup of an installed kiosk reads this option. It is declared so that its value is not taken for a kiosk id.
-    .option('--code-file <file>', '', parsePath);
+export function parseKioskArguments(
+  args: readonly string[],
+): { readonly ok: true; readonly value: KioskArguments | UnnamedArguments } | { readonly ok: false; readonly message: string } {
+  const command = addKioskOptions(createProgram(toolCommand('kiosk')));
   const isRecognized = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
-  const usage = `use: ${command.name()} ${USAGE}`;
   try {
     command.parse(args.filter(isRecognized), { from: 'user' });
+    return { ok: true, value: resolveKioskOptions(command.processedArgs[0], command.opts()) };
   } catch (error) {
-    return { ok: false, message: `${describeUsageError(error)}; ${usage}`, unnamed: null };
+    return { ok: false, message: withUsage(describeUsageError(error)) };
   }
-  const kiosk: KioskId | undefined = command.processedArgs[0];
-  const { sitePath, ...otherArguments } = resolveKioskOptions(command.opts());
-  if (kiosk === undefined) return { ok: false, message: `give the kiosk's number; ${usage}`, unnamed: otherArguments };
-  return { ok: true, value: { kiosk, sitePath, ...otherArguments } };
+}
+
+export function withUsage(message: string): string {
+  return `${message}; use: ${toolCommand('kiosk')} ${USAGE}`;
 }

@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
-import { dataFolder, demoSiteFile } from '../site/folders';
+import { dataFolder, defaultSiteFile } from '../site/folders';
 import { findKiosk, loadSite, type Result } from '../site/load';
 
 export interface KioskLocation {
@@ -11,12 +11,12 @@ export interface KioskLocation {
   readonly data: string;
 }
 
-/** Looks up a kiosk in its site file. `paths` overrides the defaults, which are the demo site and the standard data folder. */
+/** Looks up a kiosk in its site file. `paths` overrides the defaults, which are `defaultSiteFile` and the standard data folder. */
 export async function locateKiosk(
   kiosk: KioskId,
   paths: { readonly site?: string; readonly data?: string },
 ): Promise<Result<KioskLocation>> {
-  const siteFile = paths.site ?? demoSiteFile();
+  const siteFile = paths.site ?? defaultSiteFile(kiosk);
   const site = await loadSite(siteFile);
   if (!site.ok) return site;
   const spec = findKiosk(site.value, siteFile, kiosk);

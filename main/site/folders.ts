@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
+import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
 
 /** The name of the site that `npm start` opens. All commands use this site by default. */
 const DEMO_SITE = 'demo';
@@ -40,6 +42,30 @@ export function dataFolder(site: string, kiosk: KioskId, environment: Environmen
 /** Returns the path of the file that records which kiosk this machine was set up as. */
 export function installationFile(home: string = homeFolder()): string {
   return path.join(home, 'installed.json');
+}
+
+/**
+ * Returns the path of the file that records which kiosk has joined from a checkout. It is not installed.json, so that the commands of a
+ * checkout never take an installed kiosk for the demo's kiosk with the same number.
+ */
+export function joinedFile(home: string = homeFolder()): string {
+  return path.join(home, 'joined.json');
+}
+
+/** Returns the kiosk that has joined a site with `npm run kiosk -- --join`, or null if none has. */
+export function readJoinedKiosk(home: string = homeFolder()): { readonly site: string; readonly kiosk: KioskId } | null {
+  try {
+    const { site, kiosk } = JSON.parse(readFileSync(joinedFile(home), 'utf8'));
+    return typeof site === 'string' && NAME_ID_PATTERN.test(site) && isKioskId(kiosk) ? { site, kiosk } : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the site file of a kiosk for which `--site` is not given: that of the site it has joined, or else the demo's. */
+export function defaultSiteFile(kiosk: KioskId): string {
+  const joined = readJoinedKiosk();
+  return joined?.kiosk === kiosk ? installedSiteFile(joined.site) : demoSiteFile();
 }
 
 export function installedSiteFile(site: string, home: string = homeFolder()): string {

@@ -3,7 +3,7 @@ import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
-import { type KioskArguments, parseKioskArguments } from '../cli/kioskArguments';
+import { findJoinedKiosk, type KioskArguments, parseKioskArguments, withUsage } from '../cli/kioskArguments';
 import { armShutdownWatchdog, attachLogFile, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
@@ -38,13 +38,17 @@ export interface KioskSetup {
 /** Returns the kiosk on the command line, or the installed one. If there is none, it returns null and ends the process. */
 export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
   const parsed = parseKioskArguments(argv);
-  if (parsed.ok) return { args: parsed.value, installation: null };
-  if (parsed.unnamed === null || !isInstalled()) {
-    exitWithError(parsed.message);
+  const fail = (message: string) => {
+    exitWithError(message);
     return null;
-  }
-  const { findInstalledKiosk } = await import('./setup/machineSetup');
-  return findInstalledKiosk(argv, parsed.unnamed);
+  };
+  if (!parsed.ok) return fail(parsed.message);
+  const args = parsed.value;
+  if ('kiosk' in args) return { args, installation: null };
+  if (isInstalled()) return (await import('./setup/machineSetup')).findInstalledKiosk(argv, args);
+  const joined = await findJoinedKiosk(args);
+  if (joined === null) return fail(withUsage("give the kiosk's number"));
+  return joined.ok ? { args: joined.value, installation: null } : fail(joined.message);
 }
 
 /** Opens the window of a kiosk that `peekWindowSpec` could not find. If that fails, it returns null and ends the process. */

@@ -40,7 +40,7 @@ describe('the kiosk to open a window for', () => {
       await writeJson(sitePath, SITE);
       const argv = ['--site', sitePath, ...invalidArgs];
       expect(peekWindowSpec(argv, true)).toBeNull();
-      expect(parseKioskArguments(argv)).toMatchObject({ ok: false, unnamed: null, message: expect.stringContaining('; use: ') });
+      expect(parseKioskArguments(argv)).toMatchObject({ ok: false, message: expect.stringContaining('; use: ') });
     },
   );
 

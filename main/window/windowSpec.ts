@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { KioskId } from '../../shared/ballot';
 import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
-import { dataFolder, demoSiteFile, installationFile, installedSiteFile, resolveUserPath } from '../site/folders';
+import { dataFolder, defaultSiteFile, installationFile, installedSiteFile, resolveUserPath } from '../site/folders';
 
-const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--code-file'];
+const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--join', '--code-file', '--name'];
 
 export interface WindowSpec {
   /** The kiosk's data folder. */
@@ -25,10 +25,10 @@ export function windowTitle(kiosk: KioskId, name: string, site: string): string 
  */
 export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
   const args = peekArguments(argv);
-  if (args === null) return null;
+  if (args === null || args.has('--join')) return null;
   const dataPath = args.get('--data') ?? null;
   const id = args.get('id');
-  if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? demoSiteFile(), dataPath, false);
+  if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? defaultSiteFile(Number(id)), dataPath, false);
   // `--metrics` changes the installation, so the saved one can't be relied on.
   if (!mayBeInstalled || args.has('--metrics')) return null;
   const installation = readJson(installationFile());

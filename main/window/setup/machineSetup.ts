@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { describeError } from '../../../shared/i18n/messages';
-import type { KioskArguments } from '../../cli/kioskArguments';
+import type { KioskArguments, UnnamedArguments } from '../../cli/kioskArguments';
 import { log } from '../../kiosk/failStop';
+import type { JoinArguments } from '../../pairing/unattended';
 import { PrintQueueStore, printFolder } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';
 import { finishLeaving, type Installation, locateKiosk, readInstallation, writeInstallation } from '../../site/installation';
@@ -9,16 +10,16 @@ import { loadSite, type Result, refused } from '../../site/load';
 import { app } from '../electron';
 import { exitApp, exitWithError } from '../exit';
 import { showStartFailure } from '../startFailure';
-import { openWindow, relaunch } from '../window';
+import { exitWithError, openWindow, relaunch } from '../window';
 import { type WindowSpec, windowTitle } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 
 /** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
 export async function findInstalledKiosk(
   argv: readonly string[],
-  baseArguments: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
+  { base: baseArguments, join }: UnnamedArguments,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
-  let installation = await setUpMachine(baseArguments.dataPath);
+  let installation = await (join === null ? setUpMachine(baseArguments.dataPath) : joinFromArguments(join, argv));
   if (installation === null) return null;
   if (argv.some((argument) => /^--metrics\b/.test(argument))) {
     installation = { ...installation, metrics: baseArguments.metrics };
@@ -30,11 +31,35 @@ export async function findInstalledKiosk(
   return { args: { ...baseArguments, ...locateKiosk(installation), metrics: installation.metrics }, installation };
 }
 
-/** Finds the installation, or makes it on the first screen. If that fails, it returns null and ends the process. */
+/** Finds the installation, or makes it from unattended.json or on the first screen. If that fails, it returns null and ends the process. */
 async function setUpMachine(dataPath: string | null): Promise<Installation | null> {
   const result = await findInstallation();
-  if (result.ok) return result.value ?? askForInstallation(dataPath);
+  if (result.ok) return result.value ?? (await joinUnattended()) ?? askForInstallation(dataPath);
   await waitForRepair(result);
+  return null;
+}
+
+/** Handles `--join`. The user is at a terminal, so an error goes to stderr and ends the process. */
+async function joinFromArguments(join: JoinArguments, argv: readonly string[]): Promise<Installation | null> {
+  const { joinInstalled } = await import('../../pairing/unattended');
+  const choices = {
+    kioskMode: argv.includes('--kiosk-mode'),
+    startAtLogin: argv.includes('--start-at-login'),
+    printsAtOnce: argv.includes('--print-at-once'),
+    language: null,
+  };
+  const result = await joinInstalled(join, choices, null);
+  if (result.ok) return result.value;
+  exitWithError(result.message);
+  return null;
+}
+
+/** Handles unattended.json. If that fails, for example because its code is old, it returns null, so that the first screen offers a way on. */
+async function joinUnattended(): Promise<Installation | null> {
+  const { joinFromUnattendedFile } = await import('../../pairing/unattended');
+  const result = await joinFromUnattendedFile(null);
+  if (result.ok) return result.value;
+  log(`the unattended setup has failed: ${result.message}`);
   return null;
 }
 

@@ -17,7 +17,7 @@ const FATAL_RESTART_DELAY_S = 25;
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
-const SETUP_OPTIONS = ['--code-file', '--metrics'];
+const SETUP_OPTIONS = ['--join', '--code-file', '--name', '--metrics'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
 /** These flags are passed to the unit's first run only, not to restarts. */
 const FIRST_RUN_FLAGS = ['--rejoin'];

@@ -1,0 +1,135 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
+import { settingsSchema } from '../../shared/api/settings';
+import type { KioskId } from '../../shared/ballot';
+import type { MessageCode } from '../../shared/i18n/messages';
+import { tryParseJson } from '../json';
+import { type KioskFiles, writeKioskFiles } from '../site/create';
+import { homeFolder, installedSiteFile, joinedFile, readJoinedKiosk } from '../site/folders';
+import { type Installation, type InstallationChoices, install, readInstallation } from '../site/installation';
+import { loadSite, type Result, refused } from '../site/load';
+import { toolCommand } from '../site/remedies';
+import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
+import { type JoinOptions, joinSite } from './joiner';
+
+/** Joining without a screen: with `--join` on the command line, or with unattended.json. */
+
+const UNATTENDED_FILE =
+  process.platform === 'win32'
+    ? path.join(process.env.PROGRAMDATA ?? 'C:\\ProgramData', 'quorum-kiosk', 'unattended.json')
+    : '/etc/quorum-kiosk/unattended.json';
+
+/** A machine that has just booted may not have its network yet, so unattended.json is tried this often after one of these errors. */
+const BOOT_ATTEMPTS = 5;
+const BOOT_RETRY_MS = 2_000;
+const PASSING_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
+
+/** The format of unattended.json. A relative `codeFile` is resolved against that file's folder. */
+const unattendedSchema = z.strictObject({
+  codeFile: z.string().min(1),
+  /** The inviter's address. Without it, the site is found by mDNS. */
+  join: z.string().nullable().default(null),
+  name: z.string().nullable().default(null),
+  language: settingsSchema.shape.language.default(null),
+  kioskMode: z.boolean().default(true),
+  startAtLogin: z.boolean().default(true),
+  printsAtOnce: z.boolean().default(true),
+});
+
+export interface JoinArguments extends Pick<JoinOptions, 'address' | 'name'> {
+  /** The file whose first line is the code. Other users could read a code on the command line. */
+  readonly codeFile: string;
+}
+
+/** Makes the installed app a kiosk of the inviter's site. A machine that is a kiosk already is refused. */
+export async function joinInstalled(
+  args: JoinArguments,
+  choices: InstallationChoices,
+  expectedSite: string | null,
+  home: string = homeFolder(),
+): Promise<Result<Installation>> {
+  const existing = await readInstallation(home);
+  if (!existing.ok) return existing;
+  if (existing.value !== null) return refuseSecondJoin(existing.value, toolCommand('kiosk'), 'choose "Leave the site" in its window first');
+  return joinAndSave(args, expectedSite, home, async (files) => ({ ok: true, value: await install(files, choices, { home }) }));
+}
+
+/** Sets a new machine up from unattended.json. The value is null if there is no such file. */
+export async function joinFromUnattendedFile(
+  expectedSite: string | null,
+  file: string = UNATTENDED_FILE,
+  home: string = homeFolder(),
+): Promise<Result<Installation | null>> {
+  if ((await fileSize(file).catch(() => null)) === null) return { ok: true, value: null };
+  const text = await readText(file);
+  if (!text.ok) return text;
+  const setup = unattendedSchema.safeParse(tryParseJson(text.value));
+  if (!setup.success) {
+    const optionalFields = Object.keys(unattendedSchema.shape).slice(1).join(', ');
+    return refused(`${file} is invalid; it must hold {"codeFile": FILE}, and may also have: ${optionalFields}`);
+  }
+  const { codeFile, join: address, name, ...choices } = setup.data;
+  const args = { address, name, codeFile: path.resolve(path.dirname(file), codeFile) };
+  for (let attempt = 1; ; attempt++) {
+    const result = await joinInstalled(args, choices, expectedSite, home);
+    if (result.ok || attempt === BOOT_ATTEMPTS || !PASSING_ERRORS.includes(result.said.code)) return result;
+    await sleep(BOOT_RETRY_MS);
+  }
+}
+
+/**
+ * Joins a site from a checkout, and returns the new kiosk's number. Unlike `install`, it never moves a folder, because in a checkout the
+ * site's other kiosks may keep their files in the same one.
+ */
+export async function joinCheckout(args: JoinArguments, home: string = homeFolder()): Promise<Result<KioskId>> {
+  const otherHome = 'set QUORUM_HOME to another folder';
+  const joined = readJoinedKiosk(home);
+  if (joined !== null) return refuseSecondJoin(joined, `${toolCommand('kiosk')} ${joined.kiosk}`, otherHome);
+  return joinAndSave(args, null, home, async (files) => {
+    const { site: siteId, uid, kiosks } = files.site;
+    const sitePath = installedSiteFile(siteId, home);
+    const shared = (await fileSize(sitePath)) === null ? null : await loadSite(sitePath);
+    if (shared !== null && !(shared.ok && shared.value.uid === uid))
+      return refused(`${sitePath} belongs to another site of the same name; ${otherHome}, and join with a new code`);
+    const self = kiosks.filter(({ id }) => id === files.kiosk);
+    const site = shared?.ok ? { ...shared.value, kiosks: [...shared.value.kiosks, ...self] } : files.site;
+    await writeKioskFiles(path.dirname(sitePath), { ...files, site });
+    await writeDurably(joinedFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
+    return { ok: true, value: files.kiosk };
+  });
+}
+
+function refuseSecondJoin({ site, kiosk }: Pick<Installation, 'site' | 'kiosk'>, startCommand: string, remedy: string): Result<never> {
+  return refused(
+    `this machine is kiosk ${kiosk} of site ${site} already; start it without --join and --code-file: ${startCommand}\nTo join anew, ${remedy}`,
+  );
+}
+
+async function joinAndSave<T>(
+  { codeFile, address, name }: JoinArguments,
+  expectedSite: string | null,
+  home: string,
+  save: (files: KioskFiles) => Promise<Result<T>>,
+): Promise<Result<T>> {
+  const text = await readText(codeFile);
+  if (!text.ok) return text;
+  try {
+    // Create the folder first, so that the code is not used up if this user can't write there.
+    await makeFolder(home, FOLDER_MODE);
+    const files = await joinSite({ code: text.value.split('\n')[0]!, address, name, expectedSite });
+    return files.ok ? await save(files.value) : files;
+  } catch (error) {
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (syscall === undefined) throw error;
+    return refused(`this kiosk's files can't be written to ${home} (${code}); correct that, and join with a new code`);
+  }
+}
+
+function readText(file: string): Promise<Result<string>> {
+  return readFile(file, 'utf8').then(
+    (text) => ({ ok: true, value: text.trim() }),
+    ({ code }: NodeJS.ErrnoException) => refused(`${file} can't be read (${code}); check its name and its permissions`),
+  );
+}
