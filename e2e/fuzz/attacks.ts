@@ -2,16 +2,24 @@ import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import { tlsOptions } from '../../main/mesh/tls';
+import type { Stranger } from '../../main/pairing/testing/stranger';
 import type { Random } from '../../main/simulator/random';
 import { frame, OPCODES } from './frames';
 import { KioskLink, type LinkOptions } from './link';
+import { randomMalformed } from './messages';
 
 /** How long an attack keeps its connection open, unless the kiosk closes it first. */
 
 const LINGER_MS = 200;
 const TLS_LINGER_MS = 1_000;
 
-type Attack = (random: Random, target: LinkOptions) => Promise<void>;
+export interface Target extends LinkOptions {
+  readonly stranger: Stranger;
+  /** The code of the kiosk's latest invitation, which may have been cancelled. */
+  code: string;
+}
+
+type Attack = (random: Random, target: Target) => Promise<void>;
 
 function noise(random: Random, length: number): Buffer {
   return Buffer.from(Array.from({ length }, () => random.int(0, 255)));
@@ -117,6 +125,19 @@ function badFrame(random: Random): Buffer {
   ])();
 }
 
+/** Returns a malformed version of a pairing message, with or without the newline that ends it. */
+function badPairingMessage(random: Random, message: object): Buffer {
+  const text = JSON.stringify(message);
+  const body = random.pick([
+    () => corrupt(random, Buffer.from(text)),
+    () => Buffer.from(JSON.stringify({ ...message, [random.pick(Object.keys(message))]: randomMalformed(random) })),
+    () => Buffer.from(JSON.stringify(randomMalformed(random)) ?? ''),
+    () => Buffer.from(random.pick(['', 'null', '['.repeat(2_000), `{"__proto__":${text}}`, 'x'.repeat(2_000_000)])),
+    () => noise(random, random.int(1, 9_000)),
+  ])();
+  return random.chance(0.8) ? Buffer.concat([body, Buffer.from('\n')]) : body;
+}
+
 export const ATTACKS: Readonly<Record<string, Attack>> = {
   'noise instead of TLS': (random, target) => sendRaw(target, noise(random, random.int(1, 2_000))),
   'a spoilt ClientHello': async (random, target) => sendRaw(target, corrupt(random, await clientHello())),
@@ -125,6 +146,15 @@ export const ATTACKS: Readonly<Record<string, Attack>> = {
   'TLS without a certificate': (random, target) => sendOverTls(target, false, random.pick(BAD_HTTP_REQUESTS)),
   'a bad request under TLS': (random, target) => sendOverTls(target, true, random.pick(BAD_HTTP_REQUESTS)),
   'noise under TLS': (random, target) => sendOverTls(target, true, noise(random, random.int(1, 9_000))),
+  'a bad proof of the code': async (random, { stranger, port }) => {
+    const message = badPairingMessage(random, { proof: noise(random, 32).toString('base64url') });
+    await send((await stranger.connect(port)).socket, message, LINGER_MS);
+  },
+  'a bad request to join': async (random, { stranger, port, code }) => {
+    // The request names another site and version, so that it is refused even if it is still well-formed.
+    const message = badPairingMessage(random, { ...stranger.request, site: 'other', protocol: -1 });
+    await send((await stranger.prove(code, port)).socket, message, LINGER_MS);
+  },
   'a bad frame': (random, target) => attackLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
   'a bad packet': (random, target) => attackLink(target, random.chance(0.5), (link) => link.sendText(random.pick(BAD_PACKETS))),
   'a bad greeting': (random, target) => attackLink(target, false, (link) => link.sendText(random.pick(BAD_GREETINGS))),

@@ -47,7 +47,8 @@ function formatLatencies({ sales, medianMs, p99Ms, worstMs }: Latencies): string
 const program = createProgram('npm run fuzz --')
   .description(
     'Starts three kiosks that sell, and sends malformed frames and messages to the leader, both without a certificate and with that ' +
-      'of a fourth kiosk. It fails if a kiosk dies, a sale is refused, or a response takes 5 s.',
+      'of a fourth kiosk, and as a machine that wants to join. It fails if an attacker joins, a kiosk dies, ' +
+      'a sale is refused, or a response takes 5 s.',
   )
   .option('--count <n>', 'how many frames and messages to send', integerParser('--count', 1), DEFAULT_COUNT)
   .option('--seed <n>', 'decides what is sent (default: random)', integerParser('--seed', 0))

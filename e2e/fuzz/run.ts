@@ -2,13 +2,16 @@ import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Hello } from '../../main/log/messages';
+import { joinSite } from '../../main/pairing/joiner';
+import { Stranger } from '../../main/pairing/testing/stranger';
 import { Random } from '../../main/simulator/random';
 import { readKeys } from '../../main/site/keyFiles';
 import type { Response } from '../../shared/api/responses';
+import type { InviteResponse } from '../../shared/commands/invite';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { Site } from '../harness/site';
-import { ATTACKS } from './attacks';
-import { KioskLink, type LinkOptions } from './link';
+import { ATTACKS, type Target } from './attacks';
+import { KioskLink } from './link';
 import { randomMalformed } from './messages';
 
 /** The attacker uses the keys of kiosk 1, which is not running. The other kiosks are the site's members. */
@@ -89,6 +92,10 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   if (lostPeers.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lostPeers.join(' ')}`);
   const memoryAfter = await readMemory(pid);
   if (memoryAfter - memoryBefore > GROWTH_BYTES_MAX) failures.push(`its memory grew from ${memoryBefore} to ${memoryAfter} bytes`);
+  // A machine with the code can still join. It gets the first free number only if no attacker was enrolled.
+  const joined = await joinSite({ code: await invite(site, victim), address: `127.0.0.1:${target.port}`, name: null, expectedSite: null });
+  if (!joined.ok) failures.push(`a machine with the code could not join: ${joined.message}`);
+  else if (joined.value.kiosk !== Math.max(...MEMBERS) + 1) failures.push('an attacker was enrolled');
   if (underAttack.sales === 0) failures.push('nothing was sold meanwhile');
   const stallLimitMs = Math.max(STALL_MS, STALL_FACTOR * baseline.worstMs);
   if (underAttack.worstMs > stallLimitMs) failures.push(`a sale took ${underAttack.worstMs.toFixed(0)} ms`);
@@ -98,7 +105,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   return { seed, sent, handshakes, seconds, attacks, baseline, underAttack, worstResponseMs, memoryBefore, memoryAfter, failures };
 }
 
-async function makeTarget(site: Site, kiosk: number): Promise<LinkOptions> {
+async function makeTarget(site: Site, kiosk: number): Promise<Target> {
   const file = await site.readSite();
   const keys = readKeys(site.siteFolder, ROGUE_KIOSK);
   if (!keys.ok) throw new Error(keys.message);
@@ -121,7 +128,18 @@ async function makeTarget(site: Site, kiosk: number): Promise<LinkOptions> {
     supports: 1,
     remembers: [],
   };
-  return { port: file.kiosks.find(({ id }) => id === kiosk)!.port, keys: keys.value, hello };
+  return {
+    port: file.kiosks.find(({ id }) => id === kiosk)!.port,
+    keys: keys.value,
+    hello,
+    stranger: await Stranger.create(),
+    code: await invite(site, kiosk),
+  };
+}
+
+async function invite(site: Site, kiosk: number): Promise<string> {
+  const response = await site.askUntilOk<InviteResponse>(kiosk, { op: 'invite' });
+  return 'code' in response ? response.code : '';
 }
 
 /** Sends the attacks. Malformed messages, which a kiosk just ignores, share one link. Every other attack opens its own connection. */
@@ -133,7 +151,7 @@ class Sender {
   private link: KioskLink | null = null;
 
   constructor(
-    private readonly target: LinkOptions,
+    private readonly target: Target,
     private readonly random: Random,
     private readonly site: Site,
     private readonly victim: number,
@@ -141,6 +159,9 @@ class Sender {
 
   async sendBatch(count: number): Promise<void> {
     const targetCount = this.sent + count;
+    // Attack the pairing listener both with an invitation and, less often, without one.
+    if (this.random.chance(0.05)) await this.site.ask(this.victim, { op: 'invite', cancel: true });
+    else if (this.random.chance(0.2)) this.target.code = await invite(this.site, this.victim);
     while (this.sent < targetCount) {
       if ((this.handshakes + 2) * ATTACKS_PER_HANDSHAKE <= this.sent && this.random.chance(0.02)) {
         const [name, attack] = this.random.pick(Object.entries(ATTACKS));
