@@ -53,7 +53,7 @@ const GAP_MS = [250, 1_000] as const;
 const GAP_BETWEEN_CHANGES_MS = [700, 2_500] as const;
 const LEADER_CHANCE = 0.4;
 const HOUR_S = 3_600;
-/** How far a clock may jump back. It is less than a day, because certificates are valid from one day before the site was created. */
+/** How far a clock may jump back. */
 const CLOCK_BACK_MAX_S = 20 * HOUR_S;
 const CLOCK_AHEAD_MAX_S = 2 * 365 * 24 * HOUR_S;
 

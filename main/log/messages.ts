@@ -8,7 +8,7 @@ import { SHOP_SCHEMAS } from './values';
 
 const HISTORY_ENTRIES_MAX = 1_024;
 
-/** All messages between kiosks: the Paxos messages, and four others sent over the same links. A link's certificate names the sender. */
+/** All messages between kiosks: the Paxos messages, and four others sent over the same links. A link's key names the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
   /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer serves them from its archive, not its replica. */
@@ -48,7 +48,7 @@ export const logStatusSchema = z.object({
 });
 export type LogStatus = z.infer<typeof logStatusSchema>;
 
-/** The handshake of a new link. The certificate proves the kiosk's id. */
+/** The handshake of a new link. The link's key proves the kiosk's id. */
 export const helloSchema = logStatusSchema.extend({
   site: z.string().max(64),
   uid: z.string().max(64),

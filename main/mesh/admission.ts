@@ -38,7 +38,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, pee
 /** Returns the reason why a peer's key may not link now, or null if it may. */
 export function findKeyRefusal(check: KeyCheck): Refused | null {
   if (!check.ok) return check;
-  return check.isStolen ? { ...refused(`kiosk ${check.kiosk} was entered as stolen, so its keys are refused`), isRevoked: true } : null;
+  return check.isStolen ? { ...refused(`kiosk ${check.kiosk} was entered as stolen, so its keys are refused`), isStolen: true } : null;
 }
 
 /**

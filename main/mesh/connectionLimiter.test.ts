@@ -85,7 +85,7 @@ describe('the gate before TLS', () => {
     expect(limiter.size).toBe(UNAUTHENTICATED_MAX);
   });
 
-  it('lets a kiosk with a certificate call again at once, any number of times', () => {
+  it('lets an authenticated kiosk call again at once, any number of times', () => {
     const { limiter, connect, startHandshake } = createLimiter();
     for (let attempt = 0; attempt < 5 * HANDSHAKES_BURST; attempt += 1) {
       const socket = connect();

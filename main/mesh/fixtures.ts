@@ -147,7 +147,7 @@ export class TestNetwork {
       acceptsVouched: options.acceptsVouched ?? (() => true),
       onLostKey: (other) => node.record(node.lostKeys, other),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
-      onRevoked: () => node.record(node.refusals, 'told that it is revoked'),
+      onStolen: () => node.record(node.refusals, 'told that it is stolen'),
       onDuplicateId: () => undefined,
       onRemoved: (slot) => node.record(node.removed, slot),
       onOtherLog: (other, { generation }) => node.record(node.otherLogs, `${other} of ${generation}`),

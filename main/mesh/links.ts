@@ -118,7 +118,7 @@ export class Links {
       },
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
-      onRevoked: () => this.onRevoked(),
+      onStolen: () => this.onStolen(),
       onDuplicateId: () => {
         this.hasDuplicateId = true;
         feed.changed();
@@ -178,7 +178,7 @@ export class Links {
   /** Closes the links that are no longer allowed. Called regularly, and whenever the keyring changes. */
   tick(): void {
     const { files, self } = this.deps;
-    if (this.closePromise === null && files.keyring.trust(self.id) === 'stolen') this.onRevoked();
+    if (this.closePromise === null && files.keyring.trust(self.id) === 'stolen') this.onStolen();
     this.mesh?.closeDisallowedLinks();
   }
 
@@ -225,7 +225,7 @@ export class Links {
     return !engine.canPropose || this.joiningKiosks.has(kiosk) || driver.view().members.some((member) => member.kiosk === kiosk);
   }
 
-  private onRevoked(): void {
+  private onStolen(): void {
     const { driver, self } = this.deps;
     driver.input({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
   }

@@ -162,9 +162,9 @@ export class Mesh {
 
   private onRefusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
-    const { removedFrom, isRevoked, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
+    const { removedFrom, isStolen, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
     if (typeof removedFrom === 'number' && Number.isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
-    if (isRevoked === true) this.options.onRevoked();
+    if (isStolen === true) this.options.onStolen();
     if (isDouble === true) this.options.onDuplicateId();
     const parsed = logStatusSchema.safeParse(standing);
     if (parsed.success) this.options.onOtherLog(kiosk, parsed.data);

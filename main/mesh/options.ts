@@ -26,7 +26,7 @@ export interface LinkRefusal {
   /** The slot from which the refused kiosk is no longer a member. */
   readonly removedFrom?: Slot;
   /** True if the refused kiosk was entered as stolen. */
-  readonly isRevoked?: boolean;
+  readonly isStolen?: boolean;
   /** True if another machine is already linked under the refused kiosk's id. */
   readonly isDouble?: boolean;
   /** The status of the refusing kiosk's log. It is present if the link was refused because the two kiosks have different logs. */
@@ -49,7 +49,7 @@ export interface MeshOptions {
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
   onRemoved(slot: Slot): void;
   /** Called when a peer reports that this kiosk was entered as stolen. */
-  onRevoked(): void;
+  onStolen(): void;
   /** Called when a peer reports that another machine is using this kiosk's id. */
   onDuplicateId(): void;
   /** Called when a peer refuses a link because it has a different log. That peer may no longer be a member. */

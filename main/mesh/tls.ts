@@ -37,6 +37,8 @@ export function tlsOptions({ link, certificate }: LinkKeys) {
   return {
     key: link.export({ type: 'pkcs8', format: 'pem' }).toString(),
     cert: certificate,
+    // Without a list, Node would take the time to load its built-in authorities.
+    ca: [] as string[],
     minVersion: 'TLSv1.3',
     rejectUnauthorized: false,
     secureOptions: constants.SSL_OP_NO_TICKET,

@@ -39,7 +39,7 @@ describe('a stolen kiosk', () => {
     const stolenNode = await network.startMesh(2, keys2);
     const caller = await network.startMesh(1, keys1, { peers: [at(2, stolenNode)], keyring: makeKeyring({ stolen: [2] }) });
     await caller.waitForRefusal(/kiosk 2 was entered as stolen/);
-    for (const node of [dialer, stolenNode]) await node.waitForRefusal(/told that it is revoked/);
+    for (const node of [dialer, stolenNode]) await node.waitForRefusal(/told that it is stolen/);
     expect(caller.links).toEqual([]);
   });
 
@@ -53,7 +53,7 @@ describe('a stolen kiosk', () => {
     keyring.markStolen([2]);
     one.mesh.closeDisallowedLinks();
     expect(one.mesh.linkedKiosks()).toEqual([]);
-    await two.waitForRefusal(/told that it is revoked/);
+    await two.waitForRefusal(/told that it is stolen/);
     await one.waitForRefusal(/no link with kiosk 4 .*a stolen kiosk has enrolled it/);
   });
 });

@@ -52,8 +52,8 @@ export class Keyring {
     if (this.getPinned(kiosk) !== undefined) return 'pinned';
     const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
     const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
-    const isRevoked = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer);
-    return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(isRevoked) ? 'unknown' : 'vouched';
+    const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer);
+    return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
   }
 
   /** Returns a kiosk's enrolment, then its signer's, and so on up to a root. It ends early at an unknown signer or a bad signature. */
