@@ -65,7 +65,7 @@ it('borrows only when it has a durable ledger', () => {
 
 it.each<[string, (rig: EscrowRig) => unknown]>([
   ['it was removed', (rig) => rig.removeFromMembers()],
-  ['its certificate is revoked', ({ config }) => Object.assign(config, { isRevoked: () => true })],
+  ['it is stolen', ({ office }) => office.steal()],
   ['there is nothing to lend', ({ office }) => office.changeEvent({ keep: 0 })],
 ])('does not borrow if %s', (_, arrange) => {
   const rig = new EscrowRig();
@@ -112,19 +112,15 @@ it('closes a reserve that was lent after its ledger had ended', () => {
   expect(rig.records).toEqual([CLOSED]);
 });
 
-it('reports the sales of a stolen reserve, and borrows again only with a new certificate', () => {
+it('reports the sales of a reserve that was written off as stolen, frees none of its numbers, and borrows another', () => {
   const rig = new EscrowRig();
   rig.sell('a');
-  rig.config.isRevoked = (serial) => serial === 'A';
+  rig.office.execute({ op: 'write-off', reserve: RESERVE_ID, soldUpTo: 'stolen' });
   rig.connect();
-  rig.apply();
   rig.sync();
   rig.apply();
-  expect(rig.proposed).toMatchObject([{ soldUpTo: 'stolen' }, { sales: [{ requestId: 'a' }], last: false }]);
-  rig.config.certificate = () => 'B';
-  rig.wait(100);
-  rig.apply();
-  expect(rig.proposed.slice(2)).toMatchObject([{ last: true }, { op: 'lend', certificate: 'B' }]);
+  expect(rig.proposed).toMatchObject([{ sales: [{ requestId: 'a' }], last: true }, { op: 'lend' }]);
+  expect(rig.office.matchEvent).toMatchObject({ sold: 1, heldBack: 9 });
 });
 
 it('does not renew a reserve that the pool could not fill, until the fair shares change', () => {

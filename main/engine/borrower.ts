@@ -3,19 +3,9 @@ import type { CommandResult } from '../../shared/commands/results';
 import { OFFLINE_VERSION, RESERVES_VERSION } from '../../shared/constants';
 import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../shared/domain/reserves';
 import { type Ledger, reserveOfSale } from '../tickets';
+import { type CommandBody, createAutomatic } from './automatic';
 import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
-
-/** The id prefix and the clerk of the commands that a kiosk issues by itself. */
-const AUTO_ID_PREFIX = 'auto:';
-const AUTO_CLERK = 'kiosk';
-
-/** Reports whether a kiosk issued this command by itself. Such a command is not resumed after a restart, and no clerk is asked about it. */
-export function isAutomatic(command: Command): boolean {
-  return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === AUTO_CLERK) || 'offline' in command;
-}
-
-type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
 
 /** How many numbers of each event a kiosk should hold. */
 type Shares = ReadonlyMap<string, number>;
@@ -74,7 +64,7 @@ export class Borrower {
   }
 
   tick(): void {
-    const { replica, tickets, config, rules, enqueueInput } = this.deps;
+    const { replica, tickets, rules, enqueueInput } = this.deps;
     if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.ledger.length, this.writer.durable)) return;
     for (const command of this.isUpgraded ? this.ledger.nextReports(MAX_SALES_PER_SETTLE) : [])
@@ -84,19 +74,15 @@ export class Borrower {
     const body = this.nextSiteFileCommand() ?? this.nextCommand(shares);
     if (body === null) return;
     this.commandCount += 1;
-    const { kiosk } = config.self;
-    const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${this.commandCount}`;
-    const command = { ...body, requestId, kiosk, clerk: AUTO_CLERK, issued: tickets().applied, at: replica.clusterTime };
+    const command = createAutomatic(this.deps, body, String(this.commandCount));
     this.inFlight = { command, shares: [...shares].join() };
     enqueueInput({ type: 'propose', command });
   }
 
-  /** Returns a command that copies a revoked certificate or a `keep` setting from the site file into the log, or null. */
+  /** Returns a command that copies a `keep` setting from the site file into the log, or null. */
   private nextSiteFileCommand(): CommandBody | null {
     const { config, tickets, replica, now } = this.deps;
-    const { reserves, inventory } = tickets();
-    const stolenReserve = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
-    if (stolenReserve !== undefined) return { op: 'write-off', reserve: stolenReserve.id, soldUpTo: 'stolen' };
+    const { inventory } = tickets();
     const event = config.events.find(({ id, keep }) => keep && inventory.get(id) && inventory.get(id)!.spec.keep === undefined);
     if (event === undefined || replica.view(now()).role !== 'leader') return null;
     return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
@@ -131,7 +117,6 @@ export class Borrower {
       return {
         op: 'lend',
         incarnation,
-        certificate: config.certificate(),
         after: tickets().reserves.findNewestId(kiosk),
         wanted: requested,
       };
@@ -155,10 +140,9 @@ export class Borrower {
   }
 
   /** Reports whether the unsold numbers of a reserve may be returned. */
-  private mayEnd({ id, state, certificate, items }: Reserve): boolean {
-    const { config, rules } = this.deps;
-    // Do not end a stolen reserve while its certificate is in use, or each new reserve would be written off too, draining the pool.
-    if (!this.ledger.isClosed(id) || (state === 'stolen' && certificate === config.certificate())) return false;
+  private mayEnd({ id, items }: Reserve): boolean {
+    const { rules } = this.deps;
+    if (!this.ledger.isClosed(id)) return false;
     return !this.ledger.isLost(id) || rules.mayEndLost(items.every(({ tickets }) => tickets.length === 0));
   }
 
@@ -189,7 +173,7 @@ export class Borrower {
     const { kiosk, incarnation } = config.self;
     const { reserves, memberships, now } = tickets();
     const shares = reserves.fairShares(kiosk, memberships.at(-1)!.members.length, now);
-    const mayHold = () => !this.isStopping && tickets().isMember(incarnation) && !config.isRevoked(config.certificate());
+    const mayHold = () => !this.isStopping && tickets().isMember(incarnation) && !tickets().roster.isStolen(kiosk);
     return shares.size === 0 || mayHold() ? shares : new Map();
   }
 

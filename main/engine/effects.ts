@@ -26,10 +26,8 @@ export interface EngineConfig
   readonly snapshotCommands: number;
   /** Creates the application, either empty or from a snapshot. */
   readonly application: (snapshot: Snapshot | null) => Tickets;
-  /** Returns the serial number of this kiosk's certificate. */
-  readonly certificate: () => string;
-  /** Reports whether the site file revokes the certificate with this serial number. */
-  readonly isRevoked: (certificate: string) => boolean;
+  /** Returns the kiosks that this kiosk's keyring lists as stolen. The log may lack some of them. */
+  readonly listStolen: () => readonly KioskId[];
   /** The path of the data folder. The engine uses it only in messages. */
   readonly dataFolder: string;
 }

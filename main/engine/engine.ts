@@ -15,13 +15,14 @@ import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
 import { newShift, type Tickets, toShiftView } from '../tickets';
-import { isAutomatic } from './borrower';
+import { isAutomatic } from './automatic';
 import { COMMAND_TRAITS, createBootstrapCompleter, describeReplica, type EngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, Stop } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
 import { PendingRequests } from './pendingRequests';
 import { Reads } from './reads';
+import { Reconciler } from './reconciler';
 import { ENGINE_RULES, type EngineRules } from './rules';
 import { SplitBrainGuard } from './splitBrainGuard';
 
@@ -45,6 +46,7 @@ export class Engine {
   readonly fences: Fences;
   readonly guard: SplitBrainGuard;
   readonly escrow: Escrow;
+  private readonly reconciler: Reconciler;
   private readonly replica: Replica<Shop>;
   private readonly inputs: Input<Shop>[] = [];
   private application: Tickets;
@@ -83,8 +85,15 @@ export class Engine {
         completeBootstrap: createBootstrapCompleter(config.events, config.locality),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
+        vetoAddition: (command) => {
+          const { roster } = this.application;
+          const { kiosk } = command.change;
+          if (!rules.mayAdd(roster.isStolen(kiosk))) return 'not_allowed';
+          return isAutomatic(command) && !rules.mayAddItself(roster.isJoining(kiosk)) ? 'withdrawn' : null;
+        },
         journalsFirst: (command) => this.application.commandsVersion >= OFFLINE_VERSION && rules.journalsFirst(command),
-        hasResult: (command) => isAutomatic(command) || this.application.knownResult(command) !== null,
+        isAutomatic,
+        hasResult: (command) => this.application.knownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
       },
@@ -107,6 +116,7 @@ export class Engine {
     this.fences = new Fences(deps, persisted.fences ?? {});
     this.guard = new SplitBrainGuard(deps, this.fences, persisted.records);
     this.escrow = new Escrow(deps, persisted.ledger ?? [], this.requests, this.guard, this.fences);
+    this.reconciler = new Reconciler(deps);
     this.requests.restore(this.view(0).pending);
   }
 
@@ -304,6 +314,7 @@ export class Engine {
       guard.tick();
       requests.tick(guard.problem === null && (replica.canPropose || replica.electing), this.escrow.offline);
       this.reads.tick(this.online);
+      this.reconciler.tick();
     }
     if (this.inputs.length > 0) this.advance(false);
   }

@@ -3,7 +3,8 @@ import { RESERVE_ID } from '../tickets/testing/office';
 import { buyCommand, command, EscrowRig } from './testing/rig';
 
 it.each([
-  { op: 'lend', incarnation: 'incarnation1', certificate: 'A', after: RESERVE_ID },
+  { op: 'lend', incarnation: 'incarnation1', after: RESERVE_ID },
+  { op: 'stolen', kiosks: [2] },
   { op: 'write-off', reserve: RESERVE_ID, soldUpTo: 'stolen' },
   { op: 'change', change: { kind: 'remove', kiosk: 1 }, outcome: 'done' },
   { op: 'event', action: { kind: 'close', event: 'match' } },

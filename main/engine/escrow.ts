@@ -5,7 +5,8 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import type { LedgerRecord } from '../log/ledger';
 import { Ledger, type Refused } from '../tickets';
-import { Borrower, isAutomatic } from './borrower';
+import { isAutomatic } from './automatic';
+import { Borrower } from './borrower';
 import type { EngineDeps, Event } from './effects';
 import type { Fences } from './fences';
 import { LedgerWriter } from './ledgerWriter';
@@ -15,7 +16,16 @@ import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /** The commands whose effects a kiosk needs for offline sales. Their commit index is journaled, so that they survive a power cut. */
-const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
+const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
+  'lend',
+  'write-off',
+  'stolen',
+  'import',
+  'change',
+  'event',
+  'clerk',
+  'shift',
+]);
 
 /** Coordinates this kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and every applied command. */
 export class Escrow {

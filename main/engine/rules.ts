@@ -30,6 +30,10 @@ export interface EngineRules extends Rules {
   mayRefuse(isInFlight: boolean): boolean;
   /** Whether this kiosk must stop selling, even offline, because the members in `by` have a different state and no side has a majority. */
   isDisputed(by: readonly KioskId[]): boolean;
+  /** Whether the leader may add or readmit a kiosk: never one that is stolen. */
+  mayAdd(isStolen: boolean): boolean;
+  /** Whether a kiosk may be added at its own request: only while it is joining, because the request may arrive after its removal. */
+  mayAddItself(isJoining: boolean): boolean;
 }
 
 export const ENGINE_RULES: EngineRules = {
@@ -47,4 +51,6 @@ export const ENGINE_RULES: EngineRules = {
   journalsFirst: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,
   isDisputed: (by) => by.length > 0,
+  mayAdd: (isStolen) => !isStolen,
+  mayAddItself: (isJoining) => isJoining,
 };

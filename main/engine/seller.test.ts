@@ -21,10 +21,7 @@ describe('an offline kiosk', () => {
 
   it.each<[string, (rig: EscrowRig) => unknown]>([
     ['it is fenced', ({ guard }) => Object.assign(guard, { maySellOffline: false })],
-    [
-      'the certificate of its reserve is revoked',
-      ({ config }) => Object.assign(config, { certificate: () => 'B', isRevoked: (serial: string) => serial === 'A' }),
-    ],
+    ['it is stolen', ({ office }) => office.steal()],
     ['it was removed', (rig) => rig.removeFromMembers()],
     ['its reserve is written off', ({ office }) => office.writeOff(5)],
     ['it has closed its reserve', ({ escrow }) => escrow.ledger.add({ t: 'closed', reserve: RESERVE_ID })],

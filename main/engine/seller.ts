@@ -63,7 +63,7 @@ export class Seller {
     const { incarnation } = config.self;
     const reserve = tickets().reserves.heldBy(incarnation).at(-1);
     if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
-    return tickets().isMember(incarnation) && !config.isRevoked(reserve.certificate) ? reserve : null;
+    return tickets().isMember(incarnation) ? reserve : null;
   }
 
   /** Whether buys are sold from the reserve. */

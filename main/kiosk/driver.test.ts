@@ -60,8 +60,7 @@ async function bootstrapDriver() {
       batchesInFlight: 2,
       snapshotSlots: 1_000,
       snapshotCommands: 1_000,
-      certificate: () => '',
-      isRevoked: () => false,
+      listStolen: () => [],
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
       application: (snapshot) => new Tickets(snapshot),

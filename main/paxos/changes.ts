@@ -48,7 +48,8 @@ export function planChange(
         const hasLostData = neighbour !== undefined && !sameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
-      if (members.length >= MEMBERS_MAX) return withOutcome('not_allowed');
+      const veto = members.length >= MEMBERS_MAX ? 'not_allowed' : core.config.vetoAddition(command);
+      if (veto !== null) return withOutcome(veto);
       const newcomer = findReadyNode(core, election, change.kiosk);
       return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
     }
@@ -63,6 +64,8 @@ export function planChange(
     }
     case 'readmit': {
       if (member === undefined) return withOutcome('unknown_kiosk');
+      const veto = core.config.vetoAddition(command);
+      if (veto !== null) return withOutcome(veto);
       const newcomer = findReadyNode(core, election, change.kiosk);
       if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
       if (isChangePending || newcomer === null) return member.kiosk === core.config.self.kiosk ? withOutcome('already') : null;

@@ -49,6 +49,8 @@ export interface ReplicaConfig<A extends App = App> {
   readonly deadline?: () => number | null;
   /** Reports whether the application already has a result for a command, in which case it is no longer pending. The default is false. */
   readonly hasResult?: (command: A['command']) => boolean;
+  /** Reports whether the application proposes a command again by itself, so that it need not stay pending. The default is false. */
+  readonly isAutomatic?: (command: A['command']) => boolean;
   /**
    * Returns the id of the request that a command cancels, or null, which is the default. A cancelling command is journaled as soon as
    * it is proposed, and is sent again after a restart.
@@ -61,6 +63,8 @@ export interface ReplicaConfig<A extends App = App> {
   readonly journalsFirst?: (command: A['command']) => boolean;
   /** Lets the application refuse the removal of a member. Returns the command's `outcome`, or null to allow it (the default). */
   readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
+  /** Like `vetoRemoval`, for an `add` of a node that is not a member, and for a `readmit`. It is asked again while the command waits. */
+  readonly vetoAddition?: (addition: ConfigurationEntry<A>['command']) => string | null;
   /**
    * Reports whether only the node that submitted a command has to learn at once that it is committed. The others then learn it with
    * the next Accept, or within two ticks, which saves one message per node and slot. The default is false.
@@ -87,9 +91,11 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     completeBootstrap: (entry) => entry,
     deadline: () => null,
     hasResult: () => false,
+    isAutomatic: () => false,
     cancels: () => null,
     journalsFirst: () => false,
     vetoRemoval: () => null,
+    vetoAddition: () => null,
     notifiesOriginOnly: () => false,
     discardsOnRecovery: () => false,
     ...config,

@@ -141,6 +141,11 @@ export class Core {
     return isMember(this.voters, this.config.self);
   }
 
+  /** Reports whether a command can be dropped from `pending`, because nobody is left in doubt about its outcome. */
+  isSettled(command: Command): boolean {
+    return this.config.isAutomatic(command) || this.config.hasResult(command);
+  }
+
   /** Whether a write has waited so long that another node should lead. */
   get hasSlowDisk(): boolean {
     return this.out.diskDelayMs(this.now) > SLOW_DISK_MS;

@@ -484,7 +484,7 @@ export class Replica<A extends App = App> {
     this.snapshots.offer(snapshot);
     core.log.compact(Math.max(core.log.base, snapshot.slot - core.config.keptSlots));
     for (const [id, command] of core.pending) {
-      if (core.config.hasResult(command)) core.pending.delete(id);
+      if (core.isSettled(command)) core.pending.delete(id);
       else core.write({ t: 'pending', command });
     }
     if (core.learnedLog.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.learnedLog });
@@ -499,7 +499,7 @@ export class Replica<A extends App = App> {
     core.installing = false;
     this.takenTo = start.slot;
     this.snapshots.onInstalled();
-    for (const [id, command] of core.pending) if (core.config.hasResult(command)) this.routing.onCommitted(id);
+    for (const [id, command] of core.pending) if (core.isSettled(command)) this.routing.onCommitted(id);
   }
 
   /**

@@ -78,7 +78,7 @@ export class Routing {
     for (const { value } of log.range(log.commitIndex + 1, log.last)) {
       for (const command of commandsIn(value)) if (command.kiosk === config.self.kiosk) pending.set(command.requestId, command);
     }
-    for (const [id, command] of pending) if (decidedIds.has(id) || config.hasResult(command)) pending.delete(id);
+    for (const [id, command] of pending) if (decidedIds.has(id) || this.core.isSettled(command)) pending.delete(id);
   }
 
   propose(command: Command): void {

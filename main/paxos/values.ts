@@ -69,7 +69,7 @@ export interface ChangeCommand extends Command {
   /**
    * Set by the leader if the command leaves the members as they are. It is then logged in a batch instead of a configuration entry.
    * The values are `done` (a transfer of leadership, or the withdrawal of an addition), `already`, `change_pending`, `unknown_kiosk`,
-   * `not_allowed`, `withdrawn`, and whatever `ReplicaConfig.vetoRemoval` returns.
+   * `not_allowed`, `withdrawn`, and whatever the vetoes in `ReplicaConfig` return.
    */
   readonly outcome?: string | undefined;
 }

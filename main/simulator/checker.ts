@@ -44,7 +44,7 @@ export class Checker {
   /** The commit index that each incarnation has on disk. */
   private readonly commitIndexes = new Map<string, number>();
   private version = 1;
-  private readonly model = new Model();
+  readonly model = new Model();
   readonly reserves = new ReserveChecker(this.model);
   /** For each ballot, the slots in which its leader proposed a membership change. */
   private readonly changeSlots = new Map<string, Set<number>>();

@@ -7,6 +7,7 @@ import { ballot, batch } from '../paxos/fixtures';
 import { type RunOptions, runRandomSimulation } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
+import { addStolenKiosk, delayOwnAddition } from './scenarios/roster';
 
 /** How many seeds are tried per variant. Each red variant is a deliberate bug, which the simulator must catch within this many. */
 const MAX_SEEDS = 400;
@@ -374,6 +375,26 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
   },
+  {
+    name: 'gives one number to two machines',
+    variant: { corrupt: ({ roster }) => Object.assign(roster, { get: () => undefined }) },
+    caughtBy: /enrol should be refused/,
+  },
+  {
+    name: 'leaves the reserve of a stolen kiosk open',
+    variant: {
+      corrupt: ({ reserves }) => {
+        const { end } = reserves;
+        reserves.end = (reserve, state, isUnsold) => (state === 'stolen' ? [] : end.call(reserves, reserve, state, isUnsold));
+      },
+    },
+    caughtBy: /stolen: reserve .* is open/,
+  },
+  {
+    name: 'forgets a theft',
+    variant: { corrupt: ({ roster }) => Object.assign(roster, { isStolen: () => false }) },
+    caughtBy: /stolen: |reconciled: |should be refused as not_allowed/,
+  },
 ];
 
 function findViolation(
@@ -418,6 +439,16 @@ describe('red variants', () => {
 
   it('prints originals from a ledger that may lack claims: caught by the scenario', () => {
     expect(() => loseCounter(1, 'old', { rules: { actsAsOwner: () => true } })).toThrow(/two originals/);
+  });
+
+  it('adds a stolen kiosk: caught by the scenario', () => {
+    expect(addStolenKiosk(1)).toMatchObject({ ok: false });
+    expect(addStolenKiosk(1, { rules: { mayAdd: () => true } })).toMatchObject({ ok: true });
+  });
+
+  it('lets a removed kiosk add itself: caught by the scenario', () => {
+    expect(delayOwnAddition(1)).toEqual([1, 2, 3]);
+    expect(delayOwnAddition(1, { rules: { mayAddItself: () => true } })).toEqual([1, 2, 3, 4]);
   });
 
   it('has a split-brain guard that ignores a dispute: caught by the scenario', () => {

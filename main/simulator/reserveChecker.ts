@@ -109,6 +109,8 @@ export class ReserveChecker {
       'conflicts listed',
       `${alarmCount} of ${this.model.conflicts.length} conflicts at gates are listed`,
     );
+    const stolenReserve = reserves.open.find(({ kiosk }) => this.model.stolen.has(kiosk));
+    assertRule(stolenReserve === undefined, 'stolen', `reserve ${stolenReserve?.id} is open, but its kiosk is stolen`);
     if (this.newestReserves.size === 0) return;
     for (const pool of inventory.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();

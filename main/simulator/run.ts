@@ -8,6 +8,7 @@ import type { InjectedBugs } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
 import { addOfflineCustomer, checkManyEvents, checkReserves, cutPowerAfterSettles, injectReserveFaults, RESERVE_SIZES } from './reserveRun';
+import { checkRoster } from './rosterRun';
 import { type ClientRequest, Site } from './site';
 
 /** The simulated duration of the phase with faults, and the time that the site is given to converge afterwards. */
@@ -104,6 +105,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
   if (random.chance(0.15)) recover(site, random, ids, survivors);
   checkIdle(site);
   if (options.reserves) checkManyEvents(site, random);
+  if (random.chance(0.5)) checkRoster(site, random, faults);
   return {
     seed: options.seed,
     steps: site.steps,

@@ -10,6 +10,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
 import { ALPHA, type Peer } from '../paxos';
 import { member } from '../paxos/fixtures';
+import { fakeEnrolment } from '../tickets/fixtures';
 import { Checker } from './checker';
 import { type Faults, NO_FAULTS } from './faults';
 import { CRASH_POINTS, type CrashPoint, type InjectedBugs, LEDGER_CRASH_POINTS, SimulatedKiosk, type World } from './kiosk';
@@ -86,8 +87,8 @@ export class Site implements World {
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
-  /** The kiosks whose certificates are revoked in the site files of all other kiosks. */
-  readonly revoked = new Set<KioskId>();
+  /** If false, kiosks keep their links with one that the log calls stolen, as they do for a moment before they close them. */
+  closesLinks = true;
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
   /** Returns a timeout for a new client, which then makes only one attempt, or null for a client that retries until it has a result. */
   drawTimeout: () => number | null = () => null;
@@ -102,6 +103,8 @@ export class Site implements World {
   readonly schedule = new Scheduler();
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<string>();
+  /** The kiosks that each kiosk's keyring lists as stolen. A keyring survives crashes and the loss of the data folder. */
+  private readonly lockedOut = new Map<KioskId, readonly KioskId[]>();
   /** Directed pairs `a>b` for which kiosk a believes that it has a link with kiosk b. */
   private readonly links = new Set<string>();
   /** The requests that wait for a response, by handle. */
@@ -267,7 +270,31 @@ export class Site implements World {
   heal(): void {
     this.log(0, 'all links are restored');
     this.cuts.clear();
+    for (const [id, kiosks] of this.lockedOut) for (const kiosk of kiosks) this.cut(id, kiosk, true);
     for (const a of this.kiosks.keys()) for (const b of this.kiosks.keys()) if (a < b) this.relink(a, b);
+  }
+
+  /** Marks a kiosk as stolen in the keyring of kiosk `id`, which ends their link for good. */
+  lockOut(id: KioskId, stolen: KioskId): void {
+    if (id === stolen || this.listLockedOut(id).includes(stolen)) return;
+    this.lockedOut.set(id, [...this.listLockedOut(id), stolen]);
+    this.cut(id, stolen, true);
+  }
+
+  listLockedOut(id: KioskId): readonly KioskId[] {
+    return this.lockedOut.get(id) ?? [];
+  }
+
+  /** Starts a new machine, which is not a member, and returns its number. */
+  addMachine(): KioskId {
+    const id = this.kiosks.size + 1;
+    this.kiosks.set(id, this.createKiosk(id, COMMANDS_VERSION));
+    this.start(id);
+    return id;
+  }
+
+  enrol(inviter: KioskId, newcomer: KioskId): ClientRequest {
+    return this.submit(inviter, { op: 'enrol', ...fakeEnrolment(newcomer, this.newId('machine'), inviter) });
   }
 
   /** Returns the leader, or null unless exactly one kiosk claims to be the leader. */
@@ -420,7 +447,7 @@ export class Site implements World {
     return `${prefix}${this.counter}`;
   }
 
-  private createKiosk(id: KioskId): SimulatedKiosk {
+  private createKiosk(id: KioskId, supports = this.options.supports?.get(id)): SimulatedKiosk {
     const { options } = this;
     const { keep } = options;
     const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
@@ -428,9 +455,8 @@ export class Site implements World {
       uid: 'uid00000',
       // Swiss francs exercise cash rounding.
       locality: { ...LOCALITY, currency: 'CHF' },
-      supports: options.supports?.get(id) ?? (keep === undefined ? 1 : COMMANDS_VERSION),
-      certificate: () => String(id),
-      isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
+      supports: supports ?? (keep === undefined ? 1 : COMMANDS_VERSION),
+      listStolen: () => this.listLockedOut(id),
       dataFolder: `data${id}`,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
@@ -470,6 +496,7 @@ export class Site implements World {
     const { engine } = kiosk;
     this.schedule.after(TICK_MS, () => {
       if (kiosk.engine !== engine) return;
+      if (this.closesLinks) for (const stolen of kiosk.tickets.roster.stolen) this.lockOut(kiosk.id, stolen);
       kiosk.input({ type: 'tick' });
       this.tick(kiosk);
     });

@@ -71,3 +71,9 @@ export function batch(...commands: Command[]): Value {
 export function applyOne(tickets: Tickets, command: Command) {
   return tickets.apply(tickets.applied + 1, batch(command))[0]!;
 }
+
+/** Returns the fields of an `enrol` command. The state machine checks no signature, so the keys are made up from the machine's name. */
+export function fakeEnrolment(kiosk: number, machine: string, by: number | null) {
+  const enrolment = { kiosk, link: machine.padEnd(43, 'l'), signing: machine.padEnd(43, 's'), by, signature: '0'.repeat(86) };
+  return { enrolment, name: machine, host: '127.0.0.1', port: 7_400 + kiosk };
+}

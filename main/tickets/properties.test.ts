@@ -6,7 +6,7 @@ import { LOCALITY } from '../../shared/testing/locality';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
 import { Random } from '../simulator/random';
-import { batch, bootstrap, event, PIN } from './fixtures';
+import { batch, bootstrap, event, fakeEnrolment, PIN } from './fixtures';
 import { Tickets } from './index';
 import { listTickets, Model } from './testing/model';
 
@@ -30,6 +30,8 @@ const OUTCOMES = {
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   shift: 'ok shift_elsewhere shift_closed drawer_short',
   change: 'ok change_pending no_member withdrawn',
+  enrol: 'ok number_taken enrolment_of_other',
+  stolen: 'ok stolen_self',
 };
 
 /** Generates a random command. It usually refers to existing sales, holds and shifts, and often uses boundary values as amounts. */
@@ -113,12 +115,15 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
         op: 'clerk',
         action: { kind: 'change', target: clerk.target, ...pick({ permissions: clerk.permissions }, { active: random.chance(0.5) }) },
       },
-      {
-        op: 'change',
-        change: { kind: pick('add', 'remove'), kiosk: pick(4, 5) },
-        outcome: pick('already', 'change_pending', 'unknown_kiosk'),
-      },
     ),
+    {
+      op: 'change',
+      change: { kind: pick('add', 'remove'), kiosk: pick(4, 5) },
+      outcome: pick('already', 'change_pending', 'unknown_kiosk'),
+    },
+    random.chance(0.7)
+      ? { op: 'enrol', ...fakeEnrolment(pick(1, 4, 4, 5), pick('one', 'two'), pick(1, 1, 1, 2, null)) }
+      : { op: 'stolen', kiosks: [pick(1, 2, 4)] },
   );
   // Some commands are retries, and some reuse the id of another request.
   const request =
@@ -154,7 +159,15 @@ function drawLog(seed: number) {
 const LOGS = SEEDS.map(drawLog);
 
 function readState(tickets: Tickets) {
-  return [tickets.hash, tickets.events(), tickets.deadline, tickets.memberships, tickets.clerks.all(), tickets.shifts.list(null, 99)];
+  return [
+    tickets.hash,
+    tickets.events(),
+    tickets.deadline,
+    tickets.memberships,
+    tickets.roster.state(),
+    tickets.clerks.all(),
+    tickets.shifts.list(null, 99),
+  ];
 }
 
 it('random logs reach every outcome', () => {

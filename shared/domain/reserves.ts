@@ -16,8 +16,8 @@ export const reserveSchema = z.strictObject({
   id: reserveIdSchema,
   kiosk: kioskIdSchema,
   incarnation: incarnationSchema,
-  /** The serial number of the kiosk's certificate. If that certificate is revoked, the reserve counts as stolen. */
-  certificate: z.string().max(40),
+  /** Only version 0.1.0 wrote this field, and nothing reads it. */
+  certificate: z.string().max(40).optional(),
   /** When the reserve was lent, in ms since 1970. */
   since: z.int().min(0),
   /** Once a reserve is written off or stolen, the ticket numbers left in it are withheld from sale. */

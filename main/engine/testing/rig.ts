@@ -19,7 +19,7 @@ export function buyCommand(requestId: string, n = 1): Command {
 }
 
 /**
- * A test rig for the escrow of kiosk 1, which is offline and holds tickets 1-10 under certificate A. The test controls the fake replica,
+ * A test rig for the escrow of kiosk 1, which is offline and holds tickets 1-10. The test controls the fake replica,
  * disk and clock.
  */
 export class EscrowRig {
@@ -37,8 +37,6 @@ export class EscrowRig {
     events: [],
     firstRound: 0,
     clock: () => 0,
-    certificate: () => 'A',
-    isRevoked: (_: string) => false,
   };
   readonly guard = { maySellOffline: true };
   readonly fences = { isFenced: false };

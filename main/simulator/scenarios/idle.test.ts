@@ -45,9 +45,9 @@ describe('an idle site writes nothing', () => {
     checkIdle(site, 20_000);
   });
 
-  it('when a kiosk has not heard that its certificate is revoked', () => {
+  it('when a kiosk has not heard that it is stolen', () => {
     const site = openSiteWithEvents(3, 1, 1_000, 10);
-    site.revoked.add(3);
+    site.lockOut(1, 3);
     checkIdle(site);
     expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ heldBack: 10 });
   });

@@ -192,10 +192,10 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     expect(reserves(site).open.some(({ kiosk }) => kiosk === 3)).toBe(!linked);
   });
 
-  it('are written off as stolen once the certificate is revoked', () => {
+  it('are written off as stolen once a kiosk has locked their holder out', () => {
     const site = openSiteWithReserves(seed);
     site.crash(3);
-    site.revoked.add(3);
+    site.lockOut(1, 3);
     waitUntil(site, () => reserves(site).open.length === 2);
     awaitConvergence(site);
     expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });

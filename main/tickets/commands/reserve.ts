@@ -22,11 +22,11 @@ export const lend: CommandHandler<LendCommand> = {
   fingerprint: ({ incarnation, after }) => [incarnation, after],
   apply(state, command, slot, index) {
     const { reserves, now } = state;
-    const { kiosk, incarnation, certificate } = command;
+    const { kiosk, incarnation } = command;
     const shares = reserves.computeGrant(command, now);
     if (shares.size === 0 || !state.isMember(incarnation) || state.roster.isStolen(kiosk) || !reserves.isNext(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
-    const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, certificate, since: now }, shares);
+    const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, since: now }, shares);
     return { ok: true, op: 'lend', reserve: reserve.id, lent: numbersOfReserve(reserve), slot };
   },
 };

@@ -508,6 +508,7 @@ export class Model {
   private followReserve(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): ExpectedResult {
     if (!actual.ok) return command.op === 'write-off' ? refuse('not_allowed') : { ok: true };
     if (actual.op === 'lend' && actual.reserve !== null) {
+      assertRule(!this.stolen.has(command.kiosk), 'stolen', `kiosk ${command.kiosk} borrows a reserve after its theft`);
       this.reserves.set(actual.reserve, { kiosk: command.kiosk, open: true });
       for (const { event, number } of listTickets(actual.lent)) {
         assertRule(this.event({ event }).isFree(number), 'no ticket twice', `ticket ${event} ${number} is lent, but is not free`);

@@ -57,7 +57,7 @@ export class TestBoxOffice {
   }
 
   lend(after: string | null) {
-    return this.execute({ op: 'lend', ...HOLDER, certificate: 'A', after });
+    return this.execute({ op: 'lend', ...HOLDER, after });
   }
 
   planSale(id: string, items: string, overrides: Partial<BuyCommand> = {}) {
@@ -73,6 +73,12 @@ export class TestBoxOffice {
 
   settle(sales = this.ledger.unreportedSales()) {
     return this.execute({ op: 'settle', ...HOLDER, reserve: RESERVE_ID, sales, last: true });
+  }
+
+  /** Enters kiosk 1 as stolen. */
+  steal() {
+    this.setMembers(1, 2);
+    return this.execute({ op: 'stolen', kiosk: 2, kiosks: [1] });
   }
 
   writeOff(upTo: number) {

@@ -1,0 +1,21 @@
+import type { Command } from '../../shared/commands';
+import type { EngineDeps } from './effects';
+
+/** The id prefix and the clerk of the commands that a kiosk issues by itself. */
+const AUTO_ID_PREFIX = 'auto:';
+const AUTO_CLERK = 'kiosk';
+
+/** A command without the fields that all commands have. */
+export type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
+
+/** Reports whether a kiosk issued this command by itself. Such a command is not resumed after a restart, and no clerk is asked about it. */
+export function isAutomatic(command: Command): boolean {
+  return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === AUTO_CLERK) || 'offline' in command;
+}
+
+/** Returns a command that this kiosk issues by itself. `name` becomes part of its id, and must be unique within this run. */
+export function createAutomatic({ config, tickets, replica }: EngineDeps, body: CommandBody, name: string): Command {
+  const { kiosk } = config.self;
+  const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${name}`;
+  return { ...body, requestId, kiosk, clerk: AUTO_CLERK, issued: tickets().applied, at: replica.clusterTime };
+}

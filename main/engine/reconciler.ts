@@ -1,0 +1,79 @@
+import type { Command } from '../../shared/commands';
+import { KEYS_VERSION } from '../../shared/constants';
+import { MEMBERS_MAX, type Millis } from '../paxos';
+import { checkTheft } from '../tickets';
+import { type CommandBody, createAutomatic } from './automatic';
+import type { EngineDeps } from './effects';
+
+/** A step that is still needed is proposed again after this time, which doubles with every attempt. */
+const RETRY_MS = { first: 2_000, max: 60_000 };
+
+interface Attempt {
+  /** Null while a theft is left to the clerk's own command. */
+  readonly command: Command | null;
+  readonly dueAt: Millis;
+  readonly retryMs: Millis;
+}
+
+/**
+ * Completes enrolments and thefts. It enters the thefts that only this kiosk knows of, removes stolen members, and adds this kiosk while it
+ * is joining. Each step follows from the applied log and the keyring alone, so no crash leaves one undone, and none waits for another.
+ */
+export class Reconciler {
+  /** The latest attempt at each step that is needed, by the step's JSON. */
+  private readonly attempts = new Map<string, Attempt>();
+  private commandCount = 0;
+
+  constructor(private readonly deps: EngineDeps) {}
+
+  tick(): void {
+    const now = this.deps.now();
+    const steps = new Map(this.listSteps().map((body) => [JSON.stringify(body), body]));
+    for (const [key, { command }] of this.attempts) {
+      if (steps.has(key)) continue;
+      this.withdraw(command);
+      this.attempts.delete(key);
+    }
+    for (const [key, body] of steps) {
+      // A theft is marked in the keyring just before the clerk's command is sent. Let that go first, so that the log names the clerk.
+      const dueAt = body.op === 'stolen' ? now + RETRY_MS.first : now;
+      const attempt = this.attempts.get(key) ?? { command: null, dueAt, retryMs: RETRY_MS.first };
+      this.attempts.set(key, now < attempt.dueAt ? attempt : this.propose(body, attempt));
+    }
+  }
+
+  private listSteps(): readonly CommandBody[] {
+    const { config, replica, now } = this.deps;
+    const { kiosk: self, host, port } = config.self;
+    const tickets = this.deps.tickets();
+    const { roster, members } = tickets;
+    if (!replica.canPropose || tickets.commandsVersion < KEYS_VERSION || roster.isStolen(self)) return [];
+    const steps: CommandBody[] = [];
+    const kiosks = config.listStolen().filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
+    if (kiosks.length > 0 && checkTheft(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
+    if (roster.isJoining(self) && members.length < MEMBERS_MAX)
+      steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });
+    const stolenMember = members.find(({ kiosk }) => roster.isStolen(kiosk));
+    if (stolenMember !== undefined) {
+      // Only the leader asks, so that the log gets one command and not one from each member.
+      const { role, inForce } = replica.view(now());
+      if (role === 'leader' && inForce) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.kiosk } });
+    }
+    return steps;
+  }
+
+  private propose(body: CommandBody, { command: previous, retryMs }: Attempt): Attempt {
+    const { replica, enqueueInput, now } = this.deps;
+    this.commandCount += 1;
+    const fresh = createAutomatic(this.deps, body, `r${this.commandCount}`);
+    // Keep the id of a command that has no result yet. It may be waiting at the leader, which would otherwise queue every attempt.
+    const command = previous !== null && replica.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
+    this.withdraw(previous);
+    enqueueInput({ type: 'propose', command });
+    return { command, dueAt: now() + retryMs, retryMs: Math.min(RETRY_MS.max, 2 * retryMs) };
+  }
+
+  private withdraw(command: Command | null): void {
+    if (command !== null) this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
+  }
+}

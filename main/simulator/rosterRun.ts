@@ -1,0 +1,79 @@
+import type { KioskId } from '../../shared/ballot';
+import { KEYS_VERSION } from '../../shared/constants';
+import { MEMBERS_MAX } from '../paxos';
+import type { Faults } from './faults';
+import { checkIdle } from './idle';
+import type { Random } from './random';
+import type { Site } from './site';
+import { assertRule } from './violation';
+
+// The last phase of some random runs, in which machines join and a kiosk is stolen.
+
+const PHASE_MS = 8_000;
+const STEP_MS = 100;
+const FAULT_MS = { min: 100, max: 3_000 };
+const LIVENESS_MS = 150_000;
+const NEWCOMERS_MAX = 2;
+/** The probability of each event in one step. */
+const CHANCE = { enrolment: 0.04, withdrawal: 0.01, theft: 0.04, addition: 0.03, crash: 0.02, cut: 0.02, buy: 0.2 };
+
+/**
+ * Enrols new machines and steals a kiosk, during crashes and cuts. The stolen kiosk keeps running. Once the faults have ended, the
+ * reconcilers must complete every step, and then stop writing.
+ * @param faults the faults of the network and the disks during the phase
+ */
+export function checkRoster(site: Site, random: Random, faults: Faults): void {
+  restoreAll(site);
+  checkIdle(site);
+  const ids = site.checker.members.map(({ kiosk }) => kiosk);
+  const isIntact = site.checker.members.every(({ kiosk, incarnation }) => site.kiosk(kiosk).member.incarnation === incarnation);
+  if (!isIntact || site.kiosk(ids[0]!).tickets.commandsVersion < KEYS_VERSION) return;
+  const quietFaults = site.faults;
+  site.faults = faults;
+  const newcomers: KioskId[] = [];
+  let victim: KioskId | null = null;
+  for (const end = site.now + PHASE_MS; site.now < end; site.run(STEP_MS)) {
+    const kiosk = random.pick(ids);
+    const anyKiosk = random.pick([...ids, ...newcomers]);
+    if (newcomers.length < NEWCOMERS_MAX && random.chance(CHANCE.enrolment)) {
+      newcomers.push(site.addMachine());
+      // Sometimes another kiosk gives the same number to other keys.
+      for (const inviter of random.chance(0.3) ? [kiosk, random.pick(ids)] : [kiosk]) site.enrol(inviter, newcomers.at(-1)!);
+    }
+    if (newcomers.length > 0 && random.chance(CHANCE.withdrawal)) site.changeMembership(kiosk, 'remove', random.pick(newcomers));
+    // A smaller site has no majority without the stolen kiosk.
+    if (victim === null && ids.length >= 3 && random.chance(CHANCE.theft)) victim = random.chance(0.3) ? site.leader() : anyKiosk;
+    if (victim !== null && victim !== kiosk && random.chance(CHANCE.theft)) {
+      site.lockOut(kiosk, victim);
+      // Otherwise the kiosk crashed before it sent the command, or had no majority.
+      if (random.chance(0.5)) site.submit(kiosk, { op: 'stolen', kiosks: [victim] });
+    }
+    if (victim !== null && random.chance(CHANCE.addition)) site.changeMembership(kiosk, random.pick(['add', 'readmit']), victim);
+    if (random.chance(CHANCE.buy)) site.buy(anyKiosk);
+    if (random.chance(CHANCE.crash)) site.crash(anyKiosk);
+    else if (random.chance(CHANCE.cut)) site.isolate(anyKiosk, random.chance(0.5));
+    else continue;
+    site.runLater(random.int(FAULT_MS.min, FAULT_MS.max), () => restoreAll(site));
+  }
+  site.faults = quietFaults;
+  restoreAll(site);
+  site.runUntil(() => findUndoneStep(site, ids) === null, LIVENESS_MS);
+  checkIdle(site);
+  const undoneStep = findUndoneStep(site, ids);
+  assertRule(undoneStep === null, 'reconciled', undoneStep ?? '');
+}
+
+function restoreAll(site: Site): void {
+  for (const id of site.kiosks.keys()) site.start(id);
+  site.heal();
+}
+
+/** Describes a step that the log still lacks, or returns null. `ids` are the members from before the phase. */
+function findUndoneStep(site: Site, ids: readonly KioskId[]): string | null {
+  const { members, model } = site.checker;
+  const unentered = ids.flatMap((id) => (model.stolen.has(id) ? [] : site.listLockedOut(id))).find((kiosk) => !model.stolen.has(kiosk));
+  if (unentered !== undefined) return `the theft of kiosk ${unentered} is not in the log`;
+  const stolenMember = members.find(({ kiosk }) => model.stolen.has(kiosk));
+  if (stolenMember !== undefined) return `the stolen kiosk ${stolenMember.kiosk} is still a member`;
+  return model.joining.size > 0 && members.length < MEMBERS_MAX ? `kiosk ${[...model.joining].join(', ')} is still joining` : null;
+}

@@ -1,0 +1,43 @@
+import { expect } from 'vitest';
+import { COMMANDS_VERSION } from '../../../shared/constants';
+import type { Site, SiteOptions } from '../site';
+import { awaitResult, openSite } from './harness';
+
+/** Opens a site whose log allows `enrol` and `stolen`. */
+export function openCurrentSite(seed: number, options: Partial<SiteOptions> = {}): Site {
+  const supports = new Map(Array.from({ length: 5 }, (_, index) => [index + 1, COMMANDS_VERSION]));
+  const site = openSite(seed, { supports, ...options });
+  waitUntil(site, () => [...site.kiosks.values()].every(({ tickets }) => tickets.commandsVersion === COMMANDS_VERSION));
+  return site;
+}
+
+export function waitUntil(site: Site, condition: () => boolean, withinMs = 20_000): void {
+  expect(site.runUntil(condition, withinMs), String(condition)).toBe(true);
+}
+
+export function listMembers(site: Site): readonly number[] {
+  return site.checker.members.map(({ kiosk }) => kiosk);
+}
+
+/** Asks to add a kiosk that is entered as stolen, and whose links are not closed yet. Returns the result. */
+export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {}) {
+  const site = openCurrentSite(seed, { kiosks: 4, ...options });
+  site.closesLinks = false;
+  awaitResult(site, site.submit(1, { op: 'stolen', kiosks: [4] }));
+  return awaitResult(site, site.changeMembership(2, 'add', 4));
+}
+
+/** Removes a joining kiosk while its own request to be added is delayed in the network. Returns the members after that has arrived. */
+export function delayOwnAddition(seed: number, options: Partial<SiteOptions> = {}): readonly number[] {
+  const site = openCurrentSite(seed, options);
+  const newcomer = site.addMachine();
+  site.crash(newcomer);
+  awaitResult(site, site.enrol(1, newcomer));
+  expect(awaitResult(site, site.changeMembership(1, 'remove', newcomer))).toMatchObject({ ok: true });
+  site.start(newcomer);
+  site.run(2_000);
+  const fields = { requestId: 'auto:late', kiosk: newcomer, clerk: 'kiosk', issued: 1, at: 0 };
+  site.kiosk(newcomer).input({ type: 'propose', command: { op: 'change', change: { kind: 'add', kiosk: newcomer }, ...fields } });
+  site.run(5_000);
+  return listMembers(site);
+}

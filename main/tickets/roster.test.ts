@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import { fakeEnrolment } from './fixtures';
+import { unpackHead } from './head';
+import { RESERVE_ID, TestBoxOffice } from './testing/office';
+
+function openSite() {
+  const office = new TestBoxOffice();
+  office.setMembers(1, 2, 3);
+  const enrol = (kiosk: number, keys = `machine${kiosk}`, by = 1, fields: object = {}) =>
+    office.execute({ op: 'enrol', kiosk: by, ...fakeEnrolment(kiosk, keys, by), ...fields });
+  const steal = (kiosks: number[], kiosk = 2) => office.execute({ op: 'stolen', kiosk, kiosks });
+  return { office, enrol, steal };
+}
+
+const refusal = (code: string) => ({ ok: false, said: { code } });
+
+it('a snapshot has no roster until a kiosk is enrolled or stolen', () => {
+  expect(unpackHead(openSite().office.tickets.snapshot())).not.toHaveProperty('roster');
+});
+
+describe('enrol', () => {
+  it('records who enrolled a kiosk, and lets it join until it is a member', () => {
+    const { office, enrol } = openSite();
+    enrol(4, 'new', 2, { clerk: 'ann', approver: 'mia' });
+    expect(office.tickets.roster.get(4)).toMatchObject({ enrolment: { by: 2 }, clerk: 'mia' });
+    expect(office.tickets.roster.isJoining(4)).toBe(true);
+    office.setMembers(1, 2, 3, 4);
+    expect(office.tickets.roster.isJoining(4)).toBe(false);
+  });
+
+  it('gives a number to one machine, and a machine one number', () => {
+    const { office, enrol, steal } = openSite();
+    expect([enrol(4), enrol(4, 'machine4', 2)]).toMatchObject([{ ok: true }, { ok: true }]);
+    expect(office.tickets.roster.enrolled).toMatchObject([{ enrolment: { kiosk: 4, by: 1 } }]);
+    office.setMembers(1, 2);
+    steal([6]);
+    for (const result of [enrol(4, 'other'), enrol(5, 'machine4'), enrol(2), enrol(3), enrol(6)])
+      expect(result).toMatchObject(refusal('number_taken'));
+  });
+
+  it('must be signed by the member that issues it, which is not stolen', () => {
+    const { enrol, steal } = openSite();
+    steal([3]);
+    expect(enrol(4, 'new', 3)).toMatchObject(refusal('kiosk_stolen'));
+    expect(enrol(4, 'new', 7)).toMatchObject(refusal('members_only'));
+    expect(enrol(4, 'new', 1, { kiosk: 2 })).toMatchObject(refusal('enrolment_of_other'));
+  });
+
+  it('is refused while the site has nine members', () => {
+    const { office, enrol } = openSite();
+    office.setMembers(1, 2, 3, 4, 5, 6, 7, 8, 9);
+    expect(enrol(10)).toMatchObject(refusal('site_full'));
+  });
+});
+
+describe('stolen', () => {
+  it('writes off the reserve, and lends the kiosk no other', () => {
+    const { office, steal } = openSite();
+    expect([steal([1]), steal([1])]).toMatchObject([{ reserves: [RESERVE_ID] }, { ok: true, reserves: [] }]);
+    office.settle();
+    expect(office.lend(RESERVE_ID)).toMatchObject({ reserve: null });
+    expect(office.matchEvent).toMatchObject({ heldBack: 10, remaining: 90 });
+  });
+
+  it('always leaves a member that is not stolen', () => {
+    const { office, steal } = openSite();
+    expect(steal([1, 2], 2)).toMatchObject(refusal('stolen_self'));
+    expect(steal([1, 2, 3], 7)).toMatchObject(refusal('members_only'));
+    expect([steal([1, 3], 2), steal([2], 1)]).toMatchObject([{ ok: true }, refusal('kiosk_stolen')]);
+    expect(office.tickets.roster.stolen).toEqual([1, 3]);
+  });
+});
