@@ -1,6 +1,8 @@
-import type { Command } from 'commander';
+import os from 'node:os';
+import { type Command, Option } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { writeBackup } from '../operator/backup';
+import { BACKUP_JOBS, type BackupJobs } from '../operator/backupJobs';
 import { locateKiosk } from '../operator/location';
 import { readCodeFile, writeCodeFile } from '../operator/sealedFile';
 import { toolCommand } from '../site/remedies';
@@ -10,6 +12,7 @@ import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } fro
 interface Options extends PathOptions {
   readonly codeFile?: string;
   readonly newCode?: string;
+  readonly job?: string;
 }
 
 export function define(command: Command, installedSite?: string): void {
@@ -28,8 +31,10 @@ export function define(command: Command, installedSite?: string): void {
     .addOption(dataOption())
     .option('--code-file <file>', 'encrypt the backup with the code in this file; audit and restore need the same code', parsePath)
     .option('--new-code <file>', 'make such a file with a new code, instead of a backup', parsePath)
+    .addOption(new Option('--job <json>').hideHelp())
     .addHelpText('after', '\nExit status: 0 written, 1 not written, 2 wrong arguments.')
     .action((kiosk: KioskId | undefined, file: string | undefined, options: Options) => {
+      if (options.job !== undefined) return runJob(options.job);
       if (options.newCode !== undefined) {
         if (kiosk !== undefined) throw new UsageError("--new-code can't be combined with anything else");
         return createCode(options.newCode);
@@ -37,6 +42,13 @@ export function define(command: Command, installedSite?: string): void {
       if (kiosk === undefined || file === undefined) throw new UsageError('give the number of a kiosk and a file');
       return backUp(kiosk, file, options);
     });
+}
+
+/** Runs a job of the automatic backups for the kiosk that has started this process. Selling goes first. */
+async function runJob(json: string): Promise<void> {
+  os.setPriority(os.constants.priority.PRIORITY_LOW);
+  const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];
+  print(JSON.stringify(await BACKUP_JOBS[name](argument)));
 }
 
 async function createCode(file: string): Promise<void> {

@@ -12,6 +12,7 @@ import { Engine, type Stop } from '../engine';
 import { History } from '../history/history';
 import { commandsIn } from '../log/values';
 import { Links } from '../mesh/links';
+import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
 import { HourBuckets } from '../reports/hours';
 import { Reports } from '../reports/reports';
 import { SalesTotals } from '../reports/salesTotals';
@@ -102,6 +103,7 @@ class Kiosk implements DriverListener {
   readonly reports: Reports;
   readonly unprinted: UnprintedSales;
   readonly links: Links;
+  readonly backups: AutomaticBackups;
   private readonly requests: Requests;
   private readonly files: SiteFiles;
   private readonly history: History;
@@ -147,13 +149,23 @@ class Kiosk implements DriverListener {
     this.engine = new Engine(engineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
     this.driver = new Driver(this.engine, store, this.history, this);
     const { files, history, engine, driver, feed } = this;
+    this.backups = new AutomaticBackups({
+      siteFile: options.sitePath,
+      kiosk: self.id,
+      dataFolder,
+      countClosedShifts: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount),
+      flush: () => history.flush(),
+      runJob: createJobRunner(),
+      onChange: () => feed.changed(),
+      log,
+    });
     this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkObstacles() });
     const { links } = this;
     this.requests = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
     this.service = this.requests;
     this.actions = this.requests.actions;
     this.session = this.requests.session;
-    this.status = new Status({ self, files, engine, driver, links, feed, log }, this.requests);
+    this.status = new Status({ backups: this.backups, self, files, engine, driver, links, feed, log }, this.requests);
     this.reports = createReports(files, history, engine, links);
     this.unprinted = new UnprintedSales(engine);
   }
@@ -324,9 +336,10 @@ class Kiosk implements DriverListener {
     if (!this.hasFailed) this.links.historyExchange.tick();
   }
 
-  /** Reads the site's files again if they have changed, and closes the links that are no longer allowed. */
+  /** Reads the site's files again if they have changed, closes the links that are no longer allowed, and begins a backup that is due. */
   private async reload(): Promise<void> {
     if (this.hasFailed) return;
+    this.backups.tick();
     await this.files.tick();
     this.links.tick();
   }
@@ -357,6 +370,7 @@ class Kiosk implements DriverListener {
     clearInterval(this.housekeepingTimer);
     clearInterval(this.reloadTimer);
     driver.halt();
+    await this.backups.abort();
     await this.endpoint?.close();
     await this.metrics?.close();
     await this.links.close();

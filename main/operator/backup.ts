@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { listPins } from '../../shared/domain/site';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { Keyring } from '../site/keyring';
@@ -38,7 +39,11 @@ export async function writeBackup(
       `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`,
     );
   const offlineSales = await readOfflineSales(data, uid);
-  if (!offlineSales.ok) return refused(`no backup of kiosk ${kiosk} was written: ${offlineSales.message}`);
+  const notWritten = (why: string) => ({
+    ...refused(localized('backup_failed', why)),
+    message: `no backup of kiosk ${kiosk} was written: ${why}`,
+  });
+  if (!offlineSales.ok) return notWritten(offlineSales.message);
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log in it has the same facts.
@@ -47,13 +52,22 @@ export async function writeBackup(
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys };
     const result = await writeBackupFile(file, head, readFullHistory(data), keys.ok ? keys.value.signing : null, code, offlineSales.value);
-    if (!result.ok) return refused(`no backup of kiosk ${kiosk} was written: ${result.message}`);
+    if (!result.ok) return notWritten(result.message);
     const { slots, hash } = result.tail;
     return { ok: true, value: { slots, hash, offline: result.offline, unsigned: keys.ok ? null : keys.message } };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    return refused(`${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`);
+    const advice = `${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`;
+    return { ...refused(describeTargetError(error)), message: advice };
   }
+}
+
+/** Explains an error of the system that occurred at the place to which a backup is written. */
+export function describeTargetError(error: unknown): LocalizedMessage {
+  const { code = 'EIO' } = error as NodeJS.ErrnoException;
+  if (code === 'ENOSPC' || code === 'EDQUOT') return localized('backup_target_full');
+  if (code === 'ENOENT' || code === 'ENOTDIR') return localized('backup_target_missing');
+  return localized('backup_target_unwritable', code);
 }
 
 /** Yields all entries of a data folder's history, and then throws a HistoryError if any are missing. */

@@ -29,6 +29,11 @@ export async function listDrives(folders: readonly string[] = mediaFolders()): P
   return mountPoints.filter((_, index) => areMounted[index]).map((folder) => ({ path: folder, name: nameDrive(folder) }));
 }
 
+/** Reports whether a folder looks like the place where an unplugged drive was mounted. */
+export async function isEmptyMountPoint(folder: string, folders: readonly string[] = mediaFolders()): Promise<boolean> {
+  return folders.includes(path.dirname(path.resolve(folder))) && !(await isMounted(folder)) && (await listFolder(folder)).length === 0;
+}
+
 export function nameDrive(mountPoint: string): string {
   return path.basename(mountPoint) || mountPoint;
 }

@@ -17,7 +17,7 @@ import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { nextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
-import { messageFields } from '../../shared/i18n/messages';
+import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { createInviter, handleInvite } from '../pairing/invitations';
 import type { Inviter } from '../pairing/inviter';
 import { Meter } from '../status/meter';
@@ -170,6 +170,13 @@ export class Requests implements KioskService {
         return handleRefunds(request, deps.engine.tickets);
       case 'status':
         return handleStatus(deps);
+      case 'backups':
+        try {
+          if (request.target !== undefined) await deps.kiosk.backups.choose(request.target);
+          return { ok: true, op: 'backups', ...deps.kiosk.backups.state };
+        } catch (error) {
+          return { ok: false, op: 'backups', reason: 'bad_request', ...toMessageFields(describeError(error)) };
+        }
       case 'help':
         return { ok: true, op: 'help', text: HELP_TEXT };
       case 'add_kiosk':

@@ -10,6 +10,7 @@ import { signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { type Till, tillSchema } from '../../shared/api/till';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
@@ -33,7 +34,7 @@ export interface Desktop {
 
 export interface RouteDeps {
   /** The running kiosk. Its `service` is an instance of the `Requests` class in `requests.ts`. */
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions' | 'invitation'>;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions' | 'backups' | 'invitation'>;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
@@ -240,6 +241,11 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
       const { unprinted, elsewhere } = openSales.view();
       return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
     }),
+
+    drives: route(['kiosks'], noArgument, () => kiosk.backups.listDrives()),
+    chooseBackupTarget: route(['kiosks'], backupTargetSchema, (target) => kiosk.backups.choose(target)),
+    /** Begins a backup. The view tells how it ends. */
+    backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
     setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {

@@ -386,6 +386,7 @@ describe('PINs', () => {
 it('every command is checked for every role, and refused when signed out or locked', async () => {
   const anyClerk = PERMISSIONS.join();
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
+    ['backups', 'kiosks'] as const,
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
     ...(['show', 'status', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'stop', 'exit'] as const).map(
       (op) => [op, 'kiosks'] as const,

@@ -5,6 +5,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/m
 import type { Engine } from '../engine';
 import type { Driver } from '../kiosk/driver';
 import type { Links } from '../mesh/links';
+import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Actions } from '../requests/actions';
 import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
@@ -27,6 +28,7 @@ export interface StatusDeps {
   readonly engine: Engine;
   readonly driver: Driver;
   readonly links: Links;
+  readonly backups: Pick<AutomaticBackups, 'state'>;
   readonly feed: ViewFeed;
   readonly log: (line: string) => void;
 }
@@ -90,6 +92,7 @@ export class Status {
       warnings: this.warnings(),
       reserves: currentReserves(driver),
       reserve: engine.escrow.view(),
+      backup: this.deps.backups.state,
       unplugged: links.isUnplugged,
     });
   }

@@ -105,6 +105,7 @@ describe('the list of kiosks', () => {
       warnings: [],
       reserves: [],
       reserve: null,
+      backup: { target: null, lastGoodAt: null, error: null, isRunning: false },
       unplugged: false,
       ...overrides,
     });

@@ -18,7 +18,7 @@ export const RUNTIME = process.versions.electron === undefined ? `node ${process
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
-export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'unplugged'> {
+export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'backup' | 'unplugged'> {
   readonly replica: EngineView;
   readonly site: SiteFile;
   readonly locality: Locality;
@@ -76,6 +76,7 @@ export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
     warnings: sources.warnings,
     reserves: sources.reserves,
     reserve: sources.reserve,
+    backup: sources.backup,
     unplugged: sources.unplugged,
   };
 }

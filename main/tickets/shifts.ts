@@ -52,6 +52,10 @@ export class Shifts {
     return this.lastShift;
   }
 
+  get closedCount(): number {
+    return this.closed.count;
+  }
+
   get openShifts(): OpenShift[] {
     return [...this.open.values()];
   }

@@ -48,3 +48,6 @@ export interface Drive {
   readonly path: string;
   readonly name: string;
 }
+
+/** A site's last good backup is old after this long. One is due every day, so a few hours without the stick are not a reason to warn. */
+export const BACKUP_OLD_MS = 36 * 60 * 60 * 1_000;

@@ -80,6 +80,8 @@ describe('a correct line', () => {
       { op: 'event', action: { kind: 'change', event: 'cup', quotas: [{ category: 'child', quota: null }] } },
     ],
     ['event cancel match', { op: 'event', action: { kind: 'cancel', event: 'match' } }],
+    ['backups', { op: 'backups' }],
+    ['backups /media/Stick', { op: 'backups', target: '/media/Stick' }],
     ['refunds', { op: 'refunds' }],
     ['refunds match', { op: 'refunds', event: 'match' }],
     [
@@ -385,6 +387,7 @@ describe('help', () => {
       'import',
       'write-off',
       'recover',
+      'backups',
       'stop',
       'exit',
       'help',

@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
+import type { BackupState } from '../commands/backups';
 import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
 import type { PaymentDetails } from '../domain/payment';
@@ -100,6 +101,8 @@ export interface KioskView {
   readonly warnings: readonly LocalizedMessage[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
+  /** This kiosk's automatic backups. */
+  readonly backup: BackupState;
   /** True while the demo simulates an unplugged network cable. */
   readonly unplugged: boolean;
   /** The state of this kiosk's own reserve, or null if it has never asked for a reserve or worked offline. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { admit } from './admit';
+import { backups } from './backups';
 import { buy } from './buy';
 import { cancel } from './cancel';
 import { addKiosk, change } from './change';
@@ -51,6 +52,7 @@ export const COMMANDS = [
   importLedger,
   writeOff,
   recover,
+  backups,
   stop,
   exit,
   help,

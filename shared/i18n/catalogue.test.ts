@@ -261,6 +261,7 @@ describe('main', () => {
         [...readFileSync(path.join(mainFolder, name), 'utf8').matchAll(callPattern)].map(([, code]) => `${withSlashes(name)}: ${code}`),
       );
     expect(matches.sort()).toEqual([
+      'operator/backup.ts: backup_failed',
       'operator/newSite.ts: backup_not_verified',
       'operator/newSite.ts: restore_failed',
       'operator/newSite.ts: restore_failed',

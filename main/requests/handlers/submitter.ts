@@ -12,6 +12,7 @@ import { type Engine, NO_MAJORITY_MS, type Outcome } from '../../engine';
 import type { History } from '../../history/history';
 import type { Driver } from '../../kiosk/driver';
 import type { Links } from '../../mesh/links';
+import type { AutomaticBackups } from '../../operator/automaticBackups';
 import type { SiteFiles } from '../../site/siteFiles';
 import type { ViewFeed } from '../../status/viewFeed';
 
@@ -27,7 +28,7 @@ export interface HandlerDeps {
   readonly driver: Driver;
   readonly links: Links;
   readonly feed: ViewFeed;
-  readonly kiosk: { stop(): Promise<void> };
+  readonly kiosk: { readonly backups: AutomaticBackups; stop(): Promise<void> };
   readonly log: (line: string) => void;
 }
 

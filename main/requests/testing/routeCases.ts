@@ -53,6 +53,9 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printQueue: { roles: PRINT_ROLES, validArgument: undefined },
   openSales: { roles: PRINT_ROLES, validArgument: undefined },
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },
+  drives: { roles: 'kiosks', validArgument: undefined },
+  chooseBackupTarget: { roles: 'kiosks', validArgument: '/media/stick', anyText: true },
+  backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };

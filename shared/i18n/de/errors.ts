@@ -370,6 +370,20 @@ export const errors: Catalogue['errors'] = {
     'das ist keine Sicherung, oder sie lässt sich nicht lesen: prüfen, ob das Laufwerk eingesteckt ist, oder eine andere wählen',
   backup_code_wrong: () =>
     'dieser Code öffnet die Sicherung nicht: den Sicherungscode von dem Notfallblatt eingeben, das zur Zeit der Sicherung galt',
+  backup_folder_unknown: (folder) =>
+    `es gibt keinen Ordner und kein Laufwerk ${folder}: das Laufwerk einstecken oder den ganzen Pfad eines Ordners eingeben`,
+  backup_target_missing: () =>
+    'das Laufwerk oder der Ordner für die Sicherungen fehlt: das Laufwerk einstecken oder einen anderen Ort wählen',
+  backup_target_full: () => 'das Laufwerk für die Sicherungen ist voll: andere Dateien darauf löschen oder ein größeres wählen',
+  backup_target_unwritable: (code) =>
+    `das Laufwerk oder der Ordner für die Sicherungen ist nicht beschreibbar (${code}): den Schreibschutz prüfen oder einen anderen Ort wählen`,
+  backup_target_silent: () => 'ein Laufwerk antwortet nicht: es abziehen und wieder einstecken oder einen anderen Ort wählen',
+  backup_read_back_wrong: () =>
+    'die Sicherung war beim Zurücklesen beschädigt: das Laufwerk ist vielleicht defekt, bitte ein anderes wählen',
+  backup_crashed: (code) =>
+    `das Programm für die Sicherungen ist abgestürzt (${code}): erneut versuchen oder an einem anderen Kiosk sichern`,
+  backup_failed: (detail) =>
+    `die Verkäufe dieses Kiosks lassen sich gerade nicht sichern: später oder an einem anderen Kiosk versuchen; ${systemMessage(detail)}`,
   backup_too_new: () => 'diese Sicherung stammt von einer neueren Version: zuerst das Programm auf diesem Gerät aktualisieren',
   backup_not_verified: (detail) => `diese Sicherung ist beschädigt oder wurde verändert: eine andere wählen; ${systemMessage(detail)}`,
   restore_failed: (detail) =>

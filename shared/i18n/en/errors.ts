@@ -366,6 +366,15 @@ export const errors = {
   backup_unreadable: () => "this is not a backup, or it can't be read: check that the drive is plugged in, or choose another one",
   backup_code_wrong: () =>
     'this code does not open the backup: enter the backup code from the recovery sheet that was current when the backup was made',
+  backup_folder_unknown: (folder: string) => `there is no folder or drive ${folder}: plug the drive in, or enter a folder's full path`,
+  backup_target_missing: () => 'the drive or folder for the backups is not there: plug the drive in, or choose another place',
+  backup_target_full: () => 'the drive for the backups is full: delete other files from it, or choose a larger one',
+  backup_target_unwritable: (code: string) =>
+    `the drive or folder for the backups can't be written to (${code}): check that it is not write-protected, or choose another place`,
+  backup_target_silent: () => 'a drive does not respond: unplug it and plug it in again, or choose another place',
+  backup_read_back_wrong: () => 'the backup was damaged when it was read back: the drive may be failing, so choose another one',
+  backup_crashed: (code: string) => `the program that makes backups has crashed (${code}): try again, or make the backups at another kiosk`,
+  backup_failed: (detail: string) => `this kiosk's sales can't be backed up now: try again later, or at another kiosk (${detail})`,
   backup_too_new: () => 'a newer version of the program made this backup: update the program on this machine first',
   backup_not_verified: (detail: string) => `this backup is damaged or was changed: choose another one (${detail})`,
   restore_failed: (detail: string) => `the site was not restored: check that this machine's disk has room, and try again (${detail})`,

@@ -1,0 +1,168 @@
+import path from 'node:path';
+import type { Drive } from '../../shared/api/backups';
+import type { KioskId } from '../../shared/ballot';
+import type { BackupState } from '../../shared/commands/backups';
+import { AppError, appError, describeError, type LocalizedMessage, type MessageCode, toEnglish } from '../../shared/i18n/messages';
+import { runCommand } from '../childProcess';
+import type { Result } from '../site/load';
+import { writeDurably } from '../storage/files';
+import { TimeoutError } from '../timeout';
+import type { BackupJobs } from './backupJobs';
+import { type BackupRecord, readRecord, recordFile } from './backupRecord';
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 24 * 60 * MINUTE_MS;
+/** After its start, a kiosk has this long to catch up with the others before it makes a backup that is due. */
+export const START_DELAY_MS = MINUTE_MS / 2;
+/** The time limit for writing and verifying a backup, and for any other job. */
+const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
+const LOOK_LIMIT_MS = 20_000;
+/** How long after a failure the next attempt is made. Looking for a missing stick is cheap, but other attempts read the whole history. */
+const RETRY_MS = 15 * MINUTE_MS;
+const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_missing: MINUTE_MS, backup_target_silent: 60 * MINUTE_MS };
+/** The record forgets older backups than these many. They are on sticks that have not been seen for a long time. */
+const RECORDED_MAX = 2_000;
+
+type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
+
+/** Runs one of `BACKUP_JOBS`. @throws AppError */
+export type JobRunner = <Name extends keyof BackupJobs>(
+  name: Name,
+  argument: Parameters<BackupJobs[Name]>[0],
+  limitMs: number,
+  signal?: AbortSignal,
+) => Promise<JobValue<Name>>;
+
+export interface AutomaticBackupsDeps {
+  readonly siteFile: string;
+  readonly kiosk: KioskId;
+  readonly dataFolder: string;
+  /** Returns how many shifts the site has closed, or null while this kiosk has no log. */
+  readonly countClosedShifts: () => number | null;
+  /** Writes the newest entries to the data folder, where the job reads them. */
+  readonly flush: () => Promise<void>;
+  readonly runJob: JobRunner;
+  readonly onChange: () => void;
+  readonly log: (line: string) => void;
+}
+
+/** Decides when a kiosk makes a backup: after each closed shift, and daily. It never touches the target itself. */
+export class AutomaticBackups {
+  private readonly file: string;
+  private record: BackupRecord;
+  private error: LocalizedMessage | null = null;
+  private running: { readonly abort: AbortController; readonly done: Promise<void> } | null = null;
+  /** The earliest time of the next attempt, by the monotonic clock. */
+  private notBefore = performance.now() + START_DELAY_MS;
+  private lastSave: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly deps: AutomaticBackupsDeps) {
+    this.file = recordFile(deps.siteFile, deps.kiosk);
+    this.record = readRecord(this.file);
+  }
+
+  get state(): BackupState {
+    const { target, good } = this.record;
+    return { target, lastGoodAt: good.at(-1)?.at ?? null, error: this.error, isRunning: this.running !== null };
+  }
+
+  /** Begins a backup if one is due. Call it regularly. */
+  tick(): void {
+    const closedShifts = this.deps.countClosedShifts();
+    if (closedShifts === null || performance.now() < this.notBefore) return;
+    // A backup from the future means that the clock was set back, and says nothing about its age.
+    const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
+    if (isOld || this.error !== null || closedShifts !== this.record.closedShifts) void this.backUp();
+  }
+
+  /** @throws AppError */
+  listDrives(): Promise<readonly Drive[]> {
+    return this.deps.runJob('drives', null, LOOK_LIMIT_MS);
+  }
+
+  /** Makes `target` the place for all later backups, and begins the first. @throws AppError if it can't be used; the old one then stays */
+  async choose(target: string): Promise<void> {
+    await this.deps.runJob('prepare', target, LOOK_LIMIT_MS);
+    await this.abort();
+    await this.save({ ...this.record, target, closedShifts: null });
+    this.error = null;
+    void this.backUp();
+  }
+
+  /** Makes a backup, unless one is being made or there is no target. It resolves when that one has ended, and `state` tells how. */
+  backUp(): Promise<void> {
+    const { target } = this.record;
+    if (this.running === null && target !== null) {
+      const abort = new AbortController();
+      const done = this.attempt(target, abort.signal).finally(() => {
+        this.running = null;
+        this.deps.onChange();
+      });
+      this.running = { abort, done };
+      this.deps.onChange();
+    }
+    return this.running?.done ?? Promise.resolve();
+  }
+
+  /** Ends the backup that is being made, if any. */
+  async abort(): Promise<void> {
+    this.running?.abort.abort();
+    await this.running?.done;
+  }
+
+  private async attempt(target: string, signal: AbortSignal): Promise<void> {
+    const { siteFile: site, kiosk, dataFolder: data, log } = this.deps;
+    try {
+      const closedShifts = this.deps.countClosedShifts();
+      await this.deps.flush();
+      const { made, removed } = await this.deps.runJob('backUp', { site, kiosk, data, target, now: Date.now() }, BACKUP_LIMIT_MS, signal);
+      const good = this.record.good.filter(({ file }) => !removed.includes(file));
+      if (!made.ok) {
+        if (removed.length > 0) await this.save({ ...this.record, good });
+        throw new AppError(made.said);
+      }
+      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_MAX), closedShifts });
+      this.error = null;
+      this.notBefore = 0;
+      log(`made and verified the backup ${made.value.file}`);
+    } catch (error) {
+      if (signal.aborted) return;
+      const said = describeError(error);
+      if (said.code !== this.error?.code) log(`no backup was made in ${target}: ${toEnglish(said)}`);
+      this.error = said;
+      this.notBefore = performance.now() + (RETRY_MS_BY_CODE[said.code] ?? RETRY_MS);
+    }
+  }
+
+  private save(record: BackupRecord): Promise<void> {
+    this.record = record;
+    const write = this.lastSave.then(() => writeDurably(this.file, JSON.stringify(record)));
+    this.lastSave = write.catch(() => undefined);
+    return write;
+  }
+}
+
+/** Returns a `JobRunner` that starts a child process for each job. `tool` is the command line of this program's subcommands. */
+export function createJobRunner([program, ...args]: readonly string[] = ownToolCommand()): JobRunner {
+  return async (name, argument, limitMs, signal) => {
+    const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], limitMs, signal).catch(
+      (error: NodeJS.ErrnoException & { readonly signal?: string }) => {
+        throw error instanceof TimeoutError
+          ? appError('backup_target_silent')
+          : appError('backup_crashed', error.signal ?? `${error.code}`);
+      },
+    );
+    const result = JSON.parse(output.trim().split('\n').at(-1)!) as Result<JobValue<typeof name>>;
+    if (!result.ok) throw new AppError(result.said);
+    return result.value;
+  };
+}
+
+/** Returns the command line that runs this program's subcommands. A packaged Electron can't run as plain Node, so it gets `--tool`. */
+function ownToolCommand(): readonly string[] {
+  const [, script = ''] = process.argv;
+  if (process.versions.electron === undefined) return [process.execPath, script];
+  // In a checkout the script is out/main/worker.js. The tool opens no page, so it needs no sandbox, which a checkout may be unable to set up.
+  const checkout = /^electron/i.test(path.basename(process.execPath)) ? [path.resolve(script, '../../..'), '--no-sandbox'] : [];
+  return [process.execPath, ...checkout, '--ozone-platform=headless', '--disable-gpu', '--log-level=3', '--tool'];
+}

@@ -1,0 +1,106 @@
+import { mkdir, readdir, rm } from 'node:fs/promises';
+import path from 'node:path';
+import type { KioskId } from '../../shared/ballot';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { readKeys } from '../site/keyFiles';
+import { type Result, refused } from '../site/load';
+import { TEMP_SUFFIX, writeDurably } from '../storage/files';
+import { loadAnchor } from './anchor';
+import { auditOne, isVerified } from './audit';
+import { describeTargetError, writeBackup } from './backup';
+import { type GoodBackup, readRecord, recordFile, selectSurplus } from './backupRecord';
+import { isEmptyMountPoint, listDrives } from './drives';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
+import { type KioskLocation, locateKiosk } from './location';
+import { openSource } from './source';
+
+/**
+ * Everything of the automatic backups that touches a drive. A kiosk runs these jobs in a child process: a drive that hangs would block
+ * the I/O threads that the journal needs, and verifying a long history takes minutes.
+ */
+export const BACKUP_JOBS = {
+  drives: async (_: null) => ({ ok: true, value: await listDrives() }) as const,
+  prepare: prepareTarget,
+  backUp,
+};
+export type BackupJobs = typeof BACKUP_JOBS;
+
+/**
+ * Makes the folder for the backups in a target, and checks that it can be written to. Nothing else ever makes that folder. So when a stick
+ * is unplugged, the folder is gone with it, and no backup ends up at its mount point on the main disk.
+ */
+async function prepareTarget(target: string): Promise<Result<null>> {
+  if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return refused(localized('backup_folder_unknown', target));
+  const folder = path.join(target, BACKUPS_FOLDER);
+  const probe = path.join(folder, `probe-${process.pid}`);
+  try {
+    await mkdir(folder).catch((error: NodeJS.ErrnoException) => (error.code === 'EEXIST' ? null : Promise.reject(error)));
+    await writeDurably(probe, '');
+    await rm(probe);
+    return { ok: true, value: null };
+  } catch (error) {
+    const said = describeTargetError(error);
+    return refused(said.code === 'backup_target_missing' ? localized('backup_folder_unknown', target) : said);
+  }
+}
+
+export interface BackupOrder {
+  readonly site: string;
+  readonly kiosk: KioskId;
+  readonly data: string;
+  readonly target: string;
+  /** In ms since 1970. */
+  readonly now: number;
+}
+
+export interface BackupOutcome {
+  /** The new backup, or why there is none. */
+  readonly made: Result<GoodBackup>;
+  /** The earlier backups that were deleted. */
+  readonly removed: readonly string[];
+}
+
+/** Writes a backup, verifies it, and thins out the earlier ones. If the target is full, the oldest make room, but never the last. */
+async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
+  const { kiosk, target, now } = order;
+  const location = await locateKiosk(kiosk, order);
+  if (!location.ok) return location;
+  const folder = path.join(target, BACKUPS_FOLDER);
+  const [prefix, suffix] = [`${location.value.site.site}-`, `-kiosk-${kiosk}${BACKUP_EXTENSION}`];
+  const file = path.join(folder, prefix + new Date(now).toISOString().replace(/[:.]/g, '-') + suffix);
+  const removed: string[] = [];
+  const remove = (backup: GoodBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
+  try {
+    const names = await readdir(folder);
+    for (const name of names.filter((other) => other.startsWith(prefix) && other.endsWith(suffix + TEMP_SUFFIX)))
+      await rm(path.join(folder, name));
+    // The record may also list backups on another stick, which must not count as the last one on this.
+    const files = new Set(names.map((name) => path.join(folder, name)));
+    const earlier = readRecord(recordFile(order.site, kiosk)).good.filter((backup) => files.has(backup.file));
+    let problem = await writeAndVerify(location.value, file);
+    while (problem?.code === 'backup_target_full' && earlier.length > 1) {
+      await remove(earlier.shift()!);
+      problem = await writeAndVerify(location.value, file);
+    }
+    if (problem !== null) return { ok: true, value: { made: refused(problem), removed } };
+    const backup = { file, at: now };
+    for (const surplus of selectSurplus([...earlier, backup], now)) await remove(surplus).catch(() => undefined);
+    return { ok: true, value: { made: { ok: true, value: backup }, removed } };
+  } catch (error) {
+    return { ok: true, value: { made: refused(describeTargetError(error)), removed } };
+  }
+}
+
+/** Writes an encrypted backup and audits the file, as a restore would. Returns why there is no such file, or null. */
+async function writeAndVerify(location: KioskLocation, file: string): Promise<LocalizedMessage | null> {
+  const siteFolder = path.dirname(location.siteFile);
+  const keys = readKeys(siteFolder, location.spec.id);
+  if (!keys.ok) return keys.said;
+  const written = await writeBackup(location, file, keys.value.backupCode);
+  if (!written.ok) return written.said;
+  const source = await openSource(file, keys.value.backupCode);
+  const audit = source.ok ? (await auditOne(source.value, await loadAnchor(siteFolder, location.site))).result : null;
+  if (audit !== null && isVerified(audit) && audit.totals.hash === written.value.hash) return null;
+  await rm(file, { force: true });
+  return localized('backup_read_back_wrong');
+}

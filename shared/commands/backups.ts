@@ -1,0 +1,35 @@
+import { z } from 'zod';
+import { type LocalizedMessage, toEnglish } from '../i18n/messages';
+import type { Definition } from './definition';
+import { requireOneArgument } from './parsing';
+
+/** The automatic backups of one kiosk. */
+export interface BackupState {
+  /** The drive or folder that a manager has chosen, or null if this kiosk makes no backups. */
+  readonly target: string | null;
+  /** When the last verified backup was begun, in ms since 1970 by this kiosk's clock, or null if there is none. */
+  readonly lastGoodAt: number | null;
+  /** Why the last attempt has failed, or null if it has not. */
+  readonly error: LocalizedMessage | null;
+  readonly isRunning: boolean;
+}
+
+export const backupTargetSchema = z.string().min(1).max(1_000);
+const requestSchema = z.strictObject({ op: z.literal('backups'), target: backupTargetSchema.optional() });
+
+export const backups = {
+  op: 'backups',
+  permission: 'kiosks',
+  request: requestSchema,
+  help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
+  parse: (words): z.infer<typeof requestSchema> => ({
+    op: 'backups',
+    ...(words.length === 0 ? {} : { target: requireOneArgument(words, 'backups takes one folder') }),
+  }),
+  formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState): string {
+    if (target === null) return 'this kiosk makes no backups: give the full path of a folder or a stick';
+    const lastGood = lastGoodAt === null ? 'none' : new Date(lastGoodAt).toISOString();
+    const failure = error === null ? '' : `\nthe last attempt failed: ${toEnglish(error)}`;
+    return `backups go to ${target}; last good one: ${lastGood}${isRunning ? '; one is being made' : ''}${failure}`;
+  },
+} as const satisfies Definition;
