@@ -85,6 +85,7 @@ export class Engine {
         completeBootstrap: createBootstrapCompleter(config.events, config.locality),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
+        isLockedOut: (kiosk) => this.application.roster.isStolen(kiosk),
         vetoAddition: (command) => {
           const { roster } = this.application;
           const { kiosk } = command.change;

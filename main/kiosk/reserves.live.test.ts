@@ -138,17 +138,19 @@ describe('a reserve', () => {
     expect((await site.waitForConvergence([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
   });
 
-  it('admits nobody after `site stolen`, and stays out of sale', async () => {
+  it('admits nobody after `stolen`, and stays out of sale', async () => {
     await continueWithoutThird();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
     const { id, items } = (await site.status(1)).reserves![0]!;
-    const forgedCode = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
-    await site.runProgram('site', ['stolen', site.siteFolder, '3']);
-    await expect.poll(() => site.runTextCommand(1, 'status')).toContain(', stolen');
+    const forgedCode = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 }, 3);
+    const verifyForged = () => site.ask(1, { op: 'verify', code: forgedCode, gate: 'match' });
+    expect(await verifyForged()).toMatchObject({ said: { code: 'not_reported_by' } });
+    expect(await site.runTextCommand(1, 'stolen 3')).toContain(`kiosk 3: locked out, reserve ${reserveId} written off`);
+    expect(await site.runTextCommand(1, 'status')).toContain(', stolen');
+    expect(await site.runTextCommand(1, 'add_kiosk 3')).toContain('is entered as stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });
-    await expect
-      .poll(() => site.ask(1, { op: 'verify', code: forgedCode, gate: 'match' }))
-      .toMatchObject({ said: { code: 'not_reported_by' } });
+    expect(await verifyForged()).toMatchObject({ said: { code: 'ticket_of_thief' } });
+    await expect.poll(async () => (await site.status(1)).members).toEqual([1, 2]);
     expect((await site.waitForConvergence([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
   });
 });

@@ -58,7 +58,7 @@ export function planChange(
       if (isChangePending) return withOutcome('change_pending');
       if (members.length === 1) return withOutcome('not_allowed');
       const remainingMembers = members.filter((other) => other !== member);
-      if (!keepsHistory(core, election, remainingMembers)) return null;
+      if (!core.config.isLockedOut(change.kiosk) && !keepsHistory(core, election, remainingMembers)) return null;
       const veto = core.config.vetoRemoval(command);
       return veto === null ? toConfigurationEntry(command, remainingMembers) : withOutcome(veto);
     }

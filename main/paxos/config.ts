@@ -63,6 +63,8 @@ export interface ReplicaConfig<A extends App = App> {
   readonly journalsFirst?: (command: A['command']) => boolean;
   /** Lets the application refuse the removal of a member. Returns the command's `outcome`, or null to allow it (the default). */
   readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
+  /** Reports whether a node will never be linked again. Its removal then does not wait for its history. The default is false. */
+  readonly isLockedOut?: (kiosk: KioskId) => boolean;
   /** Like `vetoRemoval`, for an `add` of a node that is not a member, and for a `readmit`. It is asked again while the command waits. */
   readonly vetoAddition?: (addition: ConfigurationEntry<A>['command']) => string | null;
   /**
@@ -95,6 +97,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     cancels: () => null,
     journalsFirst: () => false,
     vetoRemoval: () => null,
+    isLockedOut: () => false,
     vetoAddition: () => null,
     notifiesOriginOnly: () => false,
     discardsOnRecovery: () => false,

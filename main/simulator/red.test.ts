@@ -393,7 +393,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'forgets a theft',
     variant: { corrupt: ({ roster }) => Object.assign(roster, { isStolen: () => false }) },
-    caughtBy: /stolen: |reconciled: |should be refused as not_allowed/,
+    caughtBy: /stolen: |idle: |should be refused as not_allowed/,
   },
 ];
 

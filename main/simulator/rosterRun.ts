@@ -60,7 +60,7 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
   site.runUntil(() => findUndoneStep(site, ids) === null, LIVENESS_MS);
   checkIdle(site);
   const undoneStep = findUndoneStep(site, ids);
-  assertRule(undoneStep === null, 'reconciled', undoneStep ?? '');
+  assertRule(undoneStep === null, 'liveness', undoneStep ?? '');
 }
 
 function restoreAll(site: Site): void {

@@ -115,15 +115,12 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
         op: 'clerk',
         action: { kind: 'change', target: clerk.target, ...pick({ permissions: clerk.permissions }, { active: random.chance(0.5) }) },
       },
+      {
+        op: 'change',
+        change: { kind: pick('add', 'remove'), kiosk: pick(4, 5) },
+        outcome: pick('already', 'change_pending', 'unknown_kiosk'),
+      },
     ),
-    {
-      op: 'change',
-      change: { kind: pick('add', 'remove'), kiosk: pick(4, 5) },
-      outcome: pick('already', 'change_pending', 'unknown_kiosk'),
-    },
-    random.chance(0.7)
-      ? { op: 'enrol', ...fakeEnrolment(pick(1, 4, 4, 5), pick('one', 'two'), pick(1, 1, 1, 2, null)) }
-      : { op: 'stolen', kiosks: [pick(1, 2, 4)] },
   );
   // Some commands are retries, and some reuse the id of another request.
   const request =
@@ -135,6 +132,15 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   );
 }
 
+/** Generates an enrolment or a theft. Numbers, keys and request ids often clash. */
+function drawRosterCommand(random: Random): Command {
+  const contents = random.chance(0.8)
+    ? { op: 'enrol', ...fakeEnrolment(random.pick([1, 4, 4, 5]), random.pick(['one', 'two']), random.pick([1, 1, 1, 2, null])) }
+    : { op: 'stolen', kiosks: [random.pick([1, 2, 4])] };
+  const fields = { requestId: `e${random.int(1, 20)}`, kiosk: random.pick([1, 1, 2]), clerk: 'ann', issued: 0, at: 0 };
+  return commandSchema.parse({ ...contents, ...fields });
+}
+
 function throughJson(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
@@ -142,6 +148,7 @@ function throughJson(value: unknown): unknown {
 /** Generates a random log and applies it. About half of the sites use Swiss francs, for which cash amounts are rounded. */
 function drawLog(seed: number) {
   const random = new Random(seed);
+  const rosterRandom = new Random(seed + SEEDS.length);
   const tickets = new Tickets();
   const commands: Command[] = [];
   const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
@@ -151,7 +158,8 @@ function drawLog(seed: number) {
     const at = Math.max(0, tickets.now + random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]));
     const count = random.int(0, 4);
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
-    value = count === 0 ? NO_OP : { kind: 'batch', at, commands: commands.slice(-count) };
+    const rosterCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
+    value = count === 0 ? NO_OP : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
   }
   return { seed, tickets, entries };
 }

@@ -70,6 +70,13 @@ describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
     expect(commands).toEqual(['ann stolen', 'kiosk remove', 'kiosk remove']);
   });
 
+  it('a stolen member is removed even if the others lack the history, because they can no longer get it', () => {
+    const site = openCurrentSite(seed);
+    for (const id of [1, 2]) site.kiosk(id).input({ type: 'history', firstSlot: 2 });
+    site.submit(1, { op: 'stolen', kiosks: [3] });
+    waitUntil(site, () => listMembers(site).length === 2);
+  });
+
   it('a theft that was marked without a majority is entered after a restart and a recovery', () => {
     const site = openCurrentSite(seed, { initialMembers: 2, keep: 10, capacity: 100 });
     waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === 2);

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { requestSchema } from '../../../shared/api/requests';
+import type { Command } from '../../../shared/commands';
+import type { Enrolment } from '../../../shared/domain/enrolment';
+import type { Outcome } from '../../engine';
+import { AddressBook } from '../../mesh/addresses';
+import { Keyring } from '../../site/keyring';
+import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../../site/keys';
+import { batch, fakeEnrolment } from '../../tickets/fixtures';
+import { TestBoxOffice } from '../../tickets/testing/office';
+import { enrolKiosk, handleStolen } from './roster';
+import { type HandlerDeps, Submitter } from './submitter';
+
+const UID = 'uid00000';
+const KEYS = [1, 2, 3, 4].map(() => generateKeys());
+
+/** Kiosk 1 of the members 1 to 3. The site file also has kiosk 4. Kiosk 1 has enrolled 2, 2 has enrolled 3, and 3 has enrolled 4. */
+function openKiosk() {
+  const office = new TestBoxOffice();
+  office.setMembers(1, 2, 3);
+  const pins = KEYS.map((keys, index) =>
+    index === 0
+      ? enrolRoot(UID, 1, keys)
+      : signEnrolment(UID, { kiosk: index + 1, ...derivePublicKeys(keys), by: index }, KEYS[index - 1]!.signing),
+  );
+  const keyring = new Keyring(UID, pins);
+  const site = { uid: UID, kiosks: pins.map(({ kiosk }) => ({ id: kiosk, name: '', host: '127.0.0.1', port: kiosk })) };
+  const apply = (command: Command): Outcome => ({ kind: 'applied', result: office.apply(batch(command))!, slot: null, own: true });
+  const network = { respond: apply };
+  const deps = {
+    self: { id: 1 },
+    files: {
+      site,
+      keyring,
+      keys: KEYS[0],
+      learnKeys: async (enrolments: Enrolment[], stolen: number[]) => [keyring.learnFromLog(enrolments), keyring.markStolen(stolen)],
+    },
+    engine: {
+      problem: null,
+      siteTime: 0,
+      get tickets() {
+        return office.tickets;
+      },
+    },
+    driver: { request: async (command: Command) => network.respond(command) },
+    links: { addresses: new AddressBook(site as never, 1) },
+    feed: { view: { reserve: null, why: null } },
+  } as unknown as HandlerDeps;
+  const submitter = new Submitter(deps, { save: async () => null });
+  const steal = (...kiosks: number[]) =>
+    handleStolen({ op: 'stolen', requestId: kiosks.join('-'), kiosk: 1, clerk: 'ann', issued: 0, at: 0, kiosks }, submitter, deps);
+  const enrol = (keys = generateKeys()) =>
+    enrolKiosk({ ...derivePublicKeys(keys), name: 'Gate', host: 'gate', port: 1, clerk: 'ann' }, deps);
+  return { office, keyring, network, apply, enrol, steal };
+}
+
+const number = (kiosk: number) => ({ ok: true, enrolment: { kiosk } });
+
+describe('enrolling a machine', () => {
+  it('is not a request that a client or the page can make', () => {
+    expect(requestSchema.safeParse({ op: 'enrol', ...fakeEnrolment(5, 'thief', 1) }).success).toBe(false);
+  });
+
+  it('gives it the number after all known ones, and pins its keys', async () => {
+    const { enrol, keyring } = openKiosk();
+    expect(await enrol()).toMatchObject(number(5));
+    keyring.markStolen([8]);
+    expect(await enrol()).toMatchObject(number(9));
+    expect([5, 9].map((kiosk) => keyring.trust(kiosk))).toEqual(['pinned', 'pinned']);
+  });
+
+  it('takes the next number if another kiosk was faster', async () => {
+    const { office, network, apply, enrol } = openKiosk();
+    network.respond = (command) => {
+      if (office.tickets.roster.get(5) === undefined) office.execute({ op: 'enrol', kiosk: 2, ...fakeEnrolment(5, 'other', 2) });
+      return apply(command);
+    };
+    expect(await enrol()).toMatchObject(number(6));
+  });
+
+  it('gives the same keys the same number after an attempt with an unknown outcome', async () => {
+    const { network, apply, enrol } = openKiosk();
+    const keys = generateKeys();
+    network.respond = (command) => apply(command) && { kind: 'timeout' };
+    expect(await enrol(keys)).toMatchObject({ ok: false, why: { code: 'enrol_no_majority' } });
+    network.respond = apply;
+    expect(await enrol(keys)).toMatchObject(number(5));
+  });
+
+  it('is refused for the keys of a known kiosk, for stolen keys, and in a full site', async () => {
+    const { office, enrol, steal } = openKiosk();
+    const keys = generateKeys();
+    await enrol(keys);
+    await steal(5);
+    for (const oldKeys of [KEYS[3], keys]) expect(await enrol(oldKeys)).toMatchObject({ ok: false, why: { code: 'number_taken' } });
+    office.setMembers(1, 2, 3, 4, 6, 7, 8, 9, 10);
+    expect(await enrol()).toMatchObject({ ok: false, why: { code: 'site_full' } });
+  });
+});
+
+describe('entering a theft', () => {
+  it('lists what the kiosk has enrolled, directly or not, until that is entered too', async () => {
+    const { steal } = openKiosk();
+    expect(await steal(2)).toMatchObject({ ok: true, kiosks: [2], enrolled: [3, 4] });
+    expect(await steal(2, 3)).toMatchObject({ ok: true, enrolled: [4] });
+  });
+
+  it('locks the kiosk out here even without a majority', async () => {
+    const { network, keyring, steal } = openKiosk();
+    network.respond = () => ({ kind: 'no_majority' });
+    expect(await steal(2)).toMatchObject({ reason: 'no_majority', said: { code: 'stolen_only_here' } });
+    expect(keyring.trust(2)).toBe('stolen');
+  });
+
+  it('locks nobody out if the list has this kiosk or an unknown one', async () => {
+    const { keyring, steal } = openKiosk();
+    expect([await steal(2, 1), await steal(2, 33)]).toMatchObject([{ said: { code: 'stolen_self' } }, { said: { code: 'no_such_kiosk' } }]);
+    expect(keyring.save().stolen).toEqual([]);
+  });
+});
