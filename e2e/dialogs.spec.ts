@@ -1,4 +1,5 @@
 import { rename, writeFile } from 'node:fs/promises';
+import { enterManagerPin } from './helpers/flows';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
@@ -149,13 +150,13 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Check in']);
 
   await goToScreen(page, 'Kiosks');
-  await press(page, 'Remove kiosk 1');
-  await checkLayout('kiosk-remove');
-  await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
-  // The last member can't be removed.
-  await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'refused');
-  await expectCode(page.getByTestId('change-result'), 'change_not_allowed');
-  await checkLayout('kiosk-refused');
+  await press(page, 'More for kiosk 1');
+  await checkLayout('kiosk-menu');
+  await press(page, /^Retire/);
+  await enterManagerPin(page, '4711');
+  await expect(dialog).toContainText('This is the only kiosk of the site');
+  await checkLayout('kiosk-retire');
+  await closeWith('Close');
 
   await goToScreen(page, 'Log');
   // Create a log entry with several commands. The requests are sent from Electron's own page, so that they arrive together.

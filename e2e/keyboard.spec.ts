@@ -141,13 +141,10 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await expect(page.getByRole('radio', { name: 'Verify only' })).toBeChecked();
 
   await keys.activate('Kiosks');
-  await keys.activate('Remove kiosk 1');
-  await keys.expectFocusTrap('Remove kiosk 1 from the site?');
+  await keys.activate('More for kiosk 1');
+  await keys.expectFocusTrap('Kiosk 1');
   await dismiss();
-  await keys.expectFocus('Remove kiosk 1');
-  await keys.fill('Kiosk number (1 to 255)', 'x');
-  await keys.press('Enter');
-  await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'refused');
+  await keys.expectFocus('More for kiosk 1');
 
   await keys.activate('Reports');
   await keys.tabTo('Today');

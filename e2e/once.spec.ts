@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { openFlow } from './helpers/flows';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
@@ -241,8 +242,9 @@ test('the actions of a manager', async ({ cluster }) => {
   // Only the leader that proposed a hand-over carries it out. If the stall makes that leader step down, the screen reports the failure.
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
   await tapDuringStall(cluster, button(page, 'Make kiosk 4 the leader'), handOver, progress);
-  await button(page, 'Remove kiosk 4').click();
-  await tapDuringStall(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), progress);
+  await openFlow(page, 4, 'Retire', '4711');
+  await tapDuringStall(cluster, button(page, 'Retire'), text('Kiosk 4 is retired'), progress);
+  await button(page, 'Close').click();
 
   // Make kiosk 2 the leader. If kiosk 1 led, it would refuse its own pending change as soon as it lost its majority.
   await cluster.makeLeader(2);

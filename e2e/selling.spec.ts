@@ -5,6 +5,7 @@ import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
 import { runProgram } from './harness/process';
 import { execute, executeOk } from './helpers/api';
 import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
+import { openFlow, retireKiosk } from './helpers/flows';
 import { KeyboardUser } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
@@ -92,8 +93,7 @@ test('two more kiosks are added from the window: one from the site file, and an 
   expect(await cluster.askUntilOk(6, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [5] });
   await cluster.killKiosks([2, 3]);
   expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 6');
-  await keys.activate('Remove kiosk 2');
-  await keys.activate('Remove');
+  await retireKiosk(page, 2, null, { isOff: true });
   await expect(card(2)).not.toHaveAttribute('data-standing', 'member');
 });
 
@@ -109,7 +109,10 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('up to date');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
-  for (const name of ['Remove kiosk 1', 'Make kiosk 1 the leader']) await expect(page.getByRole('button', { name })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Make kiosk 1 the leader' })).toBeDisabled();
+  const dialog = await openFlow(page, 3, 'Retire', null);
+  await expect(dialog.getByRole('button', { name: 'Retire' })).toBeDisabled();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await goToScreen(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.sell-button')).toBeDisabled();

@@ -20,6 +20,7 @@ import {
   sell,
   sellAndDismiss,
 } from './helpers/clerk';
+import { openFlow, retireKiosk } from './helpers/flows';
 import { KeyboardUser } from './helpers/keys';
 import { expectAccessible, expectCleanLayout } from './helpers/looks';
 import { listPdfs } from './helpers/paper';
@@ -235,14 +236,11 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   await new KeyboardUser(page).activate(`Make kiosk ${nextLeader} the leader`);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
   await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-leader')).toHaveText('Leader');
-  await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
-  const confirmDialog = page.getByRole('dialog', { name: `Remove kiosk ${leader} from the site?` });
+  const confirmDialog = await openFlow(page, leader, 'Retire', null);
   await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(confirmDialog).toBeHidden();
   await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-standing', 'member');
-  await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
-  await confirmDialog.getByRole('button', { name: 'Remove' }).click();
-  await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${leader} is no longer a member`);
+  await retireKiosk(page, leader, null);
   const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
   await expect(history.first()).toContainText(`Remove kiosk ${leader}Members 1 ${nextLeader}`);
   await expect(history.last()).toContainText('The site was opened');

@@ -6,6 +6,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
+import type { KioskSpec } from '../../shared/domain/site';
 import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type Stop } from '../engine';
@@ -13,6 +14,7 @@ import { History } from '../history/history';
 import { commandsIn } from '../log/values';
 import { Links } from '../mesh/links';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
+import { listAddresses } from '../pairing/invitations';
 import { HourBuckets } from '../reports/hours';
 import { Reports } from '../reports/reports';
 import { SalesTotals } from '../reports/salesTotals';
@@ -104,6 +106,7 @@ class Kiosk implements DriverListener {
   readonly unprinted: UnprintedSales;
   readonly links: Links;
   readonly backups: AutomaticBackups;
+  private readonly self: KioskSpec;
   private readonly requests: Requests;
   private readonly files: SiteFiles;
   private readonly history: History;
@@ -137,6 +140,7 @@ class Kiosk implements DriverListener {
     const persisted = store.takeState();
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
 
+    this.self = self;
     this.files = new SiteFiles(options.sitePath, siteFiles, {
       onKeyring: () => {
         this.links.tick();
@@ -181,6 +185,16 @@ class Kiosk implements DriverListener {
 
   get invitation(): InvitationView {
     return this.requests.inviter.view();
+  }
+
+  /** The addresses at which this kiosk listens, as host:port. */
+  get addresses(): readonly string[] {
+    return listAddresses({ self: this.self, files: this.files, links: this.links });
+  }
+
+  /** Makes the next start quarantine this kiosk's data and join the site as a new incarnation. @throws StorageError */
+  abandonData(): Promise<void> {
+    return this.store.retire('a manager asked for it');
   }
 
   /** Returns the text of a ticket's QR code. */

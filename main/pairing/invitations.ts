@@ -47,7 +47,7 @@ export async function handleInvite(
 }
 
 /** Returns the addresses at which this kiosk listens, as host:port. The host in the site file is used only if there is no other. */
-function listAddresses({ self, files, links }: HandlerDeps): readonly string[] {
+export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
   const interfaces = listenHost(files.site, self) === undefined ? Object.values(os.networkInterfaces()).flat() : [];
   const hosts = interfaces.flatMap((entry) => (entry?.family === 'IPv4' && !entry.internal ? [entry.address] : []));
   return (hosts.length > 0 ? hosts : [self.host]).map((host) => `${host.includes(':') ? `[${host}]` : host}:${links.port}`);

@@ -20,6 +20,7 @@ import { type PageDeps, type PrintQueue, renderTicketPreviews } from '../printin
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { runConsoleLine } from './consoleLine';
+import { findLedgers } from './handlers/reserves';
 import type { OpenSales } from './openSales';
 import type { SettingsFile } from './settings';
 
@@ -32,13 +33,27 @@ export interface Desktop {
   openPath(file: string): Promise<string>;
 }
 
+/** What the routes need in order to end this kiosk's part in its site. */
+export interface Machine {
+  /** False if the command line names the kiosk. Such a kiosk has no first screen, and so can't leave its site. */
+  readonly isInstalled: boolean;
+  /** Stops the kiosk, and starts the program again. */
+  restart(): Promise<void>;
+  /** Deletes the keys of an installed kiosk, and restarts the program, which then shows the first screen. */
+  leaveSite(options: { readonly erase: boolean }): Promise<void>;
+}
+
 export interface RouteDeps {
   /** The running kiosk. Its `service` is an instance of the `Requests` class in `requests.ts`. */
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions' | 'backups' | 'invitation'>;
+  readonly kiosk: Pick<
+    RunningKiosk,
+    'service' | 'session' | 'setUnplugged' | 'reports' | 'actions' | 'backups' | 'invitation' | 'addresses' | 'abandonData'
+  >;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
   readonly desktop: Desktop;
+  readonly machine: Machine;
   readonly pages: () => PageDeps;
   readonly mode: WindowMode;
 }
@@ -49,6 +64,8 @@ export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<ty
 const CLERK_ACTOR: Actor = { kind: 'clerk', approval: null };
 
 const noArgument = z.void();
+/** A manager's PIN, or null where none is needed (see `ClerkSession.requireManager`). */
+const approvalSchema = signInSchema.nullable();
 const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
@@ -105,7 +122,7 @@ export function createStartupRoutes(
 }
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
-export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, desktop, pages, mode }: RouteDeps) {
+export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, desktop, machine, pages, mode }: RouteDeps) {
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
@@ -164,6 +181,21 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     /** Returns the state of the invitation that the `invite` command has opened. Its expiry is not pushed, so a dialog must poll. */
     invitation: route(['kiosks'], noArgument, () => kiosk.invitation),
+    /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
+    checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
+    machine: route('clerk', noArgument, () => ({ isInstalled: machine.isInstalled, addresses: kiosk.addresses })),
+    /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
+    ledgers: route('clerk', noArgument, () => findLedgers()),
+    /** Sets this kiosk's data aside and restarts it, as `--rejoin` does. */
+    rejoin: route('clerk', z.strictObject({ approval: approvalSchema }), async ({ approval }) => {
+      await session.requireManager(approval);
+      await kiosk.abandonData();
+      await machine.restart();
+    }),
+    leaveSite: route('clerk', z.strictObject({ erase: z.boolean(), approval: approvalSchema }), async ({ erase, approval }) => {
+      await session.requireManager(approval);
+      await machine.leaveSite({ erase });
+    }),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),

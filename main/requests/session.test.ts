@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { hasAccess } from '../../shared/api/access';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
+import type { Actor } from '../../shared/api/service';
+import type { Approval } from '../../shared/api/session';
 import type { Command } from '../../shared/commands';
 import { COMMANDS } from '../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
@@ -10,6 +12,7 @@ import { Tickets } from '../tickets';
 import { batch, bootstrap, event } from '../tickets/fixtures';
 import { refusalFactory, resultToResponse } from './handlers/submitter';
 import { hashPin, PinThrottle, verifyPin } from './pins';
+import { createRouter, createRunningRoutes, type RouteDeps } from './routes';
 import { ClerkSession } from './session';
 
 /** The requests whose outcome is unknown, by id. */
@@ -346,6 +349,57 @@ describe('leaving kiosk mode', () => {
   });
 });
 
+describe('the guided flows', () => {
+  const calls: readonly (readonly [route: string, argument: object])[] = [
+    ...(
+      [
+        { op: 'invite' },
+        { op: 'change', change: 'remove', kiosk: 2, id: 'r1' },
+        { op: 'change', change: 'address', kiosk: 2, host: '10.0.0.2', port: 7401, id: 'r2' },
+        { op: 'stolen', kiosks: [2], id: 'r3' },
+        { op: 'write-off', reserve: '3.1', soldUpTo: [], id: 'r4' },
+        { op: 'recover', site: 'x', nothingSince: true },
+      ] satisfies Request[]
+    ).map((request) => ['approve', { request }] as const),
+    ['rejoin', {}],
+    ['leaveSite', { erase: true }],
+  ];
+
+  /** Calls the real route of each flow, and returns how many of them have taken effect. */
+  async function countEffects({ session }: { session: ClerkSession }, approval: Approval | null): Promise<number> {
+    let count = 0;
+    const takeEffect = async () => void count++;
+    const handle = async (request: Request, actor: Actor) => {
+      if (actor.kind !== 'clerk' || 'request' in (await session.authorize(request, actor.approval))) count++;
+    };
+    const deps = { kiosk: { session, service: { handle }, abandonData: takeEffect }, machine: { restart() {}, leaveSite: takeEffect } };
+    const router = createRouter(
+      createRunningRoutes(deps as unknown as RouteDeps),
+      () => session.view(),
+      () => undefined,
+    );
+    for (const [route, argument] of calls)
+      await (approval === null && 'request' in argument ? router('execute', argument.request) : router(route, { ...argument, approval }));
+    return count;
+  }
+
+  it.each(['ann', 'mia'])("need a manager's PIN while %s is signed in, also offline", async (clerk) => {
+    const kiosk = await createStaffedKiosk();
+    kiosk.fake.offline = true;
+    await kiosk.session.signIn(clerk, clerk === 'mia' ? '1111' : '2222');
+    expect(await countEffects(kiosk, null)).toBe(0);
+    expect(await countEffects(kiosk, { clerk: 'ann', pin: '2222' })).toBe(0);
+    expect(await countEffects(kiosk, { clerk: 'mia', pin: '1111' })).toBe(calls.length);
+    expect(await countEffects(kiosk, { clerk: 'mia', pin: '9999' })).toBe(0);
+  });
+
+  it('let a kiosk without a log rejoin or leave without a PIN, and nothing else', async () => {
+    const kiosk = await createKiosk();
+    kiosk.fake.offline = true;
+    expect(await countEffects(kiosk, null)).toBe(2);
+  });
+});
+
 describe('a demo', () => {
   it('begins with a clerk and an open shift as soon as the site has a majority, and finds them again later', async () => {
     const { session, fake, tickets, run } = await createKiosk(true);
@@ -388,9 +442,9 @@ it('every command is checked for every role, and refused when signed out or lock
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
     ['backups', 'kiosks'] as const,
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
-    ...(['show', 'status', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'stop', 'exit'] as const).map(
-      (op) => [op, 'kiosks'] as const,
-    ),
+    ...(['show', 'status', 'add_kiosk', 'change', 'import', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
+    // These need a PIN from everybody.
+    ...(['invite', 'stolen', 'write-off', 'recover'] as const).map((op) => [op, ''] as const),
     ['cancel', anyClerk, { target: 'own' }],
     ['cancel', 'clerks', { target: 'colleague' }],
     ['cancel', 'kiosks', { target: 'addition' }],
@@ -398,7 +452,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['void', 'void', { sale: '9.1' }],
     ['void', 'sell', { sale: '9.1', undo: true }],
     ['void', 'clerks', { sale: '9.1', manager: true }],
-    ['invite', 'kiosks'],
+    ['invite', 'kiosks', { cancel: true }],
     ['payment', 'void'],
     ['print', ''],
     ['confirm', ''],

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { activeClerk } from '../../shared/api/access';
+import { activeClerk, hasAccess } from '../../shared/api/access';
 import { isMutating, type Operation, type Request } from '../../shared/api/requests';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
@@ -11,7 +11,7 @@ import type { RequiredPermission } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { type MessageFields, messageFields } from '../../shared/i18n/messages';
+import { AppError, appError, type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Engine } from '../engine';
 import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
@@ -113,6 +113,10 @@ export class ClerkSession {
     const permission = this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
+    if (needsFreshPin(request) && !this.deps.demo) {
+      if (approval !== null) return this.checkApproval(clerkRequest, 'kiosks', approval);
+      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs: 'kiosks' };
+    }
     if (permission === 'clerk' || clerk.permissions.includes(permission))
       return this.checkDrawer(request, clerk) ?? { request: clerkRequest };
     // Check the drawer before asking for a manager's PIN, and again afterwards, because it may have been closed meanwhile.
@@ -120,6 +124,18 @@ export class ClerkSession {
     if (earlyRefusal !== null) return earlyRefusal;
     const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
     return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request, clerk) ?? approvalResult);
+  }
+
+  /**
+   * Checks that `approval` is the PIN of somebody who may change the kiosks. This needs no network. A kiosk that knows no clerks, for
+   * example because it has no log, has no PIN that it could check. In the demo, a signed-in manager needs none.
+   * @throws AppError if the PIN is missing or wrong
+   */
+  async requireManager(approval: Approval | null): Promise<void> {
+    if (this.clerks.length === 0 || (this.deps.demo && hasAccess(this.view(), ['kiosks']))) return;
+    if (approval === null) throw appError('needs_pin');
+    const result = await this.checkApproval({ op: 'stop' }, 'kiosks', approval);
+    if ('ok' in result) throw new AppError(result.said!);
   }
 
   private findRequiredPermission(request: Request, id: string): RequiredPermission {
@@ -248,6 +264,16 @@ export class ClerkSession {
 const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
 /** More operations that are allowed before this kiosk knows whether the site has clerks. They are safe because they need a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
+
+/**
+ * Reports whether a request needs a PIN even from a manager who is signed in. These requests let a machine in, shut one out or risk selling
+ * tickets twice, so a passer-by at an unlocked screen must not be able to make them.
+ */
+function needsFreshPin(request: Request): boolean {
+  if (request.op === 'invite') return request.cancel !== true;
+  if (request.op === 'change') return request.change === 'remove' || request.change === 'address';
+  return request.op === 'stolen' || request.op === 'recover' || request.op === 'write-off';
+}
 
 /**
  * Explains why a request is refused while this kiosk can't tell whether the site has clerks. Only a majority can settle that, so `recover`,

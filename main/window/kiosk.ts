@@ -73,7 +73,7 @@ export async function startKioskInWorker(
   const { window, ipc } = kioskWindow;
   const mode = windowMode(installed);
   let { rejoin } = args;
-  let hasLeftSite = false;
+  let restartsAfterStop = false;
   // After a failed attempt, the page keeps showing the error until a later one has succeeded.
   const isShowingKiosk = () => kioskWindow.failure === null;
   const stop = () => {
@@ -88,7 +88,11 @@ export async function startKioskInWorker(
       if (installed === null) throw appError('not_installed');
       const { leaveSite } = await import('../site/installation');
       await leaveSite(options);
-      hasLeftSite = true;
+      await functions.restart();
+    },
+    async restart() {
+      // In the demo, `npm start` has to start the kiosk, or it could not end it later.
+      restartsAfterStop = mode !== 'demo';
       stop();
     },
     onFolderLocked(folder) {
@@ -110,7 +114,7 @@ export async function startKioskInWorker(
     onStopping: armShutdownWatchdog,
     onStopped(status) {
       kioskWindow.mayClose = true;
-      if (hasLeftSite) relaunch();
+      if (restartsAfterStop) relaunch();
       else exitApp(status);
     },
   };

@@ -15,7 +15,7 @@ import { armShutdownWatchdog } from '../kiosk/failStop';
 import type { DocumentPrinter, PrintQueue, Spooler } from '../printing';
 import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/records';
 import { OpenSales } from '../requests/openSales';
-import type { Desktop } from '../requests/routes';
+import type { Desktop, Machine } from '../requests/routes';
 import { createRouter, createRunningRoutes, createStartupRoutes, type Router } from '../requests/routes';
 import { SettingsFile } from '../requests/settings';
 import type { Installation } from '../site/installation';
@@ -50,10 +50,8 @@ export interface KioskThread {
 }
 
 /** What this thread can ask of the main thread (`kiosk.ts`). The spooler is used on Windows only. */
-export interface MainThread extends Desktop, Omit<Spooler, 'tracksJobs'> {
+export interface MainThread extends Desktop, Omit<Machine, 'isInstalled'>, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
-  /** Deletes the keys of an installed kiosk, stops it, and restarts the program, which then shows the first screen. */
-  leaveSite(options: { readonly erase: boolean }): Promise<void>;
   /** Called once this process has locked the data folder, so that a log file may be opened in it. */
   onFolderLocked(folder: string): void;
   /** Called while the kiosk is still starting, with the routes that can already be served. */
@@ -153,7 +151,7 @@ async function loadSavedData(folder: string, installed: Installation | null): Pr
 
 function serve(
   kiosk: RunningKiosk,
-  { mode, systemLanguage }: StartOptions,
+  { installed, mode, systemLanguage }: StartOptions,
   { settings, savedQueue }: SavedData,
   routes: StartupRoutes,
 ): void {
@@ -185,6 +183,7 @@ function serve(
       warmPrintPage: main.warmPrintPage,
       printWindowToPdf: () => main.printWindowToPdf().catch(throwPdfFailed),
     },
+    machine: { isInstalled: installed !== null, restart: main.restart, leaveSite: main.leaveSite },
     pages: () => createPageDeps(printingDeps),
     mode,
   });

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
+import type { Approval } from '../../shared/api/session';
 import type { Permission } from '../../shared/constants';
 import { send } from '../api/call';
 import { useRoute } from '../api/queries';
@@ -10,42 +11,60 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, refusalError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 
-interface ApprovalDialogProps {
-  readonly request: PageRequest;
+interface PinDialogProps {
   /** The permission that the approver must have. */
   readonly needs: Permission;
   /** The dialog's texts. By default they tell a clerk to ask a manager. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
+  /** Tries a PIN. Resolves with an error to show, or with null. */
+  readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
+  readonly onClose: () => void;
+}
+
+interface ApprovalDialogProps extends Pick<PinDialogProps, 'needs' | 'texts'> {
+  readonly request: PageRequest;
   /** Receives the response, or null if nobody approved the request. */
   readonly onEnd: (response: Response | null) => void;
 }
 
 /** Asks somebody with the required permission to approve a single request with their PIN. This does not sign them in. */
-export function ApprovalDialog({ request, needs, texts = messages.approval, onEnd }: ApprovalDialogProps) {
-  const approvers = useRoute('view').data!.session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
-  const [selectedId, setSelectedId] = useState('');
+export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps) {
+  /** Closing the dialog can't stop a request in flight, so its response is still passed to `onEnd`. */
+  const state = useRef({ isSending: false, wasClosed: false }).current;
+  const close = () => {
+    state.wasClosed = true;
+    if (!state.isSending) onEnd(null);
+  };
+  const submit = async (approval: Approval) => {
+    state.isSending = true;
+    const response = await send(request, approval);
+    state.isSending = false;
+    if (!state.wasClosed && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
+      return refusalError(response);
+    onEnd(response);
+    return null;
+  };
+  return <PinDialog {...props} onSubmit={submit} onClose={close} />;
+}
+
+/** Asks for the name and the PIN of somebody who has a permission. */
+export function PinDialog({ needs, texts = messages.approval, onSubmit, onClose }: PinDialogProps) {
+  const { session } = useRoute('view').data!;
+  const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
+  const [selectedId, setSelectedId] = useState(session.clerk?.id);
   const clerk = (approvers.find(({ id }) => id === selectedId) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<DisplayError | null>(null);
-  /** True once the user has closed the dialog. Closing can't stop a request in flight, so its response is still passed to `onEnd`. */
-  const wasClosed = useRef(false);
-  const close = () => {
-    wasClosed.current = true;
-    if (!busy) onEnd(null);
-  };
   const submit = async () => {
     setBusy(true);
     setError(null);
-    const response = await send(request, { clerk, pin });
+    setError(await onSubmit({ clerk, pin }));
     setBusy(false);
     setPin('');
-    if (!wasClosed.current && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
-      setError(refusalError(response));
-    else onEnd(response);
   };
   return (
-    <Dialog title={texts.title} onClose={close}>
+    <Dialog title={texts.title} onClose={onClose}>
       {approvers.length === 0 ? (
         <p>{messages.approval.nobody}</p>
       ) : (

@@ -2,6 +2,7 @@ import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'r
 import { type ActionView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import type { MutatingRequest, PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
+import type { Approval } from '../../shared/api/session';
 import type { Permission } from '../../shared/constants';
 import { call, send } from '../api/call';
 import { getCached, queryClient, useRoute } from '../api/queries';
@@ -80,8 +81,9 @@ export interface Action {
   /**
    * Sends a change, with a manager's PIN if it needs one. Resolves with the final response, which the caller must show. Resolves with
    * null if there is nothing to show: the call was a double tap, nobody approved the request, or the request was detached.
+   * @param approval a PIN that a manager has entered already
    */
-  run(request: MutatingRequest): Promise<Response | null>;
+  run(request: MutatingRequest, approval?: Approval): Promise<Response | null>;
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
@@ -121,7 +123,7 @@ export function useAction(onDetach?: () => void): Action {
     if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
   }, [supersededId]);
 
-  const run = async (input: MutatingRequest) => {
+  const run = async (input: MutatingRequest, earlierApproval?: Approval) => {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // A repeat of a detached request, such as a ticket scanned again, reuses the original id and so waits for the same outcome.
@@ -132,7 +134,7 @@ export function useAction(onDetach?: () => void): Action {
     setError(null);
     const startedAt = performance.now();
     inFlightIds.set(fingerprint, request.id);
-    const firstResponse = await send(request);
+    const firstResponse = await send(request, earlierApproval);
     inFlightIds.delete(fingerprint);
     const requiredPermission = firstResponse.ok ? undefined : firstResponse.needs;
     const response =

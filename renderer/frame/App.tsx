@@ -12,6 +12,7 @@ import { lacksReserve, localEvents, localTicketsLeft } from '../features/offline
 import { printProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
+import type { Flow } from '../kiosks/flows/flow';
 import { type KioskActivity, useKioskActivity } from '../kiosks/news';
 import { findBlockedReason, useMembershipChange } from '../kiosks/useChange';
 import { useFreshness } from '../log/useFreshness';
@@ -48,6 +49,7 @@ import { type Screen, screensFor } from './screens';
 const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except Sell. They are loaded lazily, so that the window opens faster. */
 const OtherScreen = lazy(async () => ({ default: (await loadOtherScreens()).OtherScreen }));
+const FlowHost = lazy(async () => ({ default: (await import('../kiosks/flows/FlowHost')).FlowHost }));
 
 /** While the kiosk can't start, the page requests the view again at this interval. */
 const RETRY_MS = 1_000;
@@ -113,7 +115,7 @@ function isDisconnected({ connection }: KioskView): boolean {
 
 function SignedOut({ view }: { view: KioskView }) {
   const [messagesOpen, setMessagesOpen] = useState(false);
-  const notices = stateNotices(view, useFreshness(isDisconnected(view)), null);
+  const notices = stateNotices(view, useFreshness(isDisconnected(view)), null, null);
   return (
     <div className="stage flex-column">
       <Header view={view} ticketsLeft={localTicketsLeft(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
@@ -168,6 +170,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );
   const membershipChange = useMembershipChange(screen === 'kiosks');
+  const [flow, setFlow] = useState<Flow | null>(null);
   const consoleLog = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
@@ -205,7 +208,12 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     membershipChange.run({ op: 'change', change: 'readmit', kiosk });
   };
   const notices: readonly NoticeItem[] = [
-    ...stateNotices(view, freshness, screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null),
+    ...stateNotices(
+      view,
+      freshness,
+      screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null,
+      setFlow,
+    ),
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openSalesNotices(openSales),
@@ -246,6 +254,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
                   onPrint={onPrint}
                   change={membershipChange}
                   news={news}
+                  onFlow={setFlow}
                   consoleLog={consoleLog}
                   onSell={(event, hold) => {
                     order.takeHold(event, hold);
@@ -264,6 +273,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
         )}
       </div>
       {sale.dialog}
+      <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlow={setFlow} />}</Suspense>
       {messagesOpen && (
         <OpenSalesDialog open={openSales} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
           <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />

@@ -6,6 +6,7 @@ import type { ConsoleLog } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';
 import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
+import type { Flow } from '../kiosks/flows/flow';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
 import type { KioskActivity } from '../kiosks/news';
 import type { ChangeController } from '../kiosks/useChange';
@@ -30,11 +31,12 @@ interface OtherScreenProps {
   readonly change: ChangeController;
   readonly news: readonly KioskActivity[];
   readonly consoleLog: ConsoleLog;
+  readonly onFlow: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
-export function OtherScreen({ screen, view, freshness, queue, open, change, news, consoleLog, onPrint, onSell }: OtherScreenProps) {
+export function OtherScreen({ screen, view, freshness, queue, open, change, news, consoleLog, onPrint, onSell, onFlow }: OtherScreenProps) {
   switch (screen) {
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
@@ -55,7 +57,7 @@ export function OtherScreen({ screen, view, freshness, queue, open, change, news
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':
-      return <KiosksScreen view={view} change={change} news={news} />;
+      return <KiosksScreen view={view} change={change} news={news} onFlow={onFlow} />;
     case 'log':
       return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
     case 'console':

@@ -4,6 +4,7 @@ import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { notesToShow } from '../features/notes';
 import { isGateConflict, isOffline, localTicketsLeft } from '../features/offline';
+import { type Flow, findFlowFor, findRemedy, offerText } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -27,28 +28,38 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
   return session.state === 'set_up' && applied > 0;
 }
 
-/** Returns notices about the kiosk's state, such as why it can't sell, most important first. A null `onReadmit` disables readmitting. */
+/**
+ * Returns notices about the kiosk's state, such as why it can't sell, most important first.
+ * @param onReadmit null disables readmitting
+ * @param onFlow opens the flow that remedies a notice; null if nobody is signed in
+ */
 export function stateNotices(
   view: KioskView,
   freshness: Freshness | null,
   onReadmit: ((kiosk: number) => void) | null,
+  onFlow: ((flow: Flow) => void) | null,
 ): readonly NoticeItem[] {
+  const offer = (flow: Flow | null) =>
+    flow === null || onFlow === null ? {} : { action: { label: offerText(flow), run: () => onFlow(flow) } };
+  const remedy = offer(findRemedy(view));
   const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const isStarting = view.connection === 'starting';
   if (view.problem !== null) {
     const codeField = view.why?.kind === 'problem' ? { code: view.why.said.code } : {};
-    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField }];
+    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField, ...remedy }];
   }
-  if (view.role === 'founding' && !isStarting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason }];
-  if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason }];
+  if (view.role === 'founding' && !isStarting)
+    return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason, ...remedy }];
+  if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason, ...remedy }];
   const notices: NoticeItem[] = [];
-  if (isOffline(view)) notices.push(offlineNotice(view));
+  if (isOffline(view)) notices.push({ ...offlineNotice(view), ...remedy });
   else if (reason !== null && !isStarting)
     notices.push({
       id: 'why',
       kind: 'waiting',
       title: view.role === 'learner' && !view.lostData ? messages.state.learner : messages.majority[view.connection],
       text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
+      ...remedy,
     });
   else if (view.role === 'learner' && !view.lostData && !isStarting)
     notices.push({ id: 'learner', kind: 'note', title: messages.state.learner });
@@ -64,7 +75,7 @@ export function stateNotices(
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
     const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
     if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
-    else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning });
+    else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning, ...offer(findFlowFor(warning)) });
   }
   return notices;
 }

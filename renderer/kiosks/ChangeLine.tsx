@@ -8,7 +8,7 @@ import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { StatusLine } from '../ui/layout';
 import type { ChangeController } from './useChange';
-import { type ChangeRequest, changeKind, listSteps } from './useChange';
+import { type ChangeRequest, changeKind, listSteps, type Progress } from './useChange';
 
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
 const OTHER_CHANGE_DELAY_MS = 2_000;
@@ -86,15 +86,22 @@ function ChangeProgress({ request, progress }: { request: ChangeRequest; progres
   return (
     <>
       {title}
-      <ol className="steps">
-        {listSteps(progress).map(({ step, stage, percent }) => (
-          <li key={step} className={STAGE_CLASSES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
-            {messages.kiosks.steps[step]}
-            {percent !== null && ` ${messages.kiosks.percent(percent)}`}
-          </li>
-        ))}
-      </ol>
+      <JoinSteps progress={progress} />
       {progress?.progress === 'contacting' && <span>{messages.kiosks.startFirst(request.kiosk)}</span>}
     </>
+  );
+}
+
+/** The steps by which a kiosk becomes a member, with the current one highlighted. */
+export function JoinSteps({ progress }: { progress: Progress | null }) {
+  return (
+    <ol className="steps">
+      {listSteps(progress).map(({ step, stage, percent }) => (
+        <li key={step} className={STAGE_CLASSES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
+          {messages.kiosks.steps[step]}
+          {percent !== null && ` ${messages.kiosks.percent(percent)}`}
+        </li>
+      ))}
+    </ol>
   );
 }

@@ -11,12 +11,14 @@ const MS_PER_SECOND = 1_000;
 
 interface KioskCardProps {
   readonly kiosk: KioskSummary;
+  /** The kiosk that has joined in order to replace this one, or null. */
+  readonly successor: number | null;
   /** True while the membership can't be changed. */
   readonly blocked: boolean;
   readonly onAdd: () => void;
   readonly onReadmit: () => void;
   readonly onLead: () => void;
-  readonly onRemove: () => void;
+  readonly onMore: () => void;
 }
 
 export function KioskCard(props: KioskCardProps) {
@@ -36,7 +38,9 @@ export function KioskCard(props: KioskCardProps) {
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
-        {kiosk.leader ? (
+        {kiosk.stolen !== null ? (
+          <span className="chip chip-lost">{messages.kiosks.stolen}</span>
+        ) : kiosk.leader ? (
           <span className="chip chip-leader">
             <Crown aria-hidden="true" />
             {messages.kiosks.leads}
@@ -45,59 +49,53 @@ export function KioskCard(props: KioskCardProps) {
           <span className={`chip chip-${kiosk.standing}`}>{messages.kiosks.standing[kiosk.standing]}</span>
         )}
       </div>
-      <KioskDetails kiosk={kiosk} />
-      <Actions {...props} />
+      <KioskDetails kiosk={kiosk} successor={props.successor} />
+      <div className="kiosk-card-actions">
+        <MainAction {...props} />
+        <Button aria-label={messages.kiosks.moreFor(kiosk.id)} onClick={props.onMore}>
+          {messages.kiosks.more}
+        </Button>
+      </div>
     </li>
   );
 }
 
-function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onReadmit, onLead, onRemove }: KioskCardProps) {
+function MainAction({ kiosk: { id, standing, leader, linked, stolen }, blocked, onAdd, onReadmit, onLead }: KioskCardProps) {
   const changeProps = (label: string, onClick: () => void) => ({
     disabled: blocked,
     'aria-label': label,
     'aria-describedby': blocked ? 'kiosks-blocked' : undefined,
     onClick,
   });
-  const removeButton = <Button {...changeProps(messages.kiosks.removeThis(id), onRemove)}>{messages.kiosks.remove}</Button>;
-  const canStart = windowMode() === 'demo' && !linked;
-  const start = () => startKiosk(id);
+  if (stolen !== null) return null;
   switch (standing) {
     case 'member':
     case 'joining':
-      return (
-        <div className="kiosk-card-actions">
-          {canStart && (
-            <Button kind="primary" aria-label={messages.kiosks.startThis(id)} onClick={start}>
-              {messages.kiosks.start}
-            </Button>
-          )}
-          {!canStart && !leader && <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>}
-          {removeButton}
-        </div>
-      );
+      if (windowMode() === 'demo' && !linked)
+        return (
+          <Button kind="primary" aria-label={messages.kiosks.startThis(id)} onClick={() => startKiosk(id)}>
+            {messages.kiosks.start}
+          </Button>
+        );
+      return leader ? null : <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>;
     case 'lost':
       return (
-        <div className="kiosk-card-actions">
-          <Button kind="primary" {...changeProps(messages.kiosks.readmitThis(id), onReadmit)}>
-            {messages.kiosks.readmit}
-          </Button>
-          {removeButton}
-        </div>
+        <Button kind="primary" {...changeProps(messages.kiosks.readmitThis(id), onReadmit)}>
+          {messages.kiosks.readmit}
+        </Button>
       );
     case 'learner':
     case 'removed':
     case 'none':
       return (
-        <div className="kiosk-card-actions">
-          <Button kind="primary" icon={Plus} {...changeProps(messages.kiosks.addThis(id), onAdd)}>
-            {messages.kiosks.addThis(id)}
-          </Button>
-        </div>
+        <Button kind="primary" icon={Plus} {...changeProps(messages.kiosks.addThis(id), onAdd)}>
+          {messages.kiosks.addThis(id)}
+        </Button>
       );
   }
 }
 
-function KioskDetails({ kiosk }: { kiosk: KioskSummary }) {
+function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'successor'>) {
   const online = isOnline(kiosk);
   const LinkIcon = online ? Link2 : Link2Off;
   const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
@@ -119,6 +117,7 @@ function KioskDetails({ kiosk }: { kiosk: KioskSummary }) {
       )}
       <PrinterStatus kiosk={kiosk} />
       <li className="kiosk-card-address">{kiosk.address}</li>
+      {successor !== null && isMember(kiosk) && <li className="kiosk-card-trouble">{messages.flows.replace.unfinished(successor)}</li>}
     </ul>
   );
 }

@@ -1,8 +1,6 @@
-import { type FormEvent, useState } from 'react';
+import { Plus } from 'lucide-react';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
-import { isKioskId } from '../../shared/constants';
-import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReserveView } from '../../shared/domain/reserves';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { notify } from '../api/call';
@@ -11,11 +9,10 @@ import { mightBeOffline } from '../features/offline';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
-import { TextField } from '../ui/fields';
 import { formatTime, formatTimestamp } from '../ui/format';
 import { ChangeStatus, OtherChanges } from './ChangeLine';
+import { canWriteOff, describeFailureCost, type Flow, findSuccessor, lacksMajority } from './flows/flow';
 import { KioskCard } from './KioskCard';
 import { MeshDiagram } from './MeshPicture';
 import type { KioskActivity } from './news';
@@ -25,10 +22,10 @@ interface KiosksScreenProps {
   readonly view: KioskView;
   readonly change: ChangeController;
   readonly news: readonly KioskActivity[];
+  readonly onFlow: (flow: Flow) => void;
 }
 
-export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
-  const [kioskToRemove, setKioskToRemove] = useState<number | null>(null);
+export function KiosksScreen({ view, change, news, onFlow }: KiosksScreenProps) {
   const blockedReason = findBlockedReason(view, change);
   return (
     <div className="page kiosks">
@@ -46,43 +43,33 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
           <MeshDiagram kiosks={view.kiosks} />
           <NewsList news={news} timeZone={view.site.timeZone} />
         </div>
-        <ul className="kiosk-cards">
-          {view.kiosks.map((kiosk) => (
-            <KioskCard
-              key={kiosk.id}
-              kiosk={kiosk}
-              blocked={blockedReason !== null}
-              onAdd={() => {
-                if (!kiosk.linked) notify('startKiosk', kiosk.id);
-                change.run({ op: 'add_kiosk', kiosk: kiosk.id });
-              }}
-              onReadmit={() => change.run({ op: 'change', change: 'readmit', kiosk: kiosk.id })}
-              onLead={() => change.run({ op: 'change', change: 'leader', kiosk: kiosk.id })}
-              onRemove={() => setKioskToRemove(kiosk.id)}
-            />
-          ))}
-        </ul>
+        <div className="kiosk-cards">
+          <ul className="kiosk-cards">
+            {view.kiosks.map((kiosk) => (
+              <KioskCard
+                key={kiosk.id}
+                kiosk={kiosk}
+                successor={findSuccessor(view, kiosk)?.id ?? null}
+                blocked={blockedReason !== null}
+                onAdd={() => {
+                  if (!kiosk.linked) notify('startKiosk', kiosk.id);
+                  change.run({ op: 'add_kiosk', kiosk: kiosk.id });
+                }}
+                onReadmit={() => change.run({ op: 'change', change: 'readmit', kiosk: kiosk.id })}
+                onLead={() => change.run({ op: 'change', change: 'leader', kiosk: kiosk.id })}
+                onMore={() => onFlow({ kind: 'menu', kiosk: kiosk.id })}
+              />
+            ))}
+          </ul>
+          <SiteActions view={view} onFlow={onFlow} />
+        </div>
       </div>
-      <ReserveList view={view} />
-      <AddForm blocked={blockedReason !== null} change={change} />
+      <ReserveList view={view} onFlow={onFlow} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
         <ChangeStatus change={change} />
         <OtherChanges pending={view.pending} change={change} />
       </section>
-      {kioskToRemove !== null && (
-        <Dialog title={messages.kiosks.removeTitle(kioskToRemove)} onClose={() => setKioskToRemove(null)}>
-          <p>{messages.kiosks.removeText}</p>
-          <DialogActions
-            confirm={messages.kiosks.remove}
-            danger
-            onConfirm={() => {
-              setKioskToRemove(null);
-              change.run({ op: 'change', change: 'remove', kiosk: kioskToRemove });
-            }}
-          />
-        </Dialog>
-      )}
     </div>
   );
 }
@@ -102,26 +89,23 @@ function NewsList({ news, timeZone }: { news: readonly KioskActivity[]; timeZone
   );
 }
 
-function AddForm({ blocked, change }: { blocked: boolean; change: ChangeController }) {
-  const [id, setId] = useState('');
-  const [address, setAddress] = useState('');
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
-    // Validate the input with the console's parser, which is imported on demand because it is large.
-    const { parseLine } = await import('../../shared/api/commandLine');
-    const parsed = parseLine(`add_kiosk ${id} ${address}`, NO_CURRENCY);
-    if (parsed?.ok === true && parsed.request.op === 'add_kiosk') change.run(parsed.request);
-    else change.refuse(isKioskId(Number(id.trim())) ? messages.kiosks.badAddress : messages.kiosks.badId);
-  };
+/** What can be done for the site as a whole and for this machine, and what one failure would cost a small site. */
+function SiteActions({ view, onFlow }: Pick<KiosksScreenProps, 'view' | 'onFlow'>) {
+  const machine = useRoute('machine').data;
+  const { flows } = messages;
+  const failureCost = describeFailureCost(view.memberCount);
   return (
-    <form className="card add-form" onSubmit={(event) => void submit(event)}>
-      <h3>{messages.kiosks.addOther}</h3>
-      <TextField label={messages.kiosks.id} className="add-id" inputMode="numeric" value={id} onValue={setId} />
-      <TextField label={messages.kiosks.address} className="add-address" spellCheck={false} value={address} onValue={setAddress} />
-      <Button type="submit" kind="primary" disabled={blocked} aria-describedby={blocked ? 'kiosks-blocked' : undefined}>
-        {messages.kiosks.add}
-      </Button>
-    </form>
+    <section className="card site-actions" aria-label={flows.site}>
+      {failureCost !== null && <p className="dialog-warning">{failureCost}</p>}
+      {lacksMajority(view) ? (
+        <Button onClick={() => onFlow({ kind: 'recover' })}>{flows.recover.offer}</Button>
+      ) : (
+        <Button kind="primary" icon={Plus} onClick={() => onFlow({ kind: 'add' })}>
+          {messages.kiosks.add}
+        </Button>
+      )}
+      {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
+    </section>
   );
 }
 
@@ -164,7 +148,7 @@ function describeChange({ kind, change, generation }: MembershipChange): string 
 }
 
 /** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows. */
-function ReserveList({ view }: { view: KioskView }) {
+function ReserveList({ view, onFlow }: Pick<KiosksScreenProps, 'view' | 'onFlow'>) {
   if (view.reserves.length === 0) return null;
   const reserves = view.reserves.map((reserve) => withoutUnreportedSales(reserve, view));
   return (
@@ -185,8 +169,12 @@ function ReserveList({ view }: { view: KioskView }) {
                 .map(({ event, tickets }) => `${findName(view.events, event)}: ${messages.result.numbers(formatTicketRanges(tickets))}`)
                 .join(' · ')}
             </span>
-            {state === 'lost' && <span>{messages.reserve.lostText(id)}</span>}
             <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
+            {canWriteOff(view, { id, state }) && (
+              <Button className="history-action" onClick={() => onFlow({ kind: 'writeOff', reserve: id })}>
+                {state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open}
+              </Button>
+            )}
           </li>
         ))}
       </ul>

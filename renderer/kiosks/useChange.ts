@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Request } from '../../shared/api/requests';
 import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import type { Approval } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { Change } from '../../shared/commands/change';
 import { toast } from '../features/Toast';
@@ -45,7 +46,9 @@ interface ChangeStep {
   readonly percent: number | null;
 }
 
-export function listSteps(progress: ProgressResponse | null): readonly ChangeStep[] {
+export type Progress = Pick<ProgressResponse, 'progress' | 'percent'>;
+
+export function listSteps(progress: Progress | null): readonly ChangeStep[] {
   const currentIndex = STEPS.indexOf(progress?.progress ?? 'contacting');
   return STEPS.map((step, index) => {
     const stage = index < currentIndex ? 'done' : index === currentIndex ? 'now' : 'later';
@@ -72,18 +75,17 @@ export function useMembershipChange(visible: boolean) {
   const { progress = null, cancelling = false } = change.delayed ?? {};
   return {
     state: state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state,
-    async run(request: ChangeRequest) {
+    async run(request: ChangeRequest, approval?: Approval) {
       if (change.busy) return;
       const id = newRequestId();
       setState({ kind: 'working', request, id, progress: null, withdrawing: false });
-      const response = await change.run({ ...request, id });
+      const response = await change.run({ ...request, id }, approval);
       setState(response === null ? { kind: 'none' } : stateAfterResponse(request, response));
     },
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });
       if (response?.ok === false) toast(refusalError(response));
     },
-    refuse: (message: string) => setState({ kind: 'refused', refusal: { message } }),
   };
 }
 

@@ -102,11 +102,11 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       [localized('unable', 'changed', { kind: 'removed', slot: 12 }, 2), ['2', '12']],
       [localized('unable', 'let_in', null, 2), []],
       [localized('unable', 'undone', { kind: 'problem', said: localized('too_old', 9) }, 2), ['9']],
-      [localized('majority_away', [2, 3], 'stadium'), ['2, 3', 'stadium']],
-      [localized('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]), ['stadium', 'gala=N', '2, 3']],
+      [localized('majority_away', [2, 3], 'stadium'), ['2, 3']],
+      [localized('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]), []],
       [localized('recovery_was_needless', [2, 3], 1), ['1', '2', '3']],
       [localized('states_differ', 1, [2, 3]), ['1', '2', '3']],
-      [localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]), ['4', '1, 2']],
+      [localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]), ['4']],
       [localized('still_joining', 4, 'contacting', '127.0.0.1:7404'), ['4', '127.0.0.1:7404']],
       [localized('still_joining', 4, 'catching_up', null), ['4']],
       [localized('file_failed', 'journal', '/data', 'ENOSPC'), ['/data', 'ENOSPC']],
@@ -174,6 +174,33 @@ describe('refusals', () => {
     expect(withoutRemedy.map(([code]) => code)).toEqual([]);
     for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
       expect(CATALOGUES[language].formatMessage(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
+  });
+});
+
+describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
+  const { errors, formatMessage } = CATALOGUES[language];
+  const commandPattern =
+    /--rejoin|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
+
+  it('name no command', () => {
+    const rejoinNeeded = localized('older_generation', 1, 2, 3);
+    const plainMessages = Object.entries(errors)
+      .filter(([code]) => !STRUCTURED_KEYS.has(`errors.${code}`))
+      .map(([code]) => ({ code: code as MessageCode, values: [1, 2, 3, 4, 5, 6, 7] }));
+    const texts = [
+      ...plainMessages,
+      localized('unable', 'sold', { kind: 'problem', said: rejoinNeeded }, 2),
+      localized('majority_away', [2, 3], 'stadium'),
+      localized('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]),
+      localized('recovery_was_needless', [2, 3], 1),
+      localized('states_differ', 1, [2, 3]),
+      localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]),
+      localized('still_joining', 4, 'contacting', null),
+      localized('start_again', localized('ledger_gone'), 1),
+      localized('change_not_allowed', 'add', 5),
+    ].map(formatMessage);
+    expect(texts.filter((text) => commandPattern.test(text))).toEqual([]);
+    expect(toEnglish(rejoinNeeded)).toMatch(commandPattern);
   });
 });
 

@@ -6,7 +6,9 @@ import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import type { WriteOffRequest } from '../../../shared/commands/writeOff';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
+import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives';
 import { readLedger } from '../../storage';
+import { LEDGER_FILE } from '../../storage/ledgerFile';
 import { Ledger, reserveOfSale } from '../../tickets';
 import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
 
@@ -69,6 +71,13 @@ export async function handleImport(
       messageFields('ledger_in_part', file, sales.length, contents.missing.join(', '), ledger.missingSales().join(', ')),
     );
   return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: engine.tickets.applied };
+}
+
+/** Returns the paths of the ledger files at the top of the drives that are plugged in. */
+export async function findLedgers(folders = mediaFolders()): Promise<readonly string[]> {
+  const drives = await listMountPoints(folders);
+  const contents = await Promise.all(drives.map(listFolder));
+  return drives.filter((_, index) => contents[index]!.includes(LEDGER_FILE)).map((drive) => path.join(drive, LEDGER_FILE));
 }
 
 /** Reads a ledger only from a regular file, because reading a pipe or a device might never end. */

@@ -76,7 +76,7 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'connecting':
       return 'wartet, bis sich ein Kiosk des Standorts meldet';
     case 'no_sales':
-      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, sie wiederherstellen (Handbuch für den Betrieb, „Everything is lost“)';
+      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, unter „Kioske“ den Standort verlassen und eine Sicherung zurückspielen';
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
@@ -115,15 +115,15 @@ export const errors: Catalogue['errors'] = {
   sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
   ticket_of_thief: (kiosk) =>
     `dieses Ticket stammt vom gestohlenen Kiosk ${kiosk}, und sein Verkauf wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
-  unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; status zeigt die Vorräte`,
+  unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; die Vorräte stehen unter „Kioske“`,
   write_off_asks: (event, first, last) =>
-    `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie ${event}=N mit N von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
+    `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
-    `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; importieren Sie seine ledger.db, falls vorhanden, und sobald er nie wieder verkaufen kann: write-off ${reserve}`,
+    `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   own_reserve_lost: (reserve) =>
-    `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, daher ist der Rest nicht im Verkauf; ermitteln Sie die höchste verkaufte Nummer und geben Sie an diesem Kiosk ein: write-off ${reserve}`,
+    `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, daher ist der Rest nicht im Verkauf; an diesem Kiosk bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   reserve_quotas: (events) =>
     `die Kioske halten keinen Vorrat für ${events}, weil jede Kategorie ein Kontingent hat, das ein getrennter Kiosk nicht zählen kann; entfernen Sie eines, um ohne Netz zu verkaufen`,
   reserve_full: (max, events) =>
@@ -261,8 +261,8 @@ export const errors: Catalogue['errors'] = {
   categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Kategorien erreicht; eine vorhandene verwenden`,
 
   unable: (notDone, why, kiosk) => `${NOT_DONE[notDone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,
-  majority_away: (kiosks, site) =>
-    `nichts wurde geändert: ohne einige der Kioske ${kiosks.join(', ')} gibt es keine Mehrheit; sie starten oder, wenn sie für immer verloren sind, in der Konsole: recover ${site}`,
+  majority_away: (kiosks) =>
+    `nichts wurde geändert: ohne einige der Kioske ${kiosks.join(', ')} gibt es keine Mehrheit; sie starten oder, wenn sie für immer verloren sind, unter „Kioske“ den Standort wiederherstellen`,
   unknown_yet: (id) =>
     `Ergebnis unklar: die Anfrage kann noch ausgeführt werden; hier oder an einem anderen Kiosk mit der Kennung ${id} wiederholen`,
   sold_and_unsure: (id) =>
@@ -304,15 +304,10 @@ export const errors: Catalogue['errors'] = {
     'dieser Kiosk wurde entfernt und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
-  recover_asks: (site, events, absentIds) =>
-    `nichts wurde geändert: Tickets, die andere ohne diesen Kiosk verkauft haben, würden erneut verkauft; ${events
-      .map(({ id, downward }) => `für ${id} die ${downward ? 'niedrigste' : 'höchste'} bekannte Nummer`)
-      .join(
-        ', ',
-      )} nennen, oder 0 für keine: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Nicht erreichbar: Kiosk ${absentIds.join(', ')}. Läuft einer davon noch, verkauft er vielleicht gerade: ihn erst beenden`,
-  nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske entfernen',
-  kiosk_nowhere: (kiosk, op, knownIds) =>
-    `die Adresse von Kiosk ${kiosk} ist unbekannt: ihn mit seiner Adresse aufnehmen (${op} ${kiosk} host:port) oder in die Standortdatei schreiben (dort stehen ${knownIds.join(', ')})`,
+  recover_asks: () => 'nichts wurde geändert, weil für eine Veranstaltung die zuletzt gesehene Ticketnummer fehlt; für jede eine eingeben',
+  nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske stilllegen',
+  kiosk_nowhere: (kiosk) =>
+    `die Adresse von Kiosk ${kiosk} ist unbekannt; ihn starten, oder den Rechner mit „Kiosk aufnehmen“ beitreten lassen`,
   say_where: (kiosk) => `die neue Adresse von Kiosk ${kiosk} fehlt: als host:port angeben`,
   still_joining: (kiosk, step, address) =>
     `${
@@ -329,6 +324,7 @@ export const errors: Catalogue['errors'] = {
   signed_out: () => 'an diesem Kiosk ist niemand angemeldet; bitte zuerst anmelden',
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
+  needs_pin: () => 'dafür ist die PIN der Leitung nötig; bitte unter „Kioske“ ausführen, dort wird sie abgefragt',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',
@@ -394,9 +390,8 @@ export const errors: Catalogue['errors'] = {
     `die Festplatte antwortet nicht, Verkauf oder Druck können hängen; einen anderen Kiosk benutzen und die Festplatte mit ${file} prüfen`,
   disk_silent: (folder) =>
     `die Festplatte mit ${folder} antwortet nicht, darum wird hier nichts verkauft: an einem anderen Kiosk verkaufen und die Festplatte prüfen`,
-  snapshot_damaged: (file) => `die Snapshot-Datei ${file} ist beschädigt oder fehlt; diesen Kiosk mit --rejoin neu starten`,
-  history_contradicts: (slot) =>
-    `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein: ihn mit --rejoin starten, dann legt er seine Daten beiseite`,
+  snapshot_damaged: (file) => `die Snapshot-Datei ${file} ist beschädigt oder fehlt; „Neu beitreten“ wählen`,
+  history_contradicts: (slot) => `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein: „Neu beitreten“ wählen`,
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
     `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
@@ -407,13 +402,13 @@ export const errors: Catalogue['errors'] = {
     `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
   older_generation: (kiosk, generation, self) =>
-    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
+    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
   recovery_was_needless: (runningKiosks, self) =>
-    `Kiosk ${self} wurde wiederhergestellt, aber die Kioske ${runningKiosks.join(' und ')} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: aufschreiben, was er seit der Wiederherstellung verkauft hat (show), ihn mit --rejoin starten, dann an Kiosk ${runningKiosks[0]} change readmit ${self} eingeben`,
+    `Kiosk ${self} wurde wiederhergestellt, aber die Kioske ${runningKiosks.join(' und ')} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${runningKiosks[0]} wieder zulassen`,
   states_differ: (self, others) =>
-    `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen mit --rejoin starten`,
+    `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, am falschen „Neu beitreten“ wählen`,
   recovered_twice: (kiosk, self) =>
-    `die Kioske ${kiosk} und ${self} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${self} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen`,
+    `die Kioske ${kiosk} und ${self} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen`,
 
   clock_ahead: (hours, minutes) =>
     `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. vor; bitte Uhr und Zeitzone richtig einstellen. Bis dahin gilt die Zeit der anderen`,

@@ -1,6 +1,7 @@
 export * from './clerks';
 export { errors, formatMessage, notSelling } from './errors';
 export * from './events';
+export * from './flows';
 export * from './frame';
 export * from './kiosks';
 export * from './log';

@@ -190,6 +190,4 @@ export const reserve: Catalogue['reserve'] = {
   since: (id, time) => `Vorrat ${id} · seit ${time}`,
   states: { lost: 'Verloren', written_off: 'Abgeschrieben', stolen: 'Gestohlen' },
   maybeSold: 'Vielleicht teils verkauft',
-  lostText: (id) =>
-    `Der Befehl write-off ${id} in der Konsole gibt diese Tickets frei. Lesen Sie zuerst „A kiosk is lost with its reserve“ im Betriebshandbuch.`,
 };

@@ -48,7 +48,7 @@ function holders(kiosks: readonly number[], n: number): string {
 /** The effect that a refused request did not have. It selects a phrase such as "nothing was sold". */
 export type NotDone = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
 
-const NOT_DONE: Readonly<Record<NotDone, string>> = {
+export const NOT_DONE: Readonly<Record<NotDone, string>> = {
   sold: 'nothing was sold',
   cancelled: 'nothing was cancelled',
   known_cancelled: 'it is unknown whether anything was cancelled',
@@ -105,7 +105,7 @@ const PERMITTED_ACTIONS = {
 } as const;
 
 /**
- * The messages by code. Clients and log files always use the English text.
+ * The messages by code. Clients and log files always use the English text. Where it names a command, `windowErrors.ts` has another text.
  * A value named `detail` is text from the operating system, a spooler or a library, and is not translated.
  */
 export const errors = {
@@ -325,6 +325,7 @@ export const errors = {
   locked: () => 'the screen is locked; enter your PIN',
   not_permitted: (permission: keyof typeof PERMITTED_ACTIONS) =>
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
+  needs_pin: () => "this needs a manager's PIN; do it under Kiosks, which asks for the PIN",
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',

@@ -1,6 +1,6 @@
 export * from './clerks';
-export { errors, formatMessage, notSelling } from './errors';
 export * from './events';
+export * from './flows';
 export * from './frame';
 export * from './kiosks';
 export * from './log';
@@ -8,6 +8,7 @@ export * from './printing';
 export * from './reports';
 export * from './sales';
 export * from './sell';
+export * from './windowErrors';
 
 /** The locale in which money, dates and numbers are formatted. */
 export const locale = 'en-US';

@@ -186,6 +186,4 @@ export const reserve = {
   since: (id: string, time: string) => `Reserve ${id} · since ${time}`,
   states: { lost: 'Lost', written_off: 'Written off', stolen: 'Stolen' },
   maybeSold: 'Some may be sold',
-  lostText: (id: string) =>
-    `To free these tickets, use write-off ${id} in the Console. First read “A kiosk is lost with its reserve” in the operator’s manual.`,
 };

@@ -1,0 +1,44 @@
+import { useState } from 'react';
+import type { KioskSummary } from '../../../shared/api/service';
+import { parseKioskAndAddress } from '../../../shared/commands/parsing';
+import { isOnline } from '../../features/members';
+import { useAction } from '../../features/useAction';
+import { messages } from '../../messages';
+import { inputError } from '../../ui/errors';
+import { TextField } from '../../ui/fields';
+import { FlowDialog, Success, useFlow } from './FlowDialog';
+
+/** Gives a kiosk's new address. Without a majority the log can't record it, but this kiosk dials it all the same. */
+export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
+  const { approval } = useFlow();
+  const texts = messages.flows.address;
+  const action = useAction();
+  const [address, setAddress] = useState(kiosk.address);
+  const [isSent, setIsSent] = useState(false);
+  const run = async () => {
+    const fields = parseAddress(kiosk.id, address.trim());
+    if (fields === null) return action.setError(inputError(() => messages.flows.address.invalid));
+    const response = await action.run({ op: 'change', change: 'address', ...fields }, approval);
+    if (response !== null && (response.ok || response.reason === 'no_majority')) setIsSent(true);
+  };
+  if (isSent || action.delayed !== null)
+    return (
+      <FlowDialog done>
+        {isOnline(kiosk) ? <Success text={texts.found(kiosk.id)} /> : <p role="status">{texts.trying(kiosk.id)}</p>}
+      </FlowDialog>
+    );
+  return (
+    <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy }} error={action.error}>
+      <p>{texts.text(kiosk.id)}</p>
+      <TextField label={texts.field} spellCheck={false} autoCapitalize="none" value={address} onValue={setAddress} />
+    </FlowDialog>
+  );
+}
+
+function parseAddress(kiosk: number, address: string) {
+  try {
+    return parseKioskAndAddress('change address', [String(kiosk), address]);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,121 @@
+import { useState } from 'react';
+import { hasAccess } from '../../../shared/api/access';
+import type { KioskSummary, KioskView } from '../../../shared/api/service';
+import type { Approval } from '../../../shared/api/session';
+import { call } from '../../api/call';
+import { useRoute } from '../../api/queries';
+import { PinDialog } from '../../features/ApprovalDialog';
+import { isMember } from '../../features/members';
+import { messages } from '../../messages';
+import { Button } from '../../ui/Button';
+import { toDisplayError } from '../../ui/errors';
+import { AddFlow, ReplaceFlow } from './AddFlow';
+import { AddressFlow } from './AddressFlow';
+import { FlowContext, FlowDialog, useFlow } from './FlowDialog';
+import { describeKiosk, type Flow } from './flow';
+import { RecoverFlow } from './RecoverFlow';
+import { LeaveFlow, RejoinFlow } from './RestartFlows';
+import { RetireFlow, WriteOffFlow } from './RetireFlow';
+import { StolenFlow } from './StolenFlow';
+
+interface FlowHostProps {
+  readonly flow: Flow;
+  readonly view: KioskView;
+  readonly onFlow: (flow: Flow | null) => void;
+}
+
+/** Asks for a manager's PIN, and then shows a flow. The PIN is forgotten when the dialog closes or the screen locks. */
+export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
+  const [approval, setApproval] = useState<Approval>();
+  const { session } = view;
+  const title = findTitle(flow, view);
+  const isExempt = flow.kind === 'menu' || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
+  if (approval === undefined && !isExempt) {
+    const check = (entered: Approval) =>
+      call('checkManager', entered).then(() => {
+        setApproval(entered);
+        return null;
+      }, toDisplayError);
+    const texts = { title, text: messages.flows.pin, allow: messages.flows.next };
+    return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onFlow(null)} />;
+  }
+  return (
+    <FlowContext.Provider value={{ view, title, approval, onFlow }}>
+      <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
+    </FlowContext.Provider>
+  );
+}
+
+function CurrentFlow({ flow }: { flow: Flow }) {
+  const { view } = useFlow();
+  switch (flow.kind) {
+    case 'add':
+      return <AddFlow />;
+    case 'recover':
+      return <RecoverFlow />;
+    case 'rejoin':
+      return <RejoinFlow />;
+    case 'leave':
+      return <LeaveFlow />;
+    case 'writeOff':
+      return <WriteOffFlow id={flow.reserve} />;
+    case 'stolen':
+      return <StolenFlow id={flow.kiosk} />;
+    case 'address':
+      return <AddressFlow kiosk={findKiosk(view, flow.kiosk)} />;
+    case 'replace':
+      return <ReplaceFlow kiosk={findKiosk(view, flow.kiosk)} />;
+    case 'retire':
+      return <RetireFlow kiosk={findKiosk(view, flow.kiosk)} />;
+    case 'menu':
+      return <Menu kiosk={findKiosk(view, flow.kiosk)} />;
+  }
+}
+
+/** Lists the flows that apply to a kiosk, each with a sentence on what it is for. */
+function Menu({ kiosk }: { kiosk: KioskSummary }) {
+  const { view, onFlow } = useFlow();
+  const isInstalled = useRoute('machine').data?.isInstalled === true;
+  const { id, self, stolen } = kiosk;
+  const choices = [
+    ['replace', isMember(kiosk) && !stolen],
+    ['retire', isMember(kiosk) && !stolen],
+    ['stolen', !self],
+    ['address', !self && isMember(kiosk) && !stolen],
+    ['rejoin', self && view.applied > 0],
+    ['leave', self && isInstalled],
+  ] as const;
+  return (
+    <FlowDialog done>
+      {choices
+        .filter(([, applies]) => applies)
+        .map(([kind]) => (
+          <Button key={kind} className="flow-choice" onClick={() => onFlow({ kind, kiosk: id })}>
+            <strong>{messages.flows[kind].open}</strong> <span>{messages.flows[kind].hint}</span>
+          </Button>
+        ))}
+    </FlowDialog>
+  );
+}
+
+function findTitle(flow: Flow, view: KioskView): string {
+  switch (flow.kind) {
+    case 'add':
+    case 'recover':
+    case 'rejoin':
+      return messages.flows[flow.kind].title;
+    case 'leave':
+      return messages.flows.leave.open;
+    case 'writeOff':
+      return messages.flows.writeOff.title(flow.reserve);
+    case 'menu':
+      return describeKiosk(findKiosk(view, flow.kiosk));
+    default:
+      return messages.flows[flow.kind].title(flow.kiosk);
+  }
+}
+
+/** Returns a kiosk that has a card. A running kiosk never drops one from its list. */
+function findKiosk({ kiosks }: KioskView, id: number): KioskSummary {
+  return kiosks.find((kiosk) => kiosk.id === id)!;
+}

@@ -1,0 +1,78 @@
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { RecoverRequest } from '../../../shared/commands/recover';
+import { countHeld } from '../../../shared/domain/holds';
+import { send } from '../../api/call';
+import { isMember, isOnline } from '../../features/members';
+import { messages } from '../../messages';
+import { refusalError } from '../../ui/errors';
+import { Checkbox } from '../../ui/fields';
+import { FlowDialog, Success, useFlow, useTickedKiosks, useTicketNumbers, Warning } from './FlowDialog';
+import { describeKiosk, findKioskAhead } from './flow';
+
+/** Continues the site with this kiosk alone, once a manager has checked the missing kiosks and given the last seen ticket numbers. */
+export function RecoverFlow() {
+  const { view, approval } = useFlow();
+  const texts = messages.flows.recover;
+  const [ticked, checkbox] = useTickedKiosks();
+  const [hasContinued, setHasContinued] = useState(false);
+  const { fields, numbers } = useTicketNumbers(
+    view.events
+      .filter((event) => event.remaining + countHeld(event) > 0)
+      .map(({ id, name, downward }) => ({ event: id, label: downward ? texts.lowest(name) : texts.highest(name) })),
+  );
+  const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
+  if (response?.ok) return <NextSteps />;
+
+  const kioskAhead = findKioskAhead(view);
+  if (!isPending && (view.connection === 'selling' || kioskAhead !== undefined))
+    return (
+      <FlowDialog done>
+        <Warning text={view.connection === 'selling' ? texts.needless : texts.elsewhere(describeKiosk(kioskAhead!))} />
+      </FlowDialog>
+    );
+
+  // Nobody can look at a stolen kiosk, and it is locked out anyway.
+  const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);
+  const areAllOff = missing.every(({ id }) => ticked.includes(id));
+  if (!hasContinued || !areAllOff)
+    return (
+      <FlowDialog action={{ label: messages.flows.next, run: () => setHasContinued(true), disabled: !areAllOff }}>
+        <p>{texts.text}</p>
+        <p>{texts.progress(view.applied)}</p>
+        {missing.length > 0 && <Warning text={texts.danger} />}
+        {missing.map((kiosk) => (
+          <Checkbox key={kiosk.id} label={texts.isOff(describeKiosk(kiosk))} {...checkbox(kiosk.id)} />
+        ))}
+      </FlowDialog>
+    );
+
+  const run = () => mutate({ op: 'recover', site: view.site.id, heldBack: numbers! });
+  return (
+    <FlowDialog
+      key="numbers"
+      action={{ label: texts.confirm, run, disabled: numbers === null || isPending, danger: true }}
+      error={response === undefined ? null : refusalError(response)}
+    >
+      <p>{texts.numbers}</p>
+      {fields}
+    </FlowDialog>
+  );
+}
+
+function NextSteps() {
+  const { events, reserves } = useFlow().view;
+  const texts = messages.flows.recover;
+  const withQuotas = events.filter(({ open, categories }) => open && categories.some(({ left }) => left !== undefined));
+  return (
+    <FlowDialog done>
+      <Success text={texts.done} />
+      <ol className="flow-list">
+        {withQuotas.length > 0 && <li>{texts.quotas(withQuotas.map(({ name }) => name).join(', '))}</li>}
+        {reserves.some(({ state }) => state === 'lost') && <li>{texts.reserves}</li>}
+        <li>{texts.others}</li>
+        <li>{texts.gates}</li>
+      </ol>
+    </FlowDialog>
+  );
+}

@@ -1,0 +1,74 @@
+import { useState } from 'react';
+import type { KioskView } from '../../../shared/api/service';
+import { useCall } from '../../api/queries';
+import { isMember } from '../../features/members';
+import { messages } from '../../messages';
+import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
+import { FlowDialog, useFlow, Warning } from './FlowDialog';
+import { isIndispensable } from './flow';
+
+/** The flows that concern this machine, and end with a restart. */
+
+const DATA_CHOICES = ['keep', 'erase'] as const;
+
+export function RejoinFlow() {
+  const { view, approval = null } = useFlow();
+  const texts = messages.flows.rejoin;
+  const { mutate, isPending, isSuccess, error } = useCall('rejoin');
+  const [isConfirmed, setIsConfirmed] = useState(false);
+  if (isPending || isSuccess) return <Restarting />;
+  if (isIndispensable(view))
+    return (
+      <FlowDialog done>
+        <Warning text={texts.needed} />
+      </FlowDialog>
+    );
+  const code = view.why !== null && 'said' in view.why ? view.why.said.code : null;
+  return (
+    <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
+      <ol className="flow-list">
+        <li>{texts.setAside}</li>
+        <li>{texts.load}</li>
+        <li>{texts.readmit(view.kiosk.id)}</li>
+      </ol>
+      {(code === 'recovery_was_needless' || code === 'recovered_twice' || code === 'older_generation') && <Warning text={texts.ownSales} />}
+      <Warning text={describeUnreported(view)} />
+      <Checkbox label={texts.othersHaveSales} checked={isConfirmed} onChecked={setIsConfirmed} />
+    </FlowDialog>
+  );
+}
+
+export function LeaveFlow() {
+  const { view, approval = null } = useFlow();
+  const texts = messages.flows.leave;
+  const { mutate, isPending, isSuccess, error } = useCall('leaveSite');
+  const [data, setData] = useState<(typeof DATA_CHOICES)[number]>('keep');
+  const [isConfirmed, setIsConfirmed] = useState(false);
+  if (isPending || isSuccess) return <Restarting />;
+  const isStillMember = view.memberCount > 0 && view.role !== 'removed' && view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
+  const membershipWarning = view.memberCount === 1 ? texts.last : texts.member;
+  const warnings = [isStillMember ? membershipWarning : null, describeUnreported(view)].filter((text) => text !== null);
+  const run = () => mutate({ erase: data === 'erase', approval });
+  return (
+    <FlowDialog action={{ label: texts.confirm[data], run, disabled: warnings.length > 0 && !isConfirmed, danger: true }} error={error}>
+      <p>{texts.text}</p>
+      <SegmentedControl label={texts.data} value={data} options={toOptions(DATA_CHOICES, texts.dataChoices)} onChange={setData} />
+      {warnings.map((text) => (
+        <Warning key={text} text={text} />
+      ))}
+      {warnings.length > 0 && <Checkbox label={texts.anyway} checked={isConfirmed} onChecked={setIsConfirmed} />}
+    </FlowDialog>
+  );
+}
+
+function Restarting() {
+  return (
+    <FlowDialog done>
+      <p role="status">{messages.flows.restarting}</p>
+    </FlowDialog>
+  );
+}
+
+function describeUnreported({ reserve }: KioskView): string | null {
+  return reserve?.unreported.length ? messages.flows.unreported(reserve.unreported.length) : null;
+}

@@ -1,0 +1,129 @@
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { KioskSummary } from '../../../shared/api/service';
+import type { TicketNumbers } from '../../../shared/domain/reserves';
+import { localized } from '../../../shared/i18n/messages';
+import { formatTicketRanges } from '../../../shared/i18n/ticketText';
+import { routeQuery } from '../../api/queries';
+import { isMember, isOnline } from '../../features/members';
+import { findName } from '../../features/orderText';
+import { useAction } from '../../features/useAction';
+import { messages } from '../../messages';
+import { Button } from '../../ui/Button';
+import { messageError } from '../../ui/errors';
+import { Checkbox } from '../../ui/fields';
+import { ChangeStatus } from '../ChangeLine';
+import { useMembershipChange } from '../useChange';
+import { FlowDialog, MajorityWarning, Success, useFlow, useTicketNumbers, Warning } from './FlowDialog';
+import { describeFailureCost, describeKiosk } from './flow';
+
+/** How often the drives are searched for a ledger. */
+const LEDGER_POLL_MS = 2_000;
+
+/** Removes a kiosk from the members. If it could not return its reserve, this leads on to the write-off. */
+export function RetireFlow({ kiosk, intro = null }: { kiosk: KioskSummary; intro?: string | null }) {
+  const { view, approval, onFlow } = useFlow();
+  const { retire, writeOff } = messages.flows;
+  const change = useMembershipChange(true);
+  const [isInOurHands, setIsInOurHands] = useState(false);
+  const name = describeKiosk(kiosk);
+  if (change.state.kind === 'working')
+    return (
+      <FlowDialog done>
+        <ChangeStatus change={change} />
+      </FlowDialog>
+    );
+  if (!isMember(kiosk)) {
+    const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === kiosk.id && state === 'lost');
+    return (
+      <FlowDialog done action={reserve ? { label: writeOff.open, run: () => onFlow({ kind: 'writeOff', reserve: reserve.id }) } : null}>
+        <Success text={retire.done(name)} />
+        {reserve && <Warning text={retire.reserveLeft(countTickets(reserve.items))} />}
+        <p>{retire.giveAway}</p>
+      </FlowDialog>
+    );
+  }
+  if (view.memberCount === 1)
+    return (
+      <FlowDialog done>
+        <Warning text={retire.last} />
+      </FlowDialog>
+    );
+  const failureCost = describeFailureCost(view.memberCount - 1);
+  const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
+  const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInOurHands);
+  return (
+    <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
+      {intro !== null && <p>{intro}</p>}
+      <p>{isOnline(kiosk) ? retire.connected(name) : retire.away(name)}</p>
+      {!isOnline(kiosk) && (
+        <>
+          <Checkbox label={retire.inOurHands} checked={isInOurHands} onChecked={setIsInOurHands} />
+          <Button onClick={() => onFlow({ kind: 'stolen', kiosk: kiosk.id })}>{retire.missing}</Button>
+        </>
+      )}
+      <Warning text={failureCost && retire.afterwards(failureCost)} />
+      <MajorityWarning />
+      {change.state.kind === 'refused' && <ChangeStatus change={change} />}
+    </FlowDialog>
+  );
+}
+
+/** Frees the unsold tickets of a lost reserve, after importing its kiosk's ledger if there is one. */
+export function WriteOffFlow({ id }: { id: string }) {
+  const { view, approval } = useFlow();
+  const { writeOff } = messages.flows;
+  const action = useAction();
+  const [isConfirmed, setIsConfirmed] = useState(false);
+  const [imported, setImported] = useState<string | null>(null);
+  const [outcome, setOutcome] = useState<string | null>(null);
+  const ledgers = useQuery({ ...routeQuery('ledgers'), refetchInterval: LEDGER_POLL_MS }).data ?? [];
+  const reserve = view.reserves.find((other) => other.id === id);
+  const { fields, numbers } = useTicketNumbers(
+    (reserve?.items ?? []).map(({ event, tickets }) => ({
+      event,
+      label: writeOff.number(findName(view.events, event), formatTicketRanges(tickets)),
+    })),
+  );
+  if (outcome !== null || reserve === undefined) {
+    const result = outcome ?? imported;
+    return (
+      <FlowDialog done error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : null}>
+        {result !== null && <Success text={result} />}
+      </FlowDialog>
+    );
+  }
+  const importLedger = async (file: string) => {
+    const response = await action.run({ op: 'import', file }, approval);
+    if (response?.ok && response.op === 'import') setImported(writeOff.imported(response.sales.length));
+  };
+  const run = async () => {
+    const response = await action.run({ op: 'write-off', reserve: id, soldUpTo: numbers! }, approval);
+    if (response?.ok && response.op === 'write-off')
+      setOutcome(writeOff.done(countTickets(response.freed), countTickets(response.heldBack)));
+  };
+  const isOwn = reserve.kiosk === view.kiosk.id;
+  const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
+  return (
+    <>
+      <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
+        <p>{isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
+        {!isOwn && <p className="quiet">{writeOff.ledger}</p>}
+        {ledgers.map((file) => (
+          <Button key={file} disabled={action.busy} onClick={() => importLedger(file)}>
+            {writeOff.import(file)}
+          </Button>
+        ))}
+        {imported !== null && <Success text={imported} />}
+        <Warning text={writeOff.numbers} />
+        {fields}
+        {!isOwn && <Checkbox label={writeOff.neverAgain(reserve.kiosk)} checked={isConfirmed} onChecked={setIsConfirmed} />}
+      </FlowDialog>
+      {action.dialog}
+    </>
+  );
+}
+
+function countTickets(items: readonly TicketNumbers[]): number {
+  return items.flatMap(({ tickets }) => tickets).length;
+}

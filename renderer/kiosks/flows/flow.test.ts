@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import type { KioskSummary, KioskView } from '../../../shared/api/service';
+import { localized } from '../../../shared/i18n/messages';
+import { canWriteOff, findJoinProgress, findKioskAhead, findRemedy, findSuccessor, isIndispensable } from './flow';
+
+function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
+  return { id, name: `Kiosk ${id}`, standing: 'member', self: id === 1, chosen: 10, joining: false, stolen: null, ...fields } as KioskSummary;
+}
+
+function view(fields: Partial<KioskView>): KioskView {
+  const defaults = { connection: 'selling', why: null, problem: null, role: 'follower', reached: 3, memberCount: 3, applied: 10 };
+  return { ...defaults, warnings: [], ...fields } as KioskView;
+}
+
+it('offers a recovery only to a healthy member without a majority', () => {
+  const cutOff = { connection: 'cut_off', reached: 1 } as const;
+  for (const memberCount of [2, 3]) expect(findRemedy(view({ ...cutOff, memberCount }))).toEqual({ kind: 'recover' });
+  for (const fields of [{ reached: 2 }, { role: 'removed' }, { problem: 'disk' }, { memberCount: 0 }, { connection: 'starting' }] as const)
+    expect(findRemedy(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
+  const why = { kind: 'problem', said: localized('older_generation', 2, 2, 1) } as const;
+  expect(findRemedy(view({ ...cutOff, why }))).toEqual({ kind: 'rejoin' });
+});
+
+it('sends a recovery to the member with the longest log', () => {
+  const others = [kiosk(2, { chosen: 11 }), kiosk(3, { chosen: 12 }), kiosk(4, { chosen: 13, standing: 'learner' })];
+  expect(findKioskAhead(view({ kiosks: [kiosk(1), ...others] }))?.id).toBe(3);
+  expect(findKioskAhead(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] }))).toBeUndefined();
+});
+
+it('keeps a kiosk from rejoining while the majority depends on it', () => {
+  expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }))).toBe(false);
+  expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] }))).toBe(true);
+  expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1 }))).toBe(true);
+  expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }))).toBe(false);
+});
+
+it('finds the machine that replaces a kiosk by its name, so that a replacement can be resumed', () => {
+  const old = kiosk(2, { name: 'North' });
+  const successor = (fields: Partial<KioskSummary>) =>
+    findSuccessor(view({ kiosks: [kiosk(1, { name: 'North' }), old, kiosk(3), kiosk(4, { name: 'North', ...fields })] }), old)?.id;
+  expect([successor({}), successor({ standing: 'none', joining: true })]).toEqual([4, 4]);
+  expect([successor({ standing: 'none' }), successor({ stolen: 'here' })]).toEqual([undefined, undefined]);
+});
+
+it('follows a newcomer until it votes', () => {
+  const stages = [undefined, kiosk(4, { standing: 'learner', chosen: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
+  expect(stages.map((stage) => findJoinProgress(view({}), stage))).toEqual([
+    { progress: 'contacting', percent: 0 },
+    { progress: 'catching_up', percent: 50 },
+    { progress: 'voting', percent: 0 },
+    null,
+  ]);
+});
+
+it('offers to write off an open reserve only at the kiosk that has lost track of it', () => {
+  const warnings = [localized('own_reserve_lost', '3.1')];
+  expect([view({}), view({ warnings })].map((each) => canWriteOff(each, { id: '3.1', state: 'open' }))).toEqual([false, true]);
+  expect(canWriteOff(view({}), { id: '3.1', state: 'stolen' })).toBe(false);
+});

@@ -1,0 +1,105 @@
+import type { KioskSummary, KioskView } from '../../../shared/api/service';
+import type { KioskId } from '../../../shared/ballot';
+import type { ReserveView } from '../../../shared/domain/reserves';
+import type { LocalizedMessage } from '../../../shared/i18n/messages';
+import { isMember, isOnline } from '../../features/members';
+import { messages } from '../../messages';
+import type { Progress } from '../useChange';
+
+/**
+ * A guided flow, which `FlowHost` shows as a dialog. `menu` lists the flows for one kiosk. A flow derives its step from the kiosk's view
+ * wherever it can, so that it continues where it was if it is opened again, even at another kiosk.
+ */
+export type Flow =
+  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' }
+  | { readonly kind: 'menu' | 'replace' | 'retire' | 'stolen' | 'address'; readonly kiosk: KioskId }
+  | { readonly kind: 'writeOff'; readonly reserve: string };
+
+/** Returns the flow that remedies a message, or null. */
+export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
+  switch (code) {
+    case 'snapshot_damaged':
+    case 'history_contradicts':
+    case 'start_again':
+    case 'older_generation':
+    case 'recovery_was_needless':
+    case 'recovered_twice':
+    case 'states_differ':
+      return { kind: 'rejoin' };
+    case 'own_certificate_revoked':
+    case 'runs_twice':
+      return { kind: 'leave' };
+    case 'lost_kiosk_runs':
+      return { kind: 'stolen', kiosk: values[0] as KioskId };
+    case 'reserve_lost':
+    case 'own_reserve_lost':
+      return { kind: 'writeOff', reserve: values[0] as string };
+    default:
+      return null;
+  }
+}
+
+/** Returns the flow that may get a kiosk selling again, or null if there is none. */
+export function findRemedy(view: KioskView): Flow | null {
+  const flow = view.why !== null && 'said' in view.why ? findFlowFor(view.why.said) : null;
+  return flow ?? (lacksMajority(view) ? { kind: 'recover' } : null);
+}
+
+/** Returns the label of the button that opens a flow from a notice. */
+export function offerText({ kind }: Flow): string {
+  if (kind === 'recover') return messages.flows.recover.offer;
+  return kind === 'add' || kind === 'menu' ? messages.common.open : messages.flows[kind].open;
+}
+
+/** Reports whether this kiosk is a healthy member that reaches too few of the others. Only such a kiosk can recover the site. */
+export function lacksMajority({ connection, problem, role, reached, memberCount }: KioskView): boolean {
+  if (connection === 'selling' || connection === 'starting' || problem !== null || role === 'removed') return false;
+  return memberCount > 0 && !isMajority(reached, memberCount);
+}
+
+/** Reports whether the site sells, but would stop if this kiosk lost its vote. */
+export function isIndispensable({ connection, kiosks, memberCount }: KioskView): boolean {
+  const otherVoters = kiosks.filter((kiosk) => !kiosk.self && kiosk.standing === 'member' && isOnline(kiosk));
+  return connection === 'selling' && !isMajority(otherVoters.length, memberCount);
+}
+
+/** Returns the connected member that has the longest log, if that is longer than this kiosk's. A recovery must start there. */
+export function findKioskAhead({ kiosks }: KioskView): KioskSummary | undefined {
+  const ownSlot = kiosks.find(({ self }) => self)?.chosen ?? 0;
+  const ahead = kiosks.filter(({ standing, chosen }) => standing === 'member' && (chosen ?? 0) > ownSlot);
+  return ahead.toSorted((a, b) => b.chosen! - a.chosen!)[0];
+}
+
+/** Returns the kiosk that has joined under the name of `old`, in order to replace it. If several have tried, this is the latest. */
+export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSummary | undefined {
+  return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
+}
+
+/** Returns how far a kiosk that has used a code is on its way to a vote, or null once it votes. */
+export function findJoinProgress({ applied }: KioskView, kiosk: KioskSummary | undefined): Progress | null {
+  if (kiosk?.standing === 'member') return null;
+  if (kiosk?.standing === 'joining') return { progress: 'voting', percent: 0 };
+  if (kiosk === undefined || kiosk.chosen === null) return { progress: 'contacting', percent: 0 };
+  return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.chosen) / applied)) };
+}
+
+/** Reports whether a reserve can be written off: it is lost, or has been written off with a number that may have been too high. */
+export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<ReserveView, 'id' | 'state'>): boolean {
+  return (
+    state === 'lost' || state === 'written_off' || warnings.some(({ code, values }) => code === 'own_reserve_lost' && values[0] === id)
+  );
+}
+
+/** Returns what one failure would cost a site with this many members, or null if the site would survive it. */
+export function describeFailureCost(memberCount: number): string | null {
+  if (memberCount === 1) return messages.flows.failureCost.one;
+  return memberCount === 2 ? messages.flows.failureCost.two : null;
+}
+
+export function describeKiosk({ id, name }: Pick<KioskSummary, 'id' | 'name'>): string {
+  return messages.flows.named(id, name);
+}
+
+function isMajority(count: number, memberCount: number): boolean {
+  return 2 * count > memberCount;
+}

@@ -1,0 +1,157 @@
+import type { Catalogue } from '../catalogue';
+
+export const flows: Catalogue['flows'] = {
+  site: 'Dieser Standort',
+  ownAddress: (addresses) => `Adresse dieses Kiosks: ${addresses}`,
+  named: (id, name) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
+  pin: 'Dafür ist die PIN der Leitung nötig.',
+  next: 'Weiter',
+  failureCost: {
+    one: 'Mit einem Kiosk stoppt ein Ausfall jeden Verkauf, und mit der Festplatte geht alles seit der letzten Sicherung verloren. Drei Kioske überstehen einen Ausfall.',
+    two: 'Mit zwei Kiosken werden beide gebraucht: Fällt einer aus, ruht der Verkauf, bis er zurück ist oder Sie den Standort wiederherstellen. Drei Kioske überstehen einen Ausfall.',
+  },
+  needsMajority:
+    'Dafür ist eine Mehrheit der Kioske nötig, und dieser Kiosk hat gerade keine. Die anderen einschalten oder das Netz prüfen.',
+  restarting: 'Der Kiosk startet neu …',
+  unreported: (n) =>
+    `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Verbinden Sie ihn zuerst mit den anderen, bis er sie gemeldet hat.`,
+
+  add: {
+    title: 'Einen Kiosk aufnehmen',
+    install: 'Den neuen Rechner mit diesem Netz verbinden und dort Quorum Kiosk öffnen.',
+    enter: 'Dort „Standort beitreten“ wählen und diesen Code eingeben.',
+    address: 'Findet er den Standort nicht von selbst, auch diese Adresse eingeben:',
+    timeLeft: (time) => `Der Code gilt einmal, noch ${time} Min. Wird dieser Dialog geschlossen, verfällt er.`,
+    expired: 'Dieser Code gilt nicht mehr. Lassen Sie sich einen neuen geben.',
+    failed:
+      'Ein Rechner hat den Code benutzt, aber der Standort konnte das nicht bestätigen. Prüfen Sie, ob die anderen Kioske laufen, und nehmen Sie einen neuen Code.',
+    newCode: 'Neuer Code',
+    joining: (kiosk) => `${kiosk} hat den Code benutzt`,
+    joiningText: 'Er startet, lädt die Verkäufe und erhält dann seine Stimme. Das läuft weiter, wenn Sie den Dialog schließen.',
+    stranger: 'Das ist nicht unser Rechner',
+    joined: (kiosk) => `${kiosk} ist Mitglied und kann verkaufen.`,
+    another: 'Weiteren Kiosk aufnehmen',
+  },
+
+  replace: {
+    open: 'Ersetzen',
+    hint: 'Ein neuer Rechner übernimmt seinen Namen. Danach wird der alte stillgelegt.',
+    title: (id) => `Kiosk ${id} ersetzen`,
+    unfinished: (successor) => `Kiosk ${successor} ersetzt ihn: zum Abschluss „Mehr“, dann „Ersetzen“ wählen`,
+    joined: (successor) => `Der neue Rechner ist als Kiosk ${successor} beigetreten. Legen Sie jetzt den alten still.`,
+  },
+
+  retire: {
+    open: 'Stilllegen',
+    hint: 'Er verkauft nicht mehr, und seine Stimme zählt nicht mehr.',
+    title: (id) => `Kiosk ${id} stilllegen`,
+    connected: (kiosk) =>
+      `${kiosk} gibt seinen Vorrat zurück, verkauft nicht mehr und verliert seine Stimme. Lassen Sie ihn bis dahin eingeschaltet.`,
+    away: (kiosk) => `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
+    inOurHands: 'Wir haben den Rechner, und er ist ausgeschaltet',
+    missing: 'Wir haben ihn nicht: als gestohlen eintragen',
+    afterwards: (cost) => `Danach gilt: ${cost}`,
+    last: 'Dies ist der einzige Kiosk des Standorts, er lässt sich nicht stilllegen. Nehmen Sie zuerst einen weiteren auf.',
+    done: (kiosk) => `${kiosk} ist stillgelegt.`,
+    reserveLeft: (n) => `Er konnte seinen Vorrat nicht zurückgeben. Tickets, die bis zum Abschreiben nicht im Verkauf sind: ${n}.`,
+    giveAway: 'Bevor Sie den Rechner weggeben, wählen Sie dort „Standort verlassen“, damit seine Schlüssel gelöscht werden.',
+  },
+
+  writeOff: {
+    open: 'Abschreiben',
+    correct: 'Abschreibung berichtigen',
+    title: (reserve) => `Vorrat ${reserve} abschreiben`,
+    text: (id) =>
+      `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, nehmen Sie ihn lieber wieder auf: Er meldet dann seine Verkäufe.`,
+    ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
+    ledger:
+      'Ist seine Festplatte lesbar, kopieren Sie die Datei ledger.db aus seinem Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
+    import: (file) => `${file} importieren`,
+    imported: (n) => `Die Datei wurde importiert. Neue Verkäufe: ${n}.`,
+    numbers:
+      'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Alle höheren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
+    number: (event, tickets) => `${event}: höchste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+    neverAgain: (id) => `Kiosk ${id} kann mit seinen alten Daten nie wieder verkaufen`,
+    done: (freed, withheld) => `Der Vorrat ist abgeschrieben. Wieder im Verkauf: ${freed}. Gelten als verkauft: ${withheld}.`,
+  },
+
+  stolen: {
+    open: 'Gestohlen',
+    hint: 'Er ist gestohlen oder verschwunden. Für immer aussperren.',
+    title: (id) => `Kiosk ${id} als gestohlen eintragen`,
+    text: (kiosk) =>
+      `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Einlass weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
+    final:
+      'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er den Standort verlassen und als neuer Kiosk beitreten.',
+    enrolled: 'Er hat diese Kioske aufgenommen. Das kann auch ein Dieb, kreuzen Sie also jeden an, der nicht bei Ihnen steht.',
+    addedAt: (kiosk, time) => `${kiosk}, aufgenommen ${time}`,
+    confirm: 'Als gestohlen eintragen',
+    confirmMore: 'Auch diese als gestohlen eintragen',
+    done: (kiosk) => `${kiosk} ist ausgesperrt.`,
+    onlyHere: (kiosk) => `${kiosk} ist an diesem Kiosk ausgesperrt. Die anderen folgen, sobald eine Mehrheit verbunden ist.`,
+    pins: 'Ein Dieb kann die PINs aus der Festplatte ermitteln. Geben Sie daher unter „Mitarbeiter“ allen eine neue PIN.',
+  },
+
+  address: {
+    open: 'Adresse ändern',
+    hint: 'Er läuft unter einer neuen Netzadresse und wird nicht gefunden.',
+    title: (id) => `Adresse von Kiosk ${id} ändern`,
+    text: (id) => `Öffnen Sie an Kiosk ${id} „Kioske“. Seine Adresse steht unter der Liste der Kioske. Geben Sie sie hier ein.`,
+    field: 'Neue Adresse',
+    invalid: 'Die Adresse mit ihrem Port eingeben, zum Beispiel 192.168.1.20:7401.',
+    found: (id) => `Kiosk ${id} ist verbunden.`,
+    trying: (id) => `Dieser Kiosk versucht es jetzt unter der neuen Adresse. Kiosk ${id} erscheint als verbunden, sobald er antwortet.`,
+  },
+
+  recover: {
+    offer: 'Kioske für immer verloren? Wiederherstellen',
+    title: 'Standort wiederherstellen',
+    text: 'Dieser Kiosk macht allein weiter, ohne die Verkäufe, die nur die fehlenden Kioske kennen. Versuchen Sie zuerst, diese zurückzuholen: Es genügt, eine Festplatte in einen anderen Rechner zu setzen.',
+    danger: 'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach.',
+    isOff: (kiosk) => `${kiosk} ist ausgeschaltet oder zerstört`,
+    progress: (n) =>
+      `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
+    elsewhere: (kiosk) => `${kiosk} kennt mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
+    needless: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
+    numbers:
+      'Sehen Sie auf gedruckten Tickets, Bildschirmen und in Druckern nach. Geben Sie im Zweifel eine Nummer ein, die später verkauft worden wäre: Dann bleiben Plätze frei, mit einer früheren werden sie doppelt verkauft.',
+    highest: (event) => `${event}: höchste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
+    lowest: (event) => `${event}: niedrigste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
+    confirm: 'Wiederherstellen',
+    done: 'Der Standort ist wiederhergestellt, und dieser Kiosk verkauft wieder.',
+    quotas: (events) =>
+      `Senken Sie unter „Veranstaltungen“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
+    reserves: 'Schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske ab.',
+    others: 'Läuft einer der anderen Kioske wieder, wählen Sie dort „Neu beitreten“. Nehmen Sie ihn dann hier unter „Kioske“ auf.',
+    gates: 'Der Einlass kennt die verlorenen Verkäufe nicht. Lassen Sie diese Gäste nach einem Blick auf das gedruckte Ticket ein.',
+  },
+
+  rejoin: {
+    open: 'Neu beitreten',
+    hint: 'Die Daten dieses Kiosks beiseitelegen und die Verkäufe von den anderen laden.',
+    title: 'Dem Standort neu beitreten',
+    setAside: 'Dieser Kiosk legt seine Daten beiseite und startet neu. Nichts wird gelöscht.',
+    load: 'Er lädt die Verkäufe von den anderen Kiosken, die dafür laufen müssen.',
+    readmit: (id) =>
+      `Öffnen Sie an einem verkaufenden Kiosk „Kioske“ und wählen Sie bei Kiosk ${id} „Wieder zulassen“ oder „Aufnehmen“. Bis dahin hat er keine Stimme.`,
+    ownSales:
+      'Die anderen Kioske kennen die letzten Verkäufe von hier vielleicht nicht. Vergleichen Sie zuerst unter „Verkäufe“ und notieren Sie die fehlenden Tickets. Senken Sie dort die Kapazität oder schließen Sie die Veranstaltung, damit sie nicht erneut verkauft werden.',
+    needed:
+      'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
+    othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',
+    confirm: 'Beiseitelegen und neu starten',
+  },
+
+  leave: {
+    open: 'Standort verlassen',
+    hint: 'Die Schlüssel dieses Rechners löschen und zum ersten Bildschirm zurückkehren.',
+    text: 'Dieser Rechner löscht seine Schlüssel, ist kein Kiosk mehr und zeigt den ersten Bildschirm. Er kann dann einem Standort als neuer Kiosk beitreten, einen anlegen oder eine Sicherung zurückspielen.',
+    member:
+      'Dieser Kiosk ist noch Mitglied. Legen Sie ihn zuerst still, sonst gilt er bei den anderen als ausgefallen, und sie verlieren vielleicht ihre Mehrheit.',
+    last: 'Dies ist der einzige Kiosk, der Standort endet also hier. Er lässt sich nur aus einer Sicherung oder aus den behaltenen Daten zurückholen.',
+    anyway: 'Trotzdem verlassen',
+    data: 'Seine Verkaufsdaten',
+    dataChoices: { keep: 'Auf dem Rechner behalten', erase: 'Endgültig löschen' },
+    confirm: { keep: 'Verlassen', erase: 'Löschen und verlassen' },
+  },
+};

@@ -1,0 +1,148 @@
+// Texts of the guided flows on the Kiosks screen.
+
+export const flows = {
+  site: 'This site',
+  ownAddress: (addresses: string) => `This kiosk’s address: ${addresses}`,
+  named: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
+  pin: 'This needs the PIN of a manager.',
+  next: 'Continue',
+  failureCost: {
+    one: 'With one kiosk, a failure stops all sales, and a broken disk loses everything since the last backup. Three kiosks survive one failure.',
+    two: 'With two kiosks, both are needed: if either fails, sales stop until it is back or you recover the site. Three kiosks survive one failure.',
+  },
+  needsMajority: 'This needs a majority of the kiosks, and this kiosk has none now. Switch the others on, or check the network.',
+  restarting: 'The kiosk is restarting …',
+  unreported: (n: number) =>
+    `Offline sales that only this kiosk knows: ${n}. Connect it to the others first, and wait until it has reported them.`,
+
+  add: {
+    title: 'Add a kiosk',
+    install: 'Connect the new machine to this network, and open Quorum Kiosk on it.',
+    enter: 'Choose “Join a site” there, and enter this code.',
+    address: 'If it does not find the site by itself, also enter this address:',
+    timeLeft: (time: string) => `The code works once, for another ${time} min. Closing this dialog ends it.`,
+    expired: 'This code is no longer valid. Get a new one.',
+    failed: 'A machine used the code, but the site could not confirm it. Check that the other kiosks are running, and get a new code.',
+    newCode: 'New code',
+    joining: (kiosk: string) => `${kiosk} has used the code`,
+    joiningText: 'It starts, loads the sales and then gets its vote. This goes on if you close the dialog.',
+    stranger: 'That is not our machine',
+    joined: (kiosk: string) => `${kiosk} is a member, and can sell.`,
+    another: 'Add another kiosk',
+  },
+
+  replace: {
+    open: 'Replace',
+    hint: 'A new machine takes over its name. Then the old one is retired.',
+    title: (id: number) => `Replace kiosk ${id}`,
+    unfinished: (successor: number) => `Kiosk ${successor} replaces it: choose More, then Replace, to finish`,
+    joined: (successor: number) => `The new machine has joined as kiosk ${successor}. Now retire the old one.`,
+  },
+
+  retire: {
+    open: 'Retire',
+    hint: 'It stops selling, and its vote no longer counts.',
+    title: (id: number) => `Retire kiosk ${id}`,
+    connected: (kiosk: string) => `${kiosk} returns its reserve, stops selling and loses its vote. Leave it on until that is done.`,
+    away: (kiosk: string) => `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
+    inOurHands: 'We have the machine, and it is switched off',
+    missing: 'We don’t have it: enter it as stolen',
+    afterwards: (cost: string) => `Afterwards: ${cost}`,
+    last: 'This is the only kiosk of the site, so it can’t be retired. Add another one first.',
+    done: (kiosk: string) => `${kiosk} is retired.`,
+    reserveLeft: (n: number) => `It could not return its reserve. Tickets that stay out of sale until you write it off: ${n}.`,
+    giveAway: 'Before you give the machine away, choose “Leave the site” on it, so that its keys are deleted.',
+  },
+
+  writeOff: {
+    open: 'Write off',
+    correct: 'Correct the write-off',
+    title: (reserve: string) => `Write off reserve ${reserve}`,
+    text: (id: number) =>
+      `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, do that instead and add it again: it then reports its sales.`,
+    ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
+    ledger:
+      'If its disk can be read, copy the file ledger.db from its data folder to a USB stick and plug that in here, to import its sales first.',
+    import: (file: string) => `Import ${file}`,
+    imported: (n: number) => `The ledger was imported. Sales that were new: ${n}.`,
+    numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
+    number: (event: string, tickets: string) => `${event}: highest number sold of ${tickets}, or 0 for none`,
+    neverAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,
+    done: (freed: number, withheld: number) => `The reserve is written off. Back on sale: ${freed}. Counted as sold: ${withheld}.`,
+  },
+
+  stolen: {
+    open: 'Stolen',
+    hint: 'It is stolen or missing. Lock it out for good.',
+    title: (id: number) => `Enter kiosk ${id} as stolen`,
+    text: (kiosk: string) =>
+      `${kiosk} is locked out and removed. Its reserve stays out of sale, and the gates refuse tickets that it has not reported. Its other tickets stay valid.`,
+    final: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
+    enrolled: 'It has let these kiosks in. A thief can do that too, so tick each one that is not standing in your ticket office.',
+    addedAt: (kiosk: string, time: string) => `${kiosk}, added ${time}`,
+    confirm: 'Enter as stolen',
+    confirmMore: 'Enter these as stolen too',
+    done: (kiosk: string) => `${kiosk} is locked out.`,
+    onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
+    pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks.',
+  },
+
+  address: {
+    open: 'Change address',
+    hint: 'It is running at a new network address, and is not found.',
+    title: (id: number) => `Change the address of kiosk ${id}`,
+    text: (id: number) => `Open Kiosks at kiosk ${id}. Its address is shown below the list of kiosks. Enter it here.`,
+    field: 'New address',
+    invalid: 'Enter the address with its port, for example 192.168.1.20:7401.',
+    found: (id: number) => `Kiosk ${id} is connected.`,
+    trying: (id: number) => `This kiosk is now trying the new address. Kiosk ${id} shows as connected once it answers.`,
+  },
+
+  recover: {
+    offer: 'Kiosks lost for good? Recover',
+    title: 'Recover the site',
+    text: 'This kiosk goes on alone, without the sales that only the missing kiosks know. First try to bring them back: it is enough to put a disk into another machine.',
+    danger: 'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look.',
+    isOff: (kiosk: string) => `${kiosk} is switched off or destroyed`,
+    progress: (n: number) =>
+      `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
+    elsewhere: (kiosk: string) => `${kiosk} knows more sales than this one. Recover there instead.`,
+    needless: 'This kiosk has a majority, so there is nothing to recover.',
+    numbers:
+      'Look at printed tickets, screens and printers. If in doubt, enter a number that would have been sold later: that leaves seats unsold, but an earlier one sells seats twice.',
+    highest: (event: string) => `${event}: highest ticket number that anybody has seen, or 0 for none`,
+    lowest: (event: string) => `${event}: lowest ticket number that anybody has seen, or 0 for none`,
+    confirm: 'Recover',
+    done: 'The site is recovered, and this kiosk sells again.',
+    quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
+    reserves: 'Write off the other kiosks’ reserves under Kiosks.',
+    others: 'If one of the other kiosks runs again, choose Rejoin there. Then add it here, under Kiosks.',
+    gates: 'The gates don’t know the lost sales. Admit their holders after a look at the printed ticket.',
+  },
+
+  rejoin: {
+    open: 'Rejoin',
+    hint: 'Set this kiosk’s data aside, and load the sales from the others.',
+    title: 'Rejoin the site',
+    setAside: 'This kiosk sets its data aside and restarts. Nothing is erased.',
+    load: 'It loads the sales from the other kiosks, which must be running.',
+    readmit: (id: number) => `At a selling kiosk, open Kiosks and choose Readmit or Add for kiosk ${id}. Until then it has no vote.`,
+    ownSales:
+      'The other kiosks may not know the latest sales of this one. First compare them under Sales, and write down the missing tickets. Lower the capacity or close the event there, so that they are not sold again.',
+    needed: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
+    othersHaveSales: 'Another kiosk of this site is running and has the sales',
+    confirm: 'Set aside and restart',
+  },
+
+  leave: {
+    open: 'Leave the site',
+    hint: 'Delete this machine’s keys, and go back to the first screen.',
+    text: 'This machine deletes its keys, stops being a kiosk and shows the first screen. It can then join a site as a new kiosk, create one or restore one.',
+    member: 'This kiosk is still a member. Retire it first, or the others will count it as failed and may lose their majority.',
+    last: 'This is the only kiosk, so the site ends here. It can only be restored from a backup or from the data that you keep.',
+    anyway: 'Leave all the same',
+    data: 'Its sales data',
+    dataChoices: { keep: 'Keep on this machine', erase: 'Erase for good' },
+    confirm: { keep: 'Leave', erase: 'Erase and leave' },
+  },
+};

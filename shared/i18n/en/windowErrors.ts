@@ -1,0 +1,69 @@
+// The kiosk's messages as the window shows them. Where the client's text in `errors.ts` names a command, the window's names a button.
+
+import {
+  errors as clientErrors,
+  notSelling as clientNotSelling,
+  type LocalizedMessage,
+  type MessageCode,
+  NOT_DONE,
+  type NotSelling,
+} from './errors';
+
+type Texts = { readonly [C in MessageCode]: (...values: Parameters<(typeof clientErrors)[C]>) => string };
+
+export const errors: Texts = {
+  ...clientErrors,
+  unknown_reserve: (reserve) => `there is no open reserve ${reserve}; the reserves are listed under Kiosks`,
+  write_off_asks: (event, first, last) =>
+    `the last ticket number of ${event} that this kiosk sold is needed; enter a number from ${first} to ${last}, or 0 if it sold none`,
+  reserve_lost: (reserve, kiosk) =>
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it is not coming back, write off reserve ${reserve} under Kiosks`,
+  own_reserve_lost: (reserve) =>
+    `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; write off reserve ${reserve} here, under Kiosks`,
+  refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,
+  printed: (sale) => `tickets or a receipt of sale ${sale} were printed, so it can only be refunded; do that under Sales`,
+  may_be_printed: (sale, kiosk) =>
+    `kiosk ${kiosk} may have printed sale ${sale} offline; cancel it at that kiosk, or refund it under Sales`,
+  no_member: (kiosk) => `kiosk ${kiosk} is not a member of this site; the members are listed under Kiosks`,
+  change_not_allowed(kind, kiosk) {
+    if (kind === 'add')
+      return `kiosk ${kiosk} can't be added; retire another kiosk if the site is full, or choose Readmit if kiosk ${kiosk} lost its data`;
+    if (kind === 'readmit') return `kiosk ${kiosk} can't be readmitted; that is only for a member that has lost its data`;
+    if (kind === 'address') return `kiosk ${kiosk} can't have this address; compare it with the one that its own Kiosks screen shows`;
+    return clientErrors.change_not_allowed(kind, kiosk);
+  },
+  unknown_clerk: (clerk) => `there is no clerk ${clerk}; add that clerk under Clerks`,
+  unable: (notDone, why, kiosk) => `${NOT_DONE[notDone]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
+  majority_away: (kiosks) =>
+    `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, recover the site under Kiosks`,
+  no_own_shift: (clerk) => `${clerk} has no open shift at this kiosk; open one under Shift`,
+  recover_asks: () => 'nothing was changed, because the last seen ticket number of an event is missing; enter one for each event',
+  nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',
+  kiosk_nowhere: (kiosk) => `the address of kiosk ${kiosk} is unknown; start that kiosk, or let the machine join with "Add kiosk"`,
+  say_where: (kiosk) => `the new address of kiosk ${kiosk} is missing; enter it as host:port`,
+  still_joining: (kiosk, _step, address) =>
+    `kiosk ${kiosk} is not a member yet; check that it is running${address === null ? '' : ` at ${address}`}. The site keeps trying until you choose Withdraw`,
+  snapshot_damaged: (file) => `the snapshot file ${file} is damaged or missing; choose Rejoin`,
+  history_contradicts: (slot) => `the log and the history of this kiosk differ up to slot ${slot}; choose Rejoin`,
+  start_again: (why, kiosk) => `${formatMessage(why)}; choose Rejoin, then readmit kiosk ${kiosk} at a selling kiosk`,
+  older_generation: (kiosk, generation, self) =>
+    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: choose Rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
+  recovery_was_needless: (runningKiosks, self) =>
+    `kiosk ${self} was recovered, but kiosks ${runningKiosks.join(' and ')} are still selling, so this one does not sell: choose Rejoin, then readmit it at kiosk ${runningKiosks[0]}`,
+  states_differ: (self, others) =>
+    `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, choose Rejoin at the wrong one`,
+  recovered_twice: (kiosk, self) =>
+    `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: choose Rejoin, then add it again at kiosk ${kiosk}`,
+};
+
+/** Formats a message. The text begins with a lower-case letter, so that it can be part of a sentence. */
+export function formatMessage({ code, values }: LocalizedMessage): string {
+  return (errors[code] as (...values: readonly unknown[]) => string)(...values);
+}
+
+/** Explains why a kiosk can't sell. The text begins with a lower-case letter. */
+export function notSelling(why: NotSelling, kiosk: number): string {
+  if (why.kind === 'no_sales')
+    return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, leave the site under Kiosks, and restore a backup';
+  return 'said' in why ? formatMessage(why.said) : clientNotSelling(why, kiosk);
+}
