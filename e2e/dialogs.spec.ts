@@ -1,5 +1,4 @@
 import { rename, writeFile } from 'node:fs/promises';
-import { enterManagerPin } from './helpers/flows';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
@@ -22,6 +21,7 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
+import { enterManagerPin } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Checks every dialog, and the screens before sign-in, with axe: contrast in all themes, and the size of touch targets. */

@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test';
-import { openFlow } from './helpers/flows';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
@@ -21,6 +20,7 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
+import { openFlow } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Stalls the majority during each action of each screen. The action must take effect once, and show its outcome without another tap. */

@@ -13,7 +13,7 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { approval } = useFlow();
   const texts = messages.flows.address;
   const action = useAction();
-  const [address, setAddress] = useState(kiosk.address);
+  const [address, setAddress] = useState('');
   const [isSent, setIsSent] = useState(false);
   const run = async () => {
     const fields = parseAddress(kiosk.id, address.trim());
@@ -30,7 +30,14 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   return (
     <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy }} error={action.error}>
       <p>{texts.text(kiosk.id)}</p>
-      <TextField label={texts.field} spellCheck={false} autoCapitalize="none" value={address} onValue={setAddress} />
+      <TextField
+        label={texts.field}
+        spellCheck={false}
+        inputMode="decimal"
+        placeholder={kiosk.address}
+        value={address}
+        onValue={setAddress}
+      />
     </FlowDialog>
   );
 }

@@ -4,7 +4,16 @@ import { localized } from '../../../shared/i18n/messages';
 import { canWriteOff, findJoinProgress, findKioskAhead, findRemedy, findSuccessor, isIndispensable } from './flow';
 
 function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
-  return { id, name: `Kiosk ${id}`, standing: 'member', self: id === 1, chosen: 10, joining: false, stolen: null, ...fields } as KioskSummary;
+  return {
+    id,
+    name: `Kiosk ${id}`,
+    standing: 'member',
+    self: id === 1,
+    chosen: 10,
+    joining: false,
+    stolen: null,
+    ...fields,
+  } as KioskSummary;
 }
 
 function view(fields: Partial<KioskView>): KioskView {

@@ -1,0 +1,196 @@
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { joinSite } from '../main/pairing/joiner';
+import { install } from '../main/site/installation';
+import { findFreePorts } from '../scripts/ports.mjs';
+import type { OpenInvitation } from '../shared/commands/invite';
+import { resolveTestPage } from './harness/chromium';
+import { type Cluster, expect, killApp, test, unpackedProgram } from './harness/cluster';
+import { launch } from './harness/launch';
+import { signInByTouch } from './helpers/boxOffice';
+import { button, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
+import {
+  addKiosk,
+  changeAddress,
+  confirmRecovery,
+  confirmRejoin,
+  confirmRetirement,
+  enterAsStolen,
+  enterManagerPin,
+  finishFlow,
+  flowDialog,
+  type Invitation,
+  invite,
+  leaveSite,
+  openFlow,
+  openFlowFromNotice,
+  readInvitation,
+  retireKiosk,
+  tapInFlow,
+} from './helpers/flows';
+import { tapButtons } from './helpers/touch';
+
+const PIN = '4711';
+
+/** The machines that join the site. Each is installed in a home folder of its own. */
+class Newcomers {
+  private readonly windows: ChildProcess[] = [];
+
+  constructor(private readonly cluster: Cluster) {}
+
+  home(id: number): string {
+    return path.join(this.cluster.folder, `home-${id}`);
+  }
+
+  siteFile(id: number): string {
+    return path.join(this.home(id), 'e2e', 'site.json');
+  }
+
+  dataFolder(id: number): string {
+    return path.join(this.home(id), 'e2e', `kiosk-${id}`);
+  }
+
+  /** Joins without starting the kiosk, and returns its number. */
+  async enrol(invitation: Invitation, name: string): Promise<number> {
+    const files = await joinSite({ ...invitation, name, expectedSite: null });
+    if (!files.ok) throw new Error(files.message);
+    const { kiosk } = files.value;
+    await install(files.value, { kioskMode: false, startAtLogin: false, language: null, printsAtOnce: false }, { home: this.home(kiosk) });
+    return kiosk;
+  }
+
+  /** Starts a kiosk without a window. Unless it keeps its installed data folder, the cluster can send it requests. */
+  start(id: number, data = this.cluster.dataFolder(id)) {
+    return this.cluster.start(id, { args: ['--site', this.siteFile(id), '--data', data] });
+  }
+
+  /** Opens a kiosk's window, and signs in. `restarted` resolves when the program has ended in order to start again. */
+  async open(id: number) {
+    const { executablePath, args, sandbox } = unpackedProgram();
+    const home = this.home(id);
+    const env = { ...process.env, ELECTRON_RENDERER_URL: '', TMPDIR: home, QUORUM_HOME: home, XDG_CONFIG_HOME: home };
+    const app = await launch({ executablePath, chromiumSandbox: sandbox, args: ['--lang=en-US', ...args, '--installed'], env });
+    const child = app.process();
+    this.windows.push(child);
+    const page = await resolveTestPage(app, await app.firstWindow());
+    // Playwright could not control a relaunched process, so the exit status shows instead that a relaunch was asked for.
+    await app.evaluate(({ app }) => {
+      app.relaunch = () => {
+        app.exit = app.exit.bind(app, 42);
+      };
+    });
+    await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
+    return { page, restarted: once(child, 'exit').then(([status]) => status === 42) };
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.windows.map(killApp));
+  }
+}
+
+test.use({ site: ['--event', 'match=100:1200'] });
+
+test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ soloSite: site }) => {
+  const { page } = await openKioskWithShift(site);
+  const newcomers = new Newcomers(site);
+  const dialog = flowDialog(page);
+  const card = (id: number) => page.getByTestId(`kiosk-${id}`);
+  try {
+    await test.step('a code needs the PIN, and ends with its dialog', async () => {
+      await goToScreen(page, 'Kiosks');
+      await expect(page.getByText('With one kiosk, a failure stops all sales')).toBeVisible();
+      await tapButtons(page, 'Add kiosk');
+      await enterManagerPin(page, '1111');
+      await expect(page.getByRole('alert')).toContainText('Wrong PIN');
+      await enterManagerPin(page, PIN);
+      const invitation = await readInvitation(page);
+      await tapInFlow(page, 'Cancel');
+      await expect(dialog).toBeHidden();
+      await expect.poll(() => page.evaluate(() => window.kiosk.call('invitation', undefined))).toMatchObject({ value: { state: 'none' } });
+      await expect(newcomers.enrol(invitation, 'Late')).rejects.toThrow('has no valid code');
+    });
+
+    await test.step('the second kiosk joins and dies, and the first recovers and sells', async () => {
+      await newcomers.enrol(await invite(page, PIN), 'North');
+      await expect(dialog).toContainText('Kiosk 2 (North) has used the code');
+      await newcomers.start(2, newcomers.dataFolder(2));
+      await expect(dialog).toContainText('With two kiosks, both are needed');
+      await finishFlow(page, 'Kiosk 2 (North) is a member');
+      await site.kill(2);
+      await expect(page.getByTestId('why')).toContainText('needs a majority');
+      await openFlowFromNotice(page, /Recover$/, PIN);
+      await expect(button(dialog, 'Continue')).toBeDisabled();
+      await confirmRecovery(page, [2], { Match: 7 });
+      await goToScreen(page, 'Sell');
+      // After a recovery, tickets are sold from the other end.
+      expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
+    });
+
+    await test.step('the second kiosk returns, rejoins and is added again', async () => {
+      const north = await newcomers.open(2);
+      await expect(north.page.locator('.notices')).toContainText('choose Rejoin');
+      await openFlowFromNotice(north.page, 'Rejoin', PIN);
+      await confirmRejoin(north.page);
+      expect(await north.restarted).toBe(true);
+      await newcomers.start(2, newcomers.dataFolder(2));
+      expect(await readdir(path.join(newcomers.dataFolder(2), 'aside'))).toEqual(['1']);
+      await goToScreen(page, 'Kiosks');
+      await tapButtons(page, 'Add kiosk 2');
+      await expect(page.getByTestId('change-result')).toContainText('Members now: 1 2');
+    });
+
+    await test.step('a third kiosk dies with its reserve, and is replaced in two sittings', async () => {
+      await addKiosk(page, PIN, async (invitation) => newcomers.start(await newcomers.enrol(invitation, 'South')));
+      await site.runClient(1, ['event', 'change', 'match', '--keep', '5']);
+      await expect(page.getByText('Kiosk 3 holds 5 tickets')).toBeVisible();
+      await site.kill(3);
+      await openFlow(page, 3, 'Replace', PIN);
+      await newcomers.enrol(await readInvitation(page), 'Some other name');
+      await expect(dialog).toContainText('Kiosk 4 (South) has used the code');
+      await tapInFlow(page, 'Close');
+      await expect(card(3)).toContainText('Kiosk 4 replaces it');
+      await newcomers.start(4);
+      await openFlow(page, 3, 'Replace', PIN);
+      await expect(button(dialog, 'Retire')).toBeDisabled();
+      await confirmRetirement(page, { isOff: true, soldUpTo: { Match: 0 } });
+      await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
+    });
+
+    await test.step('a stolen kiosk is locked out, and so is the one that its thief has enrolled', async () => {
+      const { code, addresses } = (await site.askUntilOk(4, { op: 'invite' })) as unknown as OpenInvitation;
+      await newcomers.enrol({ code, address: addresses[0]! }, 'Thief');
+      await enterAsStolen(page, 4, PIN, [5]);
+      await finishFlow(page, 'Kiosk 4 (South) is locked out.');
+      await expect(page.getByTestId('majority-bar')).toContainText('2 of 2 kiosks');
+      await expect(card(4)).toHaveAttribute('data-standing', 'none');
+    });
+
+    await test.step('an address is changed without a majority; the kiosk is retired and leaves', async () => {
+      await site.kill(2);
+      const [port] = await findFreePorts(1);
+      const siteFile = JSON.parse(await readFile(newcomers.siteFile(2), 'utf8'));
+      siteFile.kiosks.at(-1).port = port;
+      await writeFile(newcomers.siteFile(2), JSON.stringify(siteFile));
+      await changeAddress(page, 2, PIN, `127.0.0.1:${port}`);
+      await expect(dialog).toContainText('trying the new address');
+      await expect(card(2)).toContainText(`127.0.0.1:${port}`);
+      const north = await newcomers.open(2);
+      await finishFlow(page, 'Kiosk 2 is connected');
+
+      const leaveDialog = await openFlow(north.page, 2, 'Leave the site', PIN);
+      await expect(leaveDialog).toContainText('This kiosk is still a member');
+      await expect(button(leaveDialog, 'Leave')).toBeDisabled();
+      await tapButtons(leaveDialog, 'Cancel');
+      await retireKiosk(page, 2, PIN);
+      await expect(page.getByText('Kiosk 2 holds')).toBeHidden();
+      await leaveSite(north.page, 2, PIN, { erase: true });
+      expect(await north.restarted).toBe(true);
+      expect(await readdir(path.join(newcomers.home(2), 'e2e', 'keys', 'kiosk-2'))).not.toContain('keys.json');
+      expect(JSON.parse(await readFile(path.join(newcomers.home(2), 'installed.json'), 'utf8'))).toMatchObject({ left: 'erase' });
+    });
+  } finally {
+    await newcomers.close();
+  }
+});
