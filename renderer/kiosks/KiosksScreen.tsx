@@ -25,7 +25,12 @@ interface KiosksScreenProps {
   readonly onFlow: (flow: Flow) => void;
 }
 
-export function KiosksScreen({ view, change, news, onFlow }: KiosksScreenProps) {
+export function KiosksScreen({ view, change, news, onFlow: openFlow }: KiosksScreenProps) {
+  const onFlow = (flow: Flow) => {
+    change.dismiss();
+    openFlow(flow);
+  };
+  const siteActions = <SiteActions view={view} onFlow={onFlow} />;
   const blockedReason = findBlockedReason(view, change);
   return (
     <div className="page kiosks">
@@ -44,6 +49,8 @@ export function KiosksScreen({ view, change, news, onFlow }: KiosksScreenProps) 
           <NewsList news={news} timeZone={view.site.timeZone} />
         </div>
         <div className="kiosk-cards">
+          {/* The demo is about the kiosks that are listed already, so there they come first. */}
+          {!view.session.demo && siteActions}
           <ul className="kiosk-cards">
             {view.kiosks.map((kiosk) => (
               <KioskCard
@@ -61,7 +68,7 @@ export function KiosksScreen({ view, change, news, onFlow }: KiosksScreenProps) 
               />
             ))}
           </ul>
-          <SiteActions view={view} onFlow={onFlow} />
+          {view.session.demo && siteActions}
         </div>
       </div>
       <ReserveList view={view} onFlow={onFlow} />

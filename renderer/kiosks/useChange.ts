@@ -82,6 +82,8 @@ export function useMembershipChange(visible: boolean) {
       const response = await change.run({ ...request, id }, approval);
       setState(response === null ? { kind: 'none' } : stateAfterResponse(request, response));
     },
+    /** Hides the outcome of the last change, which a flow is about to make out of date. */
+    dismiss: () => setState((old) => (old.kind === 'working' ? old : { kind: 'none' })),
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });
       if (response?.ok === false) toast(refusalError(response));

@@ -111,7 +111,7 @@ function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode
     view.kiosks.find((other) => other.id === id),
   );
   return (
-    <FlowDialog done action={{ label: progress === null ? add.another : add.newCode, run: onNewCode }}>
+    <FlowDialog done action={progress === null ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
         <>
           <Success text={add.joined(kiosk)} />
@@ -127,7 +127,10 @@ function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode
         </>
       )}
       <MajorityWarning />
-      <Button onClick={() => onFlow({ kind: 'stolen', kiosk: id })}>{add.stranger}</Button>
+      <div className="flow-buttons">
+        {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
+        <Button onClick={() => onFlow({ kind: 'stolen', kiosk: id })}>{add.stranger}</Button>
+      </div>
     </FlowDialog>
   );
 }

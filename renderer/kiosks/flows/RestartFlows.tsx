@@ -5,7 +5,7 @@ import { isMember } from '../../features/members';
 import { messages } from '../../messages';
 import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
 import { FlowDialog, useFlow, Warning } from './FlowDialog';
-import { isIndispensable } from './flow';
+import { findRemedy, isIndispensable } from './flow';
 
 /** The flows that concern this machine, and end with a restart. */
 
@@ -45,7 +45,7 @@ export function LeaveFlow() {
   const [data, setData] = useState<(typeof DATA_CHOICES)[number]>('keep');
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <Restarting />;
-  const isStillMember = view.memberCount > 0 && view.role !== 'removed' && view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
+  const isStillMember = view.memberCount > 0 && findRemedy(view)?.kind !== 'leave' && view.role !== 'removed' && view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
   const membershipWarning = view.memberCount === 1 ? texts.last : texts.member;
   const warnings = [isStillMember ? membershipWarning : null, describeUnreported(view)].filter((text) => text !== null);
   const run = () => mutate({ erase: data === 'erase', approval });

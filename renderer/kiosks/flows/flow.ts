@@ -41,6 +41,7 @@ export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
 
 /** Returns the flow that may get a kiosk selling again, or null if there is none. */
 export function findRemedy(view: KioskView): Flow | null {
+  if (view.why?.kind === 'no_sales') return { kind: 'leave' };
   const flow = view.why !== null && 'said' in view.why ? findFlowFor(view.why.said) : null;
   return flow ?? (lacksMajority(view) ? { kind: 'recover' } : null);
 }

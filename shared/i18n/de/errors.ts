@@ -425,7 +425,7 @@ export const errors: Catalogue['errors'] = {
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>
-    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: diesen Rechner mit seinen eigenen Kioskdateien einrichten oder den anderen beenden`,
+    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: hier den Standort verlassen oder den anderen ausschalten`,
   name_unknown: (kiosk, host) =>
     `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, den Namen in der Standortdatei korrigieren`,
   not_valid_now: (kiosk, today) =>

@@ -96,7 +96,7 @@ export const flows: Catalogue['flows'] = {
     open: 'Adresse ändern',
     hint: 'Er läuft unter einer neuen Netzadresse und wird nicht gefunden.',
     title: (id) => `Adresse von Kiosk ${id} ändern`,
-    text: (id) => `Öffnen Sie an Kiosk ${id} „Kioske“. Seine Adresse steht unter der Liste der Kioske. Geben Sie sie hier ein.`,
+    text: (id) => `Öffnen Sie an Kiosk ${id} „Kioske“. Geben Sie hier ein, was dort als „Adresse dieses Kiosks“ steht.`,
     field: 'Neue Adresse',
     invalid: 'Die Adresse mit ihrem Port eingeben, zum Beispiel 192.168.1.20:7401.',
     found: (id) => `Kiosk ${id} ist verbunden.`,

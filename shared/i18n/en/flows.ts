@@ -91,7 +91,7 @@ export const flows = {
     open: 'Change address',
     hint: 'It is running at a new network address, and is not found.',
     title: (id: number) => `Change the address of kiosk ${id}`,
-    text: (id: number) => `Open Kiosks at kiosk ${id}. Its address is shown below the list of kiosks. Enter it here.`,
+    text: (id: number) => `Open Kiosks at kiosk ${id}. Enter the address that is shown there as “This kiosk’s address”.`,
     field: 'New address',
     invalid: 'Enter the address with its port, for example 192.168.1.20:7401.',
     found: (id: number) => `Kiosk ${id} is connected.`,
