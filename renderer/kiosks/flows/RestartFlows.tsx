@@ -45,7 +45,11 @@ export function LeaveFlow() {
   const [data, setData] = useState<(typeof DATA_CHOICES)[number]>('keep');
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <Restarting />;
-  const isStillMember = view.memberCount > 0 && findRemedy(view)?.kind !== 'leave' && view.role !== 'removed' && view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
+  const isStillMember =
+    view.memberCount > 0 &&
+    findRemedy(view)?.kind !== 'leave' &&
+    view.role !== 'removed' &&
+    view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
   const membershipWarning = view.memberCount === 1 ? texts.last : texts.member;
   const warnings = [isStillMember ? membershipWarning : null, describeUnreported(view)].filter((text) => text !== null);
   const run = () => mutate({ erase: data === 'erase', approval });
