@@ -7,8 +7,8 @@ import { sanitizeForLog } from './refusals';
 
 type Refused = { readonly ok: false } & LinkRefusal;
 
-/** The kiosk that a key belongs to. A stolen one gets as far as the hello, so that it can be told to stop. */
-export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly isStolen: boolean } | Refused;
+/** The kiosk that a key belongs to. One with a `refusal` gets as far as the hello, so that it can be told why it may not link. */
+export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly refusal: LinkRefusal | null } | Refused;
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | Refused;
 
@@ -30,26 +30,26 @@ export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, pee
     onLostKey(kiosk);
     return refused(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
   }
-  if (trust === 'vouched' && !acceptsVouched(kiosk))
-    return refused(`kiosk ${kiosk} is neither in the site file nor in the log: add it with add_kiosk ${kiosk}`);
-  return { ok: true, kiosk, isStolen: trust === 'stolen' };
+  if (trust === 'stolen')
+    return { ok: true, kiosk, refusal: { message: `kiosk ${kiosk} was entered as stolen, so its keys are refused`, isStolen: true } };
+  if (trust === 'pinned' || acceptsVouched(kiosk)) return { ok: true, kiosk, refusal: null };
+  const message = `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`;
+  return { ok: true, kiosk, refusal: { message } };
 }
 
 /** Returns the reason why a peer's key may not link now, or null if it may. */
-export function findKeyRefusal(check: KeyCheck): Refused | null {
-  if (!check.ok) return check;
-  return check.isStolen ? { ...refused(`kiosk ${check.kiosk} was entered as stolen, so its keys are refused`), isStolen: true } : null;
+export function findKeyRefusal(check: KeyCheck): LinkRefusal | null {
+  return check.ok ? check.refusal : check;
 }
 
 /**
  * Decides whether to link with a peer. It must have the same protocol version, site and uid, and the key of the kiosk that it claims to
  * be. Membership is checked elsewhere, where votes are counted.
  */
-export function admit(self: Pick<Hello, 'kiosk' | 'site' | 'uid'>, value: unknown, check: KeyCheck): Admission {
+export function admit({ hello: self, onUnlisted }: Pick<MeshOptions, 'hello' | 'onUnlisted'>, value: unknown, check: KeyCheck): Admission {
   if (!check.ok) return check;
-  const keyRefusal = findKeyRefusal(check);
-  if (keyRefusal !== null) return keyRefusal;
-  const { kiosk } = check;
+  const { kiosk, refusal } = check;
+  if (refusal?.isStolen) return { ok: false, ...refusal };
   // Check the protocol version before parsing, because another version's hello may have a different shape.
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION)
@@ -66,7 +66,9 @@ export function admit(self: Pick<Hello, 'kiosk' | 'site' | 'uid'>, value: unknow
       `kiosk ${kiosk} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), kiosk ${self.kiosk} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
-  return { ok: true, hello };
+  if (refusal === null) return { ok: true, hello };
+  onUnlisted(hello);
+  return { ok: false, ...refusal };
 }
 
 function refused(message: string): Refused {

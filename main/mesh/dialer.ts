@@ -182,7 +182,7 @@ export class Dialer {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
       if (socket.active) return this.failBecause(this.describeFailure(error));
-      // Do not believe a stolen kiosk that says that this one was removed or stolen.
+      // Believe that this kiosk was removed or stolen only if the peer itself may link.
       if (findKeyRefusal(checkKey(options, key)) === null) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       this.failBecause(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
@@ -193,7 +193,7 @@ export class Dialer {
   private onHello(socket: Socket, value: unknown, key: PeerKey | null, address: string): void {
     if (this.activeSocket !== socket) return;
     const { options, callbacks } = this;
-    const admission = admit(options.hello, value, checkKey(options, key));
+    const admission = admit(options, value, checkKey(options, key));
     const refusal = admission.ok ? options.linkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);

@@ -112,6 +112,7 @@ export class Links {
         return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
+      onUnlisted: (hello) => this.updatePeersIf(this.addresses.learnFromHello(hello)),
       onLostKey: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();

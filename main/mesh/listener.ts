@@ -185,7 +185,7 @@ export class Listener {
   private authorize(socket: Socket, next: (error?: Error) => void): void {
     // Check the key again, because the keyring may have changed since the handshake.
     const check = checkKey(this.options, readPeerKey(socket.request.socket as TLSSocket));
-    const admission = admit(this.options.hello, socket.handshake.auth, check);
+    const admission = admit(this.options, socket.handshake.auth, check);
     const refusal = admission.ok ? this.options.linkRefusal(admission.hello) : admission;
     if (admission.ok) socket.data = admission.hello;
     if (refusal === null) next();

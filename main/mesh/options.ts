@@ -43,6 +43,8 @@ export interface MeshOptions {
   linkRefusal(hello: Hello): LinkRefusal | null;
   /** Reports whether a kiosk whose key is vouched for, but not pinned, may link now. */
   acceptsVouched(kiosk: KioskId): boolean;
+  /** Called with the hello of a vouched kiosk that is not accepted, so that the operator can see and add it. */
+  onUnlisted(hello: Hello): void;
   /** Called whenever a kiosk from before a restore proves its key. */
   onLostKey(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;

@@ -112,13 +112,18 @@ describe('strangers (S15)', () => {
   });
 
   it('the key identifies the sender; another protocol version is refused before its hello is read', () => {
-    const keyOf = (kiosk: number) => ({ ok: true, kiosk, isStolen: false }) as const;
-    expect(admit(makeHello(2), makeHello(1), keyOf(1))).toEqual({ ok: true, hello: makeHello(1) });
-    for (const check of [keyOf(3), { ...keyOf(1), isStolen: true }, { ok: false, message: 'unknown' } as const])
-      expect(admit(makeHello(2), makeHello(1), check)).toMatchObject({ ok: false });
+    const keyOf = (kiosk: number) => ({ ok: true, kiosk, refusal: null }) as const;
+    const self = { hello: makeHello(2), onUnlisted: () => undefined };
+    expect(admit(self, makeHello(1), keyOf(1))).toEqual({ ok: true, hello: makeHello(1) });
+    for (const check of [
+      keyOf(3),
+      { ...keyOf(1), refusal: { message: 'stolen', isStolen: true } },
+      { ok: false, message: 'unknown' } as const,
+    ])
+      expect(admit(self, makeHello(1), check)).toMatchObject({ ok: false });
     for (const value of [null, undefined, 7, 'hello', [], { ...makeHello(1), kiosk: '1' }])
-      expect(admit(makeHello(2), value, keyOf(1))).toEqual({ ok: false, message: 'the greeting of kiosk 1 could not be read' });
-    expect(admit(makeHello(2), { protocol: 9, shape: 'new' }, keyOf(1))).toEqual({
+      expect(admit(self, value, keyOf(1))).toEqual({ ok: false, message: 'the greeting of kiosk 1 could not be read' });
+    expect(admit(self, { protocol: 9, shape: 'new' }, keyOf(1))).toEqual({
       ok: false,
       message: `kiosk 1 speaks protocol version 9, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`,
     });

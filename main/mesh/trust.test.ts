@@ -66,8 +66,16 @@ describe('a vouched kiosk', () => {
     await Promise.all([two.waitForLinks('+5'), five.waitForLinks('+2')]);
     isAccepted = false;
     two.mesh.closeDisallowedLinks();
-    await two.waitForRefusal(/refused a link from .*: kiosk 5 is neither in the site file nor in the log/);
+    await five.waitForRefusal(/it refused: kiosk 5 is neither in the site file nor in the log/);
+    expect(two.refusals).toContain('unlisted at port 7405');
     expect(two.links).toEqual(['+5', '-5']);
+  });
+
+  it('is not believed unless it is accepted', async () => {
+    const four = await network.startMesh(4, await enrol(4, keys1), { linkRefusal: () => ({ message: 'go away', removedFrom: 9 }) });
+    const two = await network.startMesh(2, keys2, { acceptsVouched: () => false, peers: [at(4, four)] });
+    await two.waitForRefusal(/it refused: go away/);
+    expect(two.removed).toEqual([]);
   });
 
   it('shows at most 16 enrolments, so it links only with a kiosk that pins the signer of one of them', async () => {

@@ -40,8 +40,7 @@ export class MembershipHandler {
         ? this.deps.links.addresses.get(kiosk)
         : { host: request.host, port: request.port }
       : undefined;
-    // A kiosk that is missing from this site file, but has called with a valid chain, will call again, so it needs no address.
-    if (isAdd && address === undefined && this.deps.files.keyring.trust(kiosk) !== 'vouched') {
+    if (isAdd && address === undefined) {
       const knownKiosks = this.deps.links.addresses.all().map((other) => other.kiosk);
       return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
     }
