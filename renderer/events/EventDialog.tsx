@@ -4,6 +4,15 @@ import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
+import {
+  CATEGORIES_MAX,
+  type CategoryForm,
+  type EventForm,
+  formFromTemplate,
+  type TIME_FIELDS,
+  toEventAction,
+  toEventForm,
+} from '../features/eventForm';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
@@ -13,15 +22,6 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
 import { usesDecimalComma } from '../ui/format';
-import {
-  CATEGORIES_MAX,
-  type CategoryForm,
-  type EventForm,
-  formFromTemplate,
-  type TIME_FIELDS,
-  toEventAction,
-  toEventForm,
-} from './eventForm';
 
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */

@@ -5,7 +5,7 @@ import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { formatPlainAmount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
-import { makeSlug } from '../features/slug';
+import { makeSlug } from './slug';
 
 export interface EventForm {
   readonly name: string;
