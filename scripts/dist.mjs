@@ -2,7 +2,7 @@ import { chmodSync, existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { makePackageFiles } from './dist/papers.mjs';
-import { prepareSite } from './dist/site.mjs';
+import { formatRevision, prepareSite } from './dist/site.mjs';
 import { chooseTargets, whyUnbuildable } from './dist/targets.mjs';
 import { parseOptions } from './setup/options.mjs';
 import { ROOT, resolveFromInitCwd } from './setup/paths.mjs';
@@ -10,9 +10,9 @@ import { exitWithError, log, SetupError, step } from './setup/report.mjs';
 import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 
-const HELP = `npm run dist -- [package] ...                  make packages for this system, in release/
-npm run dist -- --site <folder> [package] ...  make them for one site, in release/<site>/, with its site file inside; also
-                                               makes a provisioning file for each kiosk, and a list of their codes
+const HELP = `npm run dist -- [package] ...                          make packages for this system, in release/
+npm run dist -- --site <folder or file> [package] ...  make them for one site, in release/<site>/. They fill in its name, currency,
+                                                       time zone, events and counter settings, and contain no secret
 
   Linux     dir (the unpacked app)  tar.gz  deb  AppImage
   Windows   dir  nsis
@@ -45,7 +45,7 @@ async function main() {
     options: { site: { type: 'string' } },
     allowPositionals: true,
   });
-  const siteFolder = values.site === undefined ? null : resolveFromInitCwd(values.site);
+  const siteSource = values.site === undefined ? null : resolveFromInitCwd(values.site);
   const targets = await filterTargets(chooseTargets(requestedNames, process.platform), requestedNames.length > 0);
   await setup({ window: true });
   process.chdir(ROOT);
@@ -62,7 +62,7 @@ async function main() {
   const version = isFallbackRuntime() ? `${baseVersion}-fallback` : baseVersion;
   if (isFallbackRuntime()) log(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
   await step('icons and papers', () => makePackageFiles(GENERATED_FOLDER, version));
-  const siteFiles = siteFolder === null ? null : await step("the site's own files", () => prepareSite(siteFolder, RELEASE_FOLDER));
+  const siteFiles = siteSource === null ? null : await step("the site's template", () => prepareSite(siteSource, RELEASE_FOLDER));
   await build({
     projectDir: ROOT,
     targets: Platform.current().createTarget(targets),
@@ -70,21 +70,16 @@ async function main() {
     config: {
       extends: 'electron-builder.yml',
       // `productName` becomes the folder name in /opt. It must have no space, or Chromium's SUID sandbox helper can't start the app.
-      ...(process.platform === 'linux' ? { productName: 'quorum-kiosk' } : {}),
+      ...(process.platform === 'linux' ? { productName: 'quorum-kiosk', buildNumber: formatRevision(new Date()) } : {}),
       electronVersion,
       electronDist: path.join(ROOT, 'node_modules', 'electron', 'dist'),
       extraMetadata: { version },
       ...(siteFiles === null
         ? {}
-        : { directories: { output: siteFiles.output }, extraResources: [{ from: siteFiles.publicFiles, to: 'site' }] }),
+        : { directories: { output: siteFiles.output }, extraResources: [{ from: siteFiles.template, to: 'template.json' }] }),
     },
   });
   log(`The packages are in ${siteFiles?.output ?? RELEASE_FOLDER}.`);
-  if (siteFiles !== null) {
-    siteFiles.publish();
-    log(`Each kiosk's own file is in ${siteFiles.provisioning}; bring it on a USB stick and open it at the first start.`);
-    log(`The codes that open them are in ${siteFiles.codes}: send those separately.`);
-  }
 }
 
 main().catch(exitWithError);

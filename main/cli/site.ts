@@ -7,6 +7,7 @@ import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFileIn } from '../site/load';
 import { toolCommand } from '../site/remedies';
+import { loadTemplate } from '../site/template';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { integerParser, parseKioskId, parsePath } from './options';
 
@@ -44,6 +45,10 @@ export function define(site: Command): void {
     .option('--host <host>', "its address (default: the other kiosks' address)", parseHost)
     .option('--port <port>', 'its port (default: the next free one)', integerParser('--port', 1, PORT_MAX))
     .action(add);
+  subcommand(
+    'template',
+    'print what an installer for this site fills in. A site file or a template may be given instead of the folder',
+  ).action(async (source: string) => print(JSON.stringify(unwrap(await loadTemplate(source)), null, 2)));
   subcommand('check', 'check site.json and the keys').action(check);
   subcommand('list', 'list kiosks and events').action(list);
 

@@ -3,7 +3,7 @@
 import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { Role } from '../../shared/commands/status';
-import type { EventSpec, Locality } from '../../shared/domain/site';
+import type { EventSpec, FirstManager, Locality } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { canonicalJson } from '../hash';
 import type { Bootstrap, Shop } from '../log/values';
@@ -19,14 +19,23 @@ export const COMMAND_TRAITS = {
   discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
 } satisfies Partial<ReplicaConfig<Shop>>;
 
-/** Returns the callback that writes the site's events and locality into slot 1. */
+/** Returns the callback that writes the site's events, locality and first manager into slot 1. */
 export function createBootstrapCompleter(
   specs: readonly EventSpec[],
   locality: Locality,
+  manager?: FirstManager,
 ): Required<ReplicaConfig<Shop>>['completeBootstrap'] {
   // Omit `keep` (the maximum reserve size) here. A later command adds it to the log, once every kiosk understands that setting.
   const events = specs.map(({ keep: _, ...event }) => event);
-  return ({ kind, uid, members, ...rest }) => ({ kind, uid, locality, members: [...members], events, ...rest });
+  return ({ kind, uid, members, ...rest }) => ({
+    kind,
+    uid,
+    locality,
+    members: [...members],
+    events,
+    ...(manager && { manager }),
+    ...rest,
+  });
 }
 
 /** The state of the replica, as status responses and screens show it. */

@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
-import type { EventSpec, Locality } from '../../shared/domain/site';
+import type { EventSpec, FirstManager, Locality } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
@@ -18,9 +18,10 @@ import type { EngineRules } from './rules';
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
     Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
-  /** The events and the locality from the site file. They are ignored once the site is bootstrapped. */
+  /** The events, the locality and the first manager from the site file. They are ignored once the site is bootstrapped. */
   readonly events: readonly EventSpec[];
   readonly locality: Locality;
+  readonly manager?: FirstManager | undefined;
   /** A snapshot is taken after this many slots or commands, which bounds the work of a restart. */
   readonly snapshotSlots: number;
   readonly snapshotCommands: number;

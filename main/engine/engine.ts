@@ -82,7 +82,7 @@ export class Engine {
       {
         ...config,
         ...COMMAND_TRAITS,
-        completeBootstrap: createBootstrapCompleter(config.events, config.locality),
+        completeBootstrap: createBootstrapCompleter(config.events, config.locality, config.manager),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
         isLockedOut: (kiosk) => this.application.roster.isStolen(kiosk),

@@ -20,6 +20,7 @@ export function engineConfig(files: SiteFiles, self: KioskSpec, { incarnation, r
     initialMembers: site.members,
     events: site.events,
     locality: pickLocality(site),
+    manager: site.manager,
     firstRound: randomInt(FIRST_ROUND_MAX) * ROUNDS_PER_PROCESS,
     // Enrolments prove that the site has a log, so a founder that has lost its data folder must not found it again.
     mayBootstrap: !rejoins && files.keyring.save().enrolments.length === 0,

@@ -5,7 +5,7 @@ import { type Command, commandSchema } from '../../shared/commands';
 import { change } from '../../shared/commands/change';
 import { withheldRangesSchema } from '../../shared/commands/recover';
 import { requestIdSchema } from '../../shared/domain/ids';
-import { eventSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
+import { eventSchema, firstManagerSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
 import * as paxos from '../paxos';
 
 export { MEMBERS_MAX } from '../paxos';
@@ -28,6 +28,7 @@ export const bootstrapSchema = z.strictObject({
   locality: localitySchema,
   members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
+  manager: firstManagerSchema.optional(),
   /** The version of the command set that all initial members support. It is omitted for version 1. */
   version: z.int().min(2).optional(),
 });

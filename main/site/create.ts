@@ -12,7 +12,7 @@ import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys
 import { loadSite, type Result, refused, siteFileIn } from './load';
 import { newCode } from './seal';
 
-const UID_BYTES = 12;
+export const UID_BYTES = 12;
 const FILE_MODE = 0o644;
 
 /** Default port of the first kiosk. The others count up from it. */

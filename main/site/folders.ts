@@ -76,3 +76,8 @@ export function installedSiteFile(site: string, home: string = homeFolder()): st
 export function formerSitesFolder(home: string = homeFolder()): string {
   return path.join(home, '_former');
 }
+
+/** Returns the folder in which a restore writes its data, until the machine is set up with them. */
+export function restoredDataFolder(home: string = homeFolder()): string {
+  return path.join(home, '_restored');
+}

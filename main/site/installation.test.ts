@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { type KioskFiles, pin } from './create';
-import { formerSitesFolder, installationFile } from './folders';
+import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
 import { finishLeaving, install, leaveSite, readInstallation, readOldInstallation, writeInstallation } from './installation';
 import { readKeys } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
@@ -34,12 +34,13 @@ function makeFiles(kiosk: number): KioskFiles {
   return { site: pin(site, enrolRoot(site.uid, kiosk, keys)), kiosk, keys, keyring: EMPTY_KEYRING };
 }
 
-async function writeSales(folder: string): Promise<void> {
-  await mkdir(folder);
-  await writeFile(path.join(folder, 'journal'), 'sales');
+async function installWithSales() {
+  const data = restoredDataFolder(home);
+  await mkdir(data);
+  await writeFile(path.join(data, 'journal'), 'sales');
+  return install(makeFiles(1), CHOICES, { home, data });
 }
 
-const installWithSales = () => install(makeFiles(1), CHOICES, { home, prepareData: writeSales });
 const readFormerSales = () => readFile(path.join(formerSitesFolder(home), 'gate-1', 'kiosk-1', 'journal'), 'utf8');
 const listKeyFiles = async () => (await readdir(home, { recursive: true })).filter((name) => name.endsWith('keys.json'));
 
@@ -54,7 +55,7 @@ describe('install', () => {
   });
 
   it('leaves a machine that is not set up, and no keys, if it is interrupted', async () => {
-    await expect(install(makeFiles(1), CHOICES, { home, prepareData: () => Promise.reject(new Error('cut')) })).rejects.toThrow('cut');
+    await expect(install(makeFiles(1), CHOICES, { home, data: path.join(home, 'missing') })).rejects.toThrow('ENOENT');
     await finishLeaving(home);
     expect(await readdir(home)).toEqual([]);
   });
@@ -63,7 +64,9 @@ describe('install', () => {
     await writeInstallation({ ...(await installWithSales()), version: 1 }, home);
     expect(await readInstallation(home)).toEqual(NOT_SET_UP);
     expect(await readOldInstallation(home)).toMatchObject({ site: 'gate', kiosk: 1 });
-    await install(makeFiles(2), CHOICES, { home, prepareData: () => stat(path.join(home, 'gate', 'kiosk-1', 'journal')) });
+    await expect(install(makeFiles(2), CHOICES, { home, data: path.join(home, 'missing') })).rejects.toThrow('ENOENT');
+    await stat(path.join(home, 'gate', 'kiosk-1', 'journal'));
+    await install(makeFiles(2), CHOICES, { home });
     expect(await readOldInstallation(home)).toBeNull();
     expect(await readFormerSales()).toBe('sales');
   });

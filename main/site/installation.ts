@@ -49,26 +49,27 @@ export async function readOldInstallation(home: string = homeFolder()): Promise<
 
 export interface InstallOptions {
   readonly home?: string | undefined;
-  /** Fills the kiosk's data folder, which does not exist yet and is moved afterwards. Earlier data are still in their place meanwhile. */
-  readonly prepareData?: (folder: string) => Promise<unknown>;
+  /** A folder in `home` that becomes the kiosk's data folder. Without it, the kiosk starts with no data. */
+  readonly data?: string | undefined;
 }
 
 /**
  * Makes this machine a kiosk of a site that it has created, joined or restored. An earlier folder of the site's name is set aside.
  * installed.json is written last, so a crash leaves either a machine that is not set up or a complete kiosk.
- * @throws the system's error, or what `prepareData` throws
+ * @throws the system's error
  */
 export async function install(
   files: KioskFiles,
   choices: InstallationChoices,
-  { home = homeFolder(), prepareData }: InstallOptions = {},
+  { home = homeFolder(), data }: InstallOptions = {},
 ): Promise<Installation> {
   const { site } = files.site;
   const staging = path.join(home, STAGING_FOLDER);
   await finishLeaving(home);
   await makeFolder(home, FOLDER_MODE);
   await writeKioskFiles(staging, files);
-  await prepareData?.(path.join(staging, `kiosk-${files.kiosk}`));
+  if (data !== undefined) await retryWhileBusy(() => rename(data, path.join(staging, `kiosk-${files.kiosk}`)));
+  await syncFolder(staging);
   await setAside(site, home);
   await retryWhileBusy(() => rename(staging, path.join(home, site)));
   await syncFolder(home);

@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
-import { OFFLINE_VERSION } from '../../shared/constants';
+import { OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Locality } from '../../shared/domain/site';
@@ -362,9 +362,10 @@ export class Tickets implements State {
     }
   }
 
-  private bootstrap({ events, locality, version = FIRST_VERSION }: Bootstrap): void {
+  private bootstrap({ events, locality, manager, version = FIRST_VERSION }: Bootstrap): void {
     this.version = version;
     this.siteLocality = locality;
+    if (manager !== undefined) this.clerks.set({ ...manager, permissions: [...PERMISSIONS], active: true });
     for (const event of events) {
       invariant(this.inventory.get(event.id) === undefined, `event ${event.id} is founded twice`);
       this.inventory.add(new Pool(event));

@@ -7,14 +7,15 @@ import type { KioskWindow } from './window';
 const RETRY_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
-export async function showStartFailure(kioskWindow: KioskWindow, reason: LocalizedMessage): Promise<void> {
+export async function showStartFailure(kioskWindow: KioskWindow, reason: LocalizedMessage, isInstalled: boolean): Promise<void> {
   const { window, ipc, folder } = kioskWindow;
   const message = toEnglish(reason);
   if (message !== kioskWindow.failure) {
     attachLogFile(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${RETRY_MS / 1_000} s: ${message}`);
   }
-  ipc.serve(async () => ({ ok: false, error: reason }));
+  if (isInstalled) ipc.serve((await import('./setup/failureRoutes')).createFailureRouter(reason));
+  else ipc.serve(async () => ({ ok: false, error: reason }));
   if (kioskWindow.failure === null) {
     // Reload the page so that it shows the error, because it may already be showing the kiosk's screen.
     window.webContents.reload();

@@ -89,6 +89,19 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
     backgroundColor: '#10231b',
     webPreferences: { ...PAGE_PREFERENCES, preload: buildOutputPath('preload', 'index.cjs') },
   });
+  showZoomed(window);
+  window.on('page-title-updated', (event) => event.preventDefault());
+  window.on('close', (event) => {
+    if (mayClose()) return;
+    if (locked) event.preventDefault();
+    else process.kill(process.pid, 'SIGKILL');
+  });
+  keepPageLoaded(window, PAGE_URL, log);
+  return window;
+}
+
+/** Shows a window once its page is painted, and keeps the page zoomed to fit. */
+export function showZoomed(window: BrowserWindow): void {
   const updateZoom = () => {
     // A minimised window has no size on Windows.
     if (!window.isMinimized()) window.webContents.setZoomFactor(computeZoomFactor(window.getContentBounds()));
@@ -99,14 +112,6 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
     updateZoom();
     window.on('resize', updateZoom);
   });
-  window.on('page-title-updated', (event) => event.preventDefault());
-  window.on('close', (event) => {
-    if (mayClose()) return;
-    if (locked) event.preventDefault();
-    else process.kill(process.pid, 'SIGKILL');
-  });
-  keepPageLoaded(window, PAGE_URL, log);
-  return window;
 }
 
 function numberSwitch(name: string): number | undefined {

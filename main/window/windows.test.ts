@@ -188,6 +188,7 @@ describe('the assistant of the first start', () => {
     const window = await openAssistant();
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(ASSISTANT_URL);
+    expect(await callRoute('setupState', mainFrame)).toMatchObject({ ok: true, value: { template: null } });
     for (const route of Object.keys(ASSISTANT_CASES) as AssistantRouteName[]) {
       for (const frame of [null, { url: ASSISTANT_URL }]) expect(await callRoute(route, frame), route).toEqual(FOREIGN_PAGE_REPLY);
       for (const [name, argument] of hostileArguments(ASSISTANT_CASES[route]))
@@ -198,7 +199,7 @@ describe('the assistant of the first start', () => {
     }
     window.close();
     window.destroyed = true;
-    expect(await callRoute('state', mainFrame)).toEqual(FOREIGN_PAGE_REPLY);
+    expect(await callRoute('setupState', mainFrame)).toEqual(FOREIGN_PAGE_REPLY);
   });
 });
 

@@ -1,7 +1,8 @@
 // biome-ignore-all lint/style/noRestrictedImports: only the types of the route tables are imported
 
 import type { KioskRoutes } from '../../main/requests/routes';
-import type { AssistantRoutes } from '../../main/window/setup/firstStart';
+import type { AssistantRoutes } from '../../main/window/setup/assistantRoutes';
+import type { FailureRoutes } from '../../main/window/setup/failureRoutes';
 import type { Bridge, RouteArgument, RouteResult } from '../../shared/api/ipc';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
@@ -15,7 +16,7 @@ declare global {
   }
 }
 
-type Routes = KioskRoutes & AssistantRoutes;
+type Routes = KioskRoutes & AssistantRoutes & FailureRoutes;
 export type RouteName = keyof Routes;
 export type Argument<N extends RouteName> = RouteArgument<Routes[N]>;
 export type Result<N extends RouteName> = RouteResult<Routes[N]>;

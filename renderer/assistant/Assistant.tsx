@@ -1,15 +1,43 @@
+import { ArchiveRestore, Link, type LucideIcon, Store } from 'lucide-react';
+import { useState } from 'react';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
+import { useRoute } from '../api/queries';
 import { messages, setLanguage, useLanguage } from '../messages';
+import { ErrorLine } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
+import { CreateSite } from './CreateSite';
+import { JoinSite } from './JoinSite';
+import { RestoreSite } from './RestoreSite';
+import { SheetStep } from './SheetStep';
 
-/** The first screen of an installed app. */
+const FLOWS = {
+  create: { Flow: CreateSite, Icon: Store },
+  join: { Flow: JoinSite, Icon: Link },
+  restore: { Flow: RestoreSite, Icon: ArchiveRestore },
+} as const satisfies Record<string, { Flow: unknown; Icon: LucideIcon }>;
+type FlowName = keyof typeof FLOWS;
+
+/** The first screen of an installed app: create a site, join one, or restore one. */
 export function Assistant() {
   const language = useLanguage();
+  const { data: state, error, refetch } = useRoute('setupState');
+  const [flow, setFlow] = useState<FlowName | null>(null);
+  const texts = messages.assistant;
+  if (state === undefined) return <ErrorLine error={error} />;
+  const { template, oldSite, finished } = state;
+  if (finished !== null) return <SheetStep {...finished} />;
+  if (flow !== null) {
+    const { Flow } = FLOWS[flow];
+    return <Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
+  }
   return (
     <main className="assistant flex-column">
       <header className="assistant-head">
-        <h1>{messages.assistant.title}</h1>
+        <div>
+          <h1>{texts.title}</h1>
+          <p className="hint">{template === null ? texts.welcome : texts.packedFor(template.place || template.site)}</p>
+        </div>
         <SegmentedControl
           label={messages.language.label}
           value={language}
@@ -17,6 +45,19 @@ export function Assistant() {
           onChange={selectLanguage}
         />
       </header>
+      {oldSite !== null && <p className="dialog-warning">{texts.oldData(oldSite)}</p>}
+      {(Object.keys(FLOWS) as FlowName[]).map((name) => {
+        const { Icon } = FLOWS[name];
+        return (
+          <button key={name} type="button" className="assistant-choice assistant-flow" onClick={() => setFlow(name)}>
+            <Icon aria-hidden="true" />
+            <span>
+              <strong>{texts.flows[name].title}</strong>
+              <span className="hint">{texts.flows[name].hint}</span>
+            </span>
+          </button>
+        );
+      })}
     </main>
   );
 }

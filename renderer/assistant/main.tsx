@@ -8,6 +8,8 @@ import { Assistant } from './Assistant';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
 import '../ui/base.css';
+import '../ui/dialog.css';
+import '../ui/page.css';
 import './assistant.css';
 
 applySettings();

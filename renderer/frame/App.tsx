@@ -44,6 +44,7 @@ import {
   useReportNotices,
 } from './notices';
 import { NavRail } from './Rail';
+import { SetUpAgain } from './SetUpAgain';
 import { type Screen, screensFor } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
@@ -68,6 +69,7 @@ export function App() {
     return (
       <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
         {error.code !== null && <ErrorCode code={error.code} />}
+        <SetUpAgain />
         <Button kind="primary" onClick={() => window.close()}>
           {messages.common.close}
         </Button>

@@ -1,13 +1,50 @@
 import { z } from 'zod';
+import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
+import { eventSchema, localitySchema, siteIdSchema } from '../domain/site';
+import { PAPERS } from './printing';
+import type { RecoverySheet } from './recoverySheet';
 import { settingsSchema } from './settings';
 
-/** The options that are chosen when a kiosk is first started. */
-export const installChoicesSchema = z.strictObject({
+const counterSchema = z.strictObject({
   /** If true, the window is full screen, the system's shortcuts are blocked, and quitting requires a manager's PIN. */
   kioskMode: z.boolean(),
   printsAtOnce: z.boolean(),
   startAtLogin: z.boolean(),
-  language: settingsSchema.shape.language,
-  /** The name of the printer, or null for "PDF to a folder". */
-  printer: z.string().max(200).nullable(),
 });
+export type CounterSettings = z.infer<typeof counterSchema>;
+
+/** The settings of this machine that are chosen on the first screen. */
+export const machineChoicesSchema = counterSchema.extend({
+  language: settingsSchema.shape.language.unwrap(),
+  /** The name of the printer, or null for "PDF to a folder". */
+  printer: z.string().min(1).max(200).nullable(),
+  paper: z.enum(PAPERS),
+});
+export type MachineChoices = z.infer<typeof machineChoicesSchema>;
+
+export const newSiteSchema = z.strictObject({
+  site: siteIdSchema,
+  ...localitySchema.shape,
+  manager: z.strictObject({ id: clerkIdSchema, name: clerkNameSchema, pin: pinSchema }),
+  events: z.array(eventSchema).min(1).max(200),
+});
+export type NewSite = z.infer<typeof newSiteSchema>;
+
+/** What an installer for one site fills in on the first screen. Parsing drops all other fields, such as a site file's uid and keys. */
+export const siteTemplateSchema = z.object({
+  site: siteIdSchema,
+  ...localitySchema.shape,
+  place: localitySchema.shape.place.default(''),
+  events: z.array(eventSchema).max(200).default([]),
+  counter: counterSchema.partial().default({}),
+});
+export type SiteTemplate = z.infer<typeof siteTemplateSchema>;
+
+export interface AssistantState {
+  /** Null if this program was not packaged for one site. */
+  readonly template: SiteTemplate | null;
+  /** The site for which release 0.1.0 has set this machine up, or null. */
+  readonly oldSite: string | null;
+  /** Set once the site is created or restored, so that a reloaded page shows the sheet again. */
+  readonly finished: { readonly sheet: RecoverySheet; readonly choices: MachineChoices } | null;
+}

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { PERMISSIONS, type Permission } from '../constants';
-import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
+import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinSchema } from '../domain/clerks';
+import { pinHashSchema } from '../domain/pinHash';
 import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';

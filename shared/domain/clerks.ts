@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { PERMISSIONS } from '../constants';
+import { pinHashSchema } from './pinHash';
 import { nameIdSchema } from './site';
 
 /** The clerk name for the user of the command-line client. This user owns the process, may do anything, and needs no PIN or shift. */
@@ -13,13 +14,6 @@ export const clerkNameSchema = z.string().trim().min(1).max(60);
 export const permissionsSchema = z.array(z.enum(PERMISSIONS)).max(PERMISSIONS.length);
 export const clerkIdSchema = nameIdSchema.refine((id) => id !== OPERATOR, `${OPERATOR} is whoever owns the kiosk's process, and no clerk`);
 
-/** A PIN as it is stored in the log, hashed with scrypt. The PIN itself never leaves the kiosk where it is typed. */
-export const pinHashSchema = z.strictObject({
-  /** The base-2 logarithm of scrypt's cost parameter N. */
-  cost: z.int().min(10).max(20),
-  salt: z.string().regex(/^[0-9a-f]{32}$/),
-  key: z.string().regex(/^[0-9a-f]{64}$/),
-});
 export type PinHash = z.infer<typeof pinHashSchema>;
 
 /** A clerk in the replicated state. */

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT, NAME_ID_PATTERN, PAGE_BYTES } from '../constants';
 import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
+import { pinHashSchema } from './pinHash';
 
 export const nameIdSchema = z.string().regex(NAME_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
 
@@ -95,6 +96,10 @@ export function pickLocality({ currency, timeZone, place }: Locality): Locality 
   return { currency, timeZone, place };
 }
 
+/** The clerk with whom a site starts, who has all permissions. */
+export const firstManagerSchema = z.strictObject({ id: nameIdSchema, name: z.string().trim().min(1).max(60), pin: pinHashSchema });
+export type FirstManager = z.infer<typeof firstManagerSchema>;
+
 export const siteSchema = z
   .strictObject({
     site: siteIdSchema,
@@ -106,6 +111,8 @@ export const siteSchema = z
     kiosks: z.array(kioskSpecSchema).min(1).max(255),
     members: z.array(kioskIdSchema).min(1).max(9),
     events: z.array(eventSchema).min(1).max(200),
+    /** Without a manager, the site starts with no clerks, and everybody has full access until one is added. */
+    manager: firstManagerSchema.optional(),
     /** The public keys that signed the tickets of version 0.1.0, if the site was restored from that version. */
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
     /** The certificates that version 0.1.0 had revoked. It is ignored, and only allowed so that such a file can still be read. */
@@ -137,7 +144,7 @@ export const siteSchema = z
       }
     }
   });
-/** The site file, which lists the kiosks that sell from one pool. `members`, `events` and the locality are used only for bootstrap. */
+/** The site file, which lists the kiosks that sell from one pool. Members, events, manager and locality are used only for bootstrap. */
 export type SiteFile = z.infer<typeof siteSchema>;
 
 /** Returns the enrolments that a site file pins. */

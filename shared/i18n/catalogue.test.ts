@@ -163,8 +163,8 @@ function findHardCodedTexts(source: string): readonly string[] {
 }
 
 describe('refusals', () => {
-  /** Messages that need not give both a reason and a remedy: one is only an instruction, and the other reports unexpected errors. */
-  const EXEMPT_CODES = new Set<string>(['file_first', 'unexpected']);
+  /** The message that reports unexpected errors need not give both a reason and a remedy. */
+  const EXEMPT_CODES = new Set<string>(['unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
     const errors = CATALOGUES[language].errors as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
     const withoutRemedy = Object.entries(errors).filter(([code, text]) => {

@@ -1,6 +1,6 @@
 import { EMPTY_TILL } from '../../../shared/api/defaults';
 import type { RouteArgument } from '../../../shared/api/ipc';
-import type { AssistantRoutes } from '../../window/setup/firstStart';
+import type { AssistantRoutes } from '../../window/setup/assistantRoutes';
 import type { KioskRoutes } from '../routes';
 
 export interface RouteCase<A> {
@@ -65,8 +65,33 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 
+const choices = { kioskMode: true, printsAtOnce: true, startAtLogin: true, language: 'en', printer: null, paper: 'ticket' } as const;
+
 export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase<RouteArgument<AssistantRoutes[N]>> } = {
-  testPrint: { validArgument: 'front', anyText: true },
+  setupState: { validArgument: undefined },
+  setupPrinters: { validArgument: undefined },
+  testPrint: { validArgument: choices },
+  createSite: {
+    validArgument: {
+      site: {
+        site: 'arena',
+        place: 'Arena',
+        currency: 'EUR',
+        timeZone: 'Europe/Berlin',
+        manager: { id: 'mia', name: 'Mia', pin: '471147114711' },
+        events: [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
+      },
+      choices,
+    },
+  },
+  joinSite: { validArgument: { code: 'a code', name: 'Gate', address: null, choices } },
+  findBackups: { validArgument: undefined },
+  browseBackups: { validArgument: undefined },
+  inspectBackup: { validArgument: { file: '/none', code: null } },
+  restoreSite: { validArgument: { soldUpTo: [['match', 3]], choices } },
+  printFirstSheet: { validArgument: undefined },
+  saveFirstSheet: { validArgument: undefined },
+  startSelling: { validArgument: undefined },
 };
 
 /** A length that exceeds the limit of every schema. */

@@ -124,6 +124,7 @@ export class Model {
     }
     if (value.kind === 'founding') {
       this.coinCents = value.locality.currency === 'CHF' ? 5 : 1;
+      if (value.manager !== undefined) this.clerks.set(value.manager.id, { isManager: true, active: true });
       for (const event of value.events) this.events.set(event.id, new ModelEvent(event));
     }
     if (value.kind === 'batch' || value.kind === 'recovery') {

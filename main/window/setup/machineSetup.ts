@@ -3,14 +3,13 @@ import { describeError } from '../../../shared/i18n/messages';
 import type { KioskArguments, UnnamedArguments } from '../../cli/kioskArguments';
 import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
-import { PrintQueueStore, printFolder } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';
 import { finishLeaving, type Installation, locateKiosk, readInstallation, writeInstallation } from '../../site/installation';
 import { loadSite, type Result, refused } from '../../site/load';
-import { app } from '../electron';
+import { findExpectedSite } from '../../site/template';
 import { exitApp, exitWithError } from '../exit';
 import { showStartFailure } from '../startFailure';
-import { exitWithError, openWindow, relaunch } from '../window';
+import { openWindow, relaunch } from '../window';
 import { type WindowSpec, windowTitle } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 
@@ -19,7 +18,7 @@ export async function findInstalledKiosk(
   argv: readonly string[],
   { base: baseArguments, join }: UnnamedArguments,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
-  let installation = await (join === null ? setUpMachine(baseArguments.dataPath) : joinFromArguments(join, argv));
+  let installation = await (join === null ? setUpMachine() : joinFromArguments(join, argv));
   if (installation === null) return null;
   if (argv.some((argument) => /^--metrics\b/.test(argument))) {
     installation = { ...installation, metrics: baseArguments.metrics };
@@ -32,9 +31,9 @@ export async function findInstalledKiosk(
 }
 
 /** Finds the installation, or makes it from unattended.json or on the first screen. If that fails, it returns null and ends the process. */
-async function setUpMachine(dataPath: string | null): Promise<Installation | null> {
+async function setUpMachine(): Promise<Installation | null> {
   const result = await findInstallation();
-  if (result.ok) return result.value ?? (await joinUnattended()) ?? askForInstallation(dataPath);
+  if (result.ok) return result.value ?? (await joinUnattended()) ?? askForInstallation();
   await waitForRepair(result);
   return null;
 }
@@ -48,7 +47,7 @@ async function joinFromArguments(join: JoinArguments, argv: readonly string[]): 
     printsAtOnce: argv.includes('--print-at-once'),
     language: null,
   };
-  const result = await joinInstalled(join, choices, null);
+  const result = await joinInstalled(join, choices, await findExpectedSite());
   if (result.ok) return result.value;
   exitWithError(result.message);
   return null;
@@ -57,24 +56,16 @@ async function joinFromArguments(join: JoinArguments, argv: readonly string[]): 
 /** Handles unattended.json. If that fails, for example because its code is old, it returns null, so that the first screen offers a way on. */
 async function joinUnattended(): Promise<Installation | null> {
   const { joinFromUnattendedFile } = await import('../../pairing/unattended');
-  const result = await joinFromUnattendedFile(null);
+  const result = await joinFromUnattendedFile(await findExpectedSite());
   if (result.ok) return result.value;
   log(`the unattended setup has failed: ${result.message}`);
   return null;
 }
 
-async function askForInstallation(dataPath: string | null): Promise<Installation | null> {
+async function askForInstallation(): Promise<Installation | null> {
   const { runAssistant } = await import('./firstStart');
-  const setup = await runAssistant(log);
-  if (setup === null) {
-    exitApp(0);
-    return null;
-  }
-  const { installation, printer } = setup;
-  const kioskFolder = dataPath ?? dataFolder(installation.site, installation.kiosk);
-  await new PrintQueueStore(printFolder(kioskFolder), log)
-    .saveChoice({ printer, paper: 'ticket' })
-    .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
+  const installation = await runAssistant(log);
+  if (installation === null) exitApp(0);
   return installation;
 }
 
@@ -83,7 +74,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
   const folder = path.join(homeFolder(), 'assistant');
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (kioskWindow === null) return;
-  for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result.said);
+  for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result.said, true);
   relaunch();
 }
 

@@ -24,9 +24,9 @@ export function ScreenKeyboard() {
   }, [field]);
   if (field === null) return null;
   const pressEnter = () => {
-    const dialog = field.closest('dialog');
+    const dialog = field.closest('dialog, .assistant-step');
     if (dialog === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
-    // In a dialog, Enter moves to the next field instead of submitting.
+    // In a dialog and on the first screen, Enter moves to the next field instead of submitting.
     const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
     focusField(fields[fields.indexOf(field) + 1] ?? null);
   };

@@ -469,6 +469,9 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 
   not_installed: () => 'dieser Kiosk wurde mit seiner Nummer gestartet und ist nicht installiert; er lässt sich nicht neu einrichten',
+  setup_out_of_order: () => 'dieser Schritt ist gerade nicht möglich: einen Moment warten oder das Programm schließen und neu öffnen',
+  setup_unwritable: (folder, code) =>
+    `dieses Gerät wurde nicht eingerichtet, weil sich in ${folder} nichts speichern lässt (${code}): Speicherplatz freigeben und noch einmal versuchen`,
   setup_damaged: (file) => `die Datei ${file}, die angibt, welcher Kiosk dieses Gerät ist, ist beschädigt: diesen Kiosk neu einrichten`,
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,

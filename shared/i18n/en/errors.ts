@@ -467,6 +467,9 @@ export const errors = {
 
   // Errors during the first-time setup of a machine.
   not_installed: () => 'this kiosk was started by its number, not installed, so it has no first screen to go back to',
+  setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
+  setup_unwritable: (folder: string, code: string) =>
+    `this machine was not set up, because nothing can be saved in ${folder} (${code}): make room on its disk, and try again`,
   setup_damaged: (file: string) => `the file ${file}, which says which kiosk this machine is, is damaged: set this kiosk up again`,
   page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
     `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : formatMessage(detail)}`}`,

@@ -1,0 +1,29 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { type SiteTemplate, siteTemplateSchema } from '../../shared/api/assistant';
+import { describeIssue } from '../../shared/domain/site';
+import { tryParseJson } from '../json';
+import { type Result, refused, siteFileIn } from './load';
+
+/** Reads a template from a file, which may be a site file, or from the site file in a folder. */
+export async function loadTemplate(folderOrFile: string): Promise<Result<SiteTemplate>> {
+  const text = await readFile(siteFileIn(folderOrFile), 'utf8')
+    .catch(() => readFile(folderOrFile, 'utf8'))
+    .catch(() => null);
+  if (text === null) return refused(`${folderOrFile} can't be read: name a site's folder, its site.json, or a template`);
+  const parsed = siteTemplateSchema.safeParse(tryParseJson(text.replace(/^\uFEFF/, '')));
+  if (parsed.success) return { ok: true, value: parsed.data };
+  return refused(`the site in ${folderOrFile} is invalid: ${parsed.error.issues.map(describeIssue).join('; ')}`);
+}
+
+/** Returns the template that this app was packaged with (`npm run dist -- --site`), or null if it may be used for any site. */
+export async function loadPackagedTemplate(resources: string | undefined = process.resourcesPath): Promise<SiteTemplate | null> {
+  if (resources === undefined) return null;
+  const template = await loadTemplate(path.join(resources, 'template.json'));
+  return template.ok ? template.value : null;
+}
+
+/** Returns the id of the only site that this app may join, or null if it may join any. */
+export async function findExpectedSite(): Promise<string | null> {
+  return (await loadPackagedTemplate())?.site ?? null;
+}

@@ -1,0 +1,154 @@
+import { rm } from 'node:fs/promises';
+import path from 'node:path';
+import { z } from 'zod';
+import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
+import { MAX_CAPACITY } from '../../../shared/constants';
+import { listPins, nameIdSchema } from '../../../shared/domain/site';
+import { AppError, appError } from '../../../shared/i18n/messages';
+import { findBackups, findBackupsIn } from '../../operator/findBackups';
+import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
+import { joinSite } from '../../pairing/joiner';
+import { type DocumentPrinter, drawRecoverySheet, drawTestPage, printOnPaper, printPage } from '../../printing';
+import { PrintQueueStore, printFolder } from '../../printing/records';
+import { writeWithUniqueName } from '../../reports/exportFiles';
+import { route } from '../../requests/routes';
+import type { KioskFiles } from '../../site/create';
+import { dataFolder, homeFolder, restoredDataFolder } from '../../site/folders';
+import { type Installation, install, readOldInstallation } from '../../site/installation';
+import { Keyring } from '../../site/keyring';
+import type { Result } from '../../site/load';
+import { buildRecoverySheet } from '../../site/recoverySheet';
+import { findExpectedSite, loadPackagedTemplate } from '../../site/template';
+import type { SystemPrinting } from '../print/printing';
+import { draftNewSite, findOwnAddress } from './newSite';
+
+export interface AssistantDeps {
+  readonly pdf: DocumentPrinter;
+  readonly system: SystemPrinting;
+  /** Returns the folder in which the recovery sheet is saved. */
+  readonly documentsFolder: () => string;
+  /** Asks the user for a folder. Resolves with undefined if none is chosen. */
+  readonly chooseFolder: () => Promise<string | undefined>;
+  /** Called when the first screen has done its work, and the kiosk is to start. */
+  readonly onFinish: (installation: Installation) => void;
+  readonly log: (line: string) => void;
+}
+
+export type AssistantRoutes = ReturnType<typeof createAssistantRoutes>;
+
+const choices = machineChoicesSchema;
+const typedTextSchema = z.string().max(300);
+const noArgument = z.void();
+
+/** The routes of the first screen. Anyone may call them, because this machine has no site yet. */
+export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
+  let inspected: InspectedBackup | null = null;
+  let isSettingUp = false;
+  let done: (NonNullable<AssistantState['finished']> & { readonly installation: Installation }) | null = null;
+
+  const requireDone = () => {
+    if (done === null) throw appError('setup_out_of_order');
+    return done;
+  };
+  /** Installs the kiosk that `makeFiles` makes, and returns its recovery sheet. Only one call ever succeeds. */
+  const setUp = async (machineChoices: MachineChoices, makeFiles: () => Promise<KioskFiles>, data?: string) => {
+    if (isSettingUp) throw appError('setup_out_of_order');
+    isSettingUp = true;
+    try {
+      const files = await makeFiles();
+      const { site, kiosk, keys } = files;
+      const sheet = buildRecoverySheet({ site, keys, keyring: new Keyring(site.uid, listPins(site), files.keyring) }, kiosk);
+      const { printer, paper, ...installationChoices } = machineChoices;
+      const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
+        throw appError('setup_unwritable', homeFolder(), error.code ?? error.message);
+      });
+      await new PrintQueueStore(printFolder(dataFolder(site.site, kiosk)), log)
+        .saveChoice({ printer, paper })
+        .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
+      return { installation, sheet, choices: machineChoices };
+    } catch (error) {
+      isSettingUp = false;
+      throw error;
+    }
+  };
+
+  return {
+    setupState: route(
+      'anyone',
+      noArgument,
+      async (): Promise<AssistantState> => ({
+        template: await loadPackagedTemplate(),
+        oldSite: (await readOldInstallation())?.site ?? null,
+        finished: done && { sheet: done.sheet, choices: done.choices },
+      }),
+    ),
+    setupPrinters: route('anyone', noArgument, async () => (await system.spooler.printers()) ?? []),
+    testPrint: route('anyone', choices, async ({ printer, paper, language }) => {
+      if (printer !== null) await printPage(drawTestPage(language), { printer, paper }, system);
+    }),
+
+    createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
+      done = await setUp(choices, () => draftNewSite(site));
+    }),
+    /** Joins a site, and starts the kiosk. It does not show the sheet, because whoever types the code need not be a manager. */
+    joinSite: route(
+      'anyone',
+      z.strictObject({ code: typedTextSchema, name: typedTextSchema, address: typedTextSchema.nullable(), choices }),
+      async ({ choices, ...options }) => {
+        const expectedSite = await findExpectedSite();
+        onFinish((await setUp(choices, async () => unwrap(await joinSite({ ...options, expectedSite })))).installation);
+      },
+    ),
+
+    /** Lists the backups and old data folders, except what an interrupted restore has left. */
+    findBackups: route('anyone', noArgument, async () => (await findBackups()).filter((backup) => backup.path !== restoredDataFolder())),
+    /** Asks for a folder, and returns the backups in it, or null if none was chosen. */
+    browseBackups: route('anyone', noArgument, async () => {
+      const folder = await chooseFolder();
+      return folder === undefined ? null : findBackupsIn(folder);
+    }),
+    /** Verifies a backup, and remembers it for `restoreSite`. */
+    inspectBackup: route(
+      'anyone',
+      z.strictObject({ file: z.string().max(4_096), code: typedTextSchema.nullable() }),
+      async ({ file, code }) => {
+        inspected = null;
+        // The ticket keys of release 0.1.0 are not in its backups, but this machine may still have them.
+        const old = file.startsWith(homeFolder() + path.sep) ? null : await readOldInstallation();
+        inspected = unwrap(await inspectBackup(file, code, undefined, old === null ? undefined : path.join(homeFolder(), old.site)));
+        return inspected.summary;
+      },
+    ),
+    restoreSite: route(
+      'anyone',
+      z.strictObject({ soldUpTo: z.array(z.tuple([nameIdSchema, z.int().min(0).max(MAX_CAPACITY)])).max(10_000), choices }),
+      async ({ soldUpTo, choices }) => {
+        const backup = inspected;
+        if (backup === null) throw appError('setup_out_of_order');
+        const data = restoredDataFolder();
+        const restore = async () => {
+          await rm(data, { recursive: true, force: true });
+          return unwrap(await restoreAsNewSite(backup, { self: await findOwnAddress(), soldUpTo: new Map(soldUpTo), data }));
+        };
+        done = await setUp(choices, restore, data);
+      },
+    ),
+
+    printFirstSheet: route('anyone', noArgument, async () => {
+      const { printer, paper, language } = requireDone().choices;
+      if (printer !== null) await printPage(drawRecoverySheet(requireDone().sheet, language), { printer, paper }, system);
+    }),
+    /** Saves the recovery sheet as a PDF, and returns its path. */
+    saveFirstSheet: route('anyone', noArgument, async () => {
+      const { sheet, installation, choices } = requireDone();
+      const document = await printOnPaper([drawRecoverySheet(sheet, choices.language)], 'a4', pdf);
+      return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
+    }),
+    startSelling: route('anyone', noArgument, () => onFinish(requireDone().installation)),
+  };
+}
+
+function unwrap<T>(result: Result<T>): T {
+  if (!result.ok) throw new AppError(result.said);
+  return result.value;
+}

@@ -1,0 +1,35 @@
+import { z } from 'zod';
+import type { LocalizedMessage } from '../../../shared/i18n/messages';
+import { log } from '../../kiosk/failStop';
+import { createRouter, type Router, route } from '../../requests/routes';
+import { leaveSite, locateKiosk, readInstallation } from '../../site/installation';
+import { readSiteFiles } from '../../site/siteFiles';
+import { relaunch } from '../window';
+
+export type FailureRoutes = typeof routes;
+
+/** The routes of an installed kiosk that can't start. They need no PIN, because no PIN can be checked. */
+const routes = {
+  maySetUpAgain: route('anyone', z.void(), isBeyondRepair),
+  /** Leaves the site, keeps its data, and restarts on the first screen. */
+  setUpAgain: route('anyone', z.void(), async () => {
+    if (!(await isBeyondRepair())) return;
+    await leaveSite({ erase: false });
+    setImmediate(relaunch);
+  }),
+};
+
+/** Returns a router that serves these routes, and answers all others with the reason why the kiosk can't start. */
+export function createFailureRouter(reason: LocalizedMessage): Router {
+  const router = createRouter(routes, () => ({ state: 'signed_out', clerk: null }), log);
+  return async (name, argument) =>
+    typeof name === 'string' && Object.hasOwn(routes, name) ? router(name, argument) : { ok: false, error: reason };
+}
+
+/** Reports whether the files that make this machine a kiosk are missing or damaged. A full disk or a busy port is another matter. */
+async function isBeyondRepair(): Promise<boolean> {
+  const installation = await readInstallation();
+  if (!installation.ok || installation.value === null) return !installation.ok;
+  const { sitePath, kiosk } = locateKiosk(installation.value);
+  return !(await readSiteFiles(sitePath, kiosk)).ok;
+}

@@ -1,0 +1,34 @@
+import { randomBytes } from 'node:crypto';
+import os from 'node:os';
+import type { NewSite } from '../../../shared/api/assistant';
+import { type KioskSpec, siteSchema } from '../../../shared/domain/site';
+import { findFreePorts } from '../../pairing/joiner';
+import { hashPin } from '../../requests/pins';
+import { type KioskFiles, pin, UID_BYTES } from '../../site/create';
+import { EMPTY_KEYRING } from '../../site/keyring';
+import { enrolRoot, generateKeys } from '../../site/keys';
+import { newCode } from '../../site/seal';
+
+const FIRST_KIOSK = 1;
+/** The host of a machine that has no network yet. Others find a kiosk by mDNS, or by the address that its invitation shows. */
+const UNKNOWN_HOST = 'quorum-kiosk.local';
+
+/** Returns the address of a site's first kiosk. It is never a loopback address, which would hide the kiosk from other machines. */
+export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>> {
+  const entries = Object.values(os.networkInterfaces()).flat();
+  const [port] = await findFreePorts(1);
+  return { host: entries.find((entry) => entry?.family === 'IPv4' && !entry.internal)?.address ?? UNKNOWN_HOST, port: port! };
+}
+
+/** Makes the keys and the site file of a site of one kiosk. The manager goes into the first entry of its log. Nothing is written. */
+export async function draftNewSite({ manager, ...fields }: NewSite): Promise<KioskFiles> {
+  const keys = { ...generateKeys(), backupCode: newCode() };
+  const site = siteSchema.parse({
+    ...fields,
+    uid: randomBytes(UID_BYTES).toString('hex'),
+    kiosks: [{ id: FIRST_KIOSK, name: `Kiosk ${FIRST_KIOSK}`, ...(await findOwnAddress()) }],
+    members: [FIRST_KIOSK],
+    manager: { ...manager, pin: await hashPin(manager.pin) },
+  });
+  return { site: pin(site, enrolRoot(site.uid, FIRST_KIOSK, keys)), kiosk: FIRST_KIOSK, keys, keyring: EMPTY_KEYRING };
+}

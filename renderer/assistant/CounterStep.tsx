@@ -1,0 +1,76 @@
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
+import { PAPERS, type PrinterView } from '../../shared/api/printing';
+import { routeQuery, useCall } from '../api/queries';
+import { messages, useLanguage } from '../messages';
+import { Button, ToggleButton } from '../ui/Button';
+import { Checkbox, SegmentedControl, toOptions } from '../ui/fields';
+import { Step, type StepProps } from './Step';
+
+const POLL_MS = 2_000;
+const SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
+
+interface Counter {
+  readonly choices: MachineChoices;
+  readonly printers: readonly PrinterView[];
+  readonly update: (change: Partial<MachineChoices>) => void;
+}
+
+/** Keeps this machine's settings for a flow. Until a printer is chosen, it is the system's default, which may be plugged in later. */
+export function useCounter(template: SiteTemplate | null): Counter {
+  const language = useLanguage();
+  const printers = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS }).data ?? [];
+  const [changes, setChanges] = useState<Partial<MachineChoices>>({});
+  const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
+  const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;
+  return {
+    choices: { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'ticket', ...changes },
+    printers,
+    update: (change) => setChanges({ ...changes, ...change }),
+  };
+}
+
+/** Asks for the printer and the counter settings. */
+export function CounterStep({ counter, error, ...step }: Omit<StepProps, 'title' | 'children'> & { counter: Counter }) {
+  const { choices, printers, update } = counter;
+  const testPrint = useCall('testPrint');
+  const texts = messages.assistant;
+  const options = [...printers.filter(({ name }) => name !== null), { name: null, label: messages.print.folder }];
+  const selectPrinter = (printer: string | null) => {
+    update({ printer });
+    testPrint.reset();
+  };
+  return (
+    <Step {...step} title={texts.counterTitle} error={error ?? testPrint.error}>
+      <fieldset className="options">
+        <legend className="label">{texts.printer}</legend>
+        {options.map(({ name, label }) => (
+          <ToggleButton key={name ?? ''} on={name === choices.printer} onClick={() => selectPrinter(name)}>
+            {label}
+          </ToggleButton>
+        ))}
+      </fieldset>
+      {options.length === 1 && <p className="hint">{texts.noPrinter}</p>}
+      {choices.printer !== null && (
+        <>
+          <div className="form-pair">
+            <SegmentedControl
+              label={messages.print.paper}
+              value={choices.paper}
+              options={toOptions(PAPERS, messages.print.papers)}
+              onChange={(paper) => update({ paper })}
+            />
+            <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate(choices)}>
+              {testPrint.isPending ? texts.printing : texts.testPrint}
+            </Button>
+          </div>
+          <p role="status">{testPrint.isSuccess ? texts.tested : ''}</p>
+        </>
+      )}
+      {SETTINGS.map((name) => (
+        <Checkbox key={name} label={texts[name]} checked={choices[name]} onChecked={(checked) => update({ [name]: checked })} />
+      ))}
+    </Step>
+  );
+}

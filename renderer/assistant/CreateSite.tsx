@@ -1,0 +1,160 @@
+import { useState } from 'react';
+import { OPERATOR } from '../../shared/domain/clerks';
+import type { EventSpec } from '../../shared/domain/site';
+import { useCall } from '../api/queries';
+import { type FormError, toEventAction, toEventForm } from '../features/eventForm';
+import { isManagerComplete, ManagerFields, NO_MANAGER } from '../features/ManagerFields';
+import { makeSlug } from '../features/slug';
+import { DateField } from '../input/DateField';
+import { messages } from '../messages';
+import { inputError } from '../ui/errors';
+import { TextField } from '../ui/fields';
+import { formatFullDate } from '../ui/format';
+import { CounterStep, useCounter } from './CounterStep';
+import { guessCurrency, listCurrencies, listTimeZones, makeSiteId } from './locality';
+import { Picker } from './Picker';
+import { type FlowProps, Step } from './Step';
+
+const STEPS = ['site', 'manager', 'event', 'counter'] as const;
+
+/** Asks for all that a new site needs. Nothing is written before the last step. */
+export function CreateSite({ template, onBack, onDone }: FlowProps) {
+  const [index, setIndex] = useState(0);
+  const [locality, setLocality] = useState(() => {
+    const { timeZone } = template ?? new Intl.DateTimeFormat().resolvedOptions();
+    const place = template === null ? '' : template.place || template.site;
+    return { place, timeZone, currency: template?.currency ?? guessCurrency(timeZone, navigator.language) };
+  });
+  const [manager, setManager] = useState(NO_MANAGER);
+  const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
+  const [eventError, setEventError] = useState<FormError | null>(null);
+  const [events, setEvents] = useState<EventSpec[]>([]);
+  const counter = useCounter(template);
+  const create = useCall('createSite');
+  const texts = messages.assistant;
+  const { place, currency, timeZone } = locality;
+  // A template's prices are in its currency's smallest unit, so they would be wrong in another.
+  const templateEvents = template?.currency === currency ? template.events : [];
+  const step = {
+    progress: texts.stepOf(texts.flows.create.title, index + 1, STEPS.length),
+    onBack: () => (index === 0 ? onBack() : setIndex(index - 1)),
+    onNext: () => setIndex(index + 1),
+  };
+
+  const updateEvent = (change: Partial<typeof event>) => {
+    setEvent({ ...event, ...change });
+    setEventError(null);
+  };
+  const acceptEvents = (accepted: EventSpec[]) => {
+    setEvents(accepted);
+    step.onNext();
+  };
+  const checkEvent = () => {
+    const { price, ...fields } = event;
+    const categories = [{ id: 'standard', key: 0, name: texts.category, price, quota: '' }];
+    const result = toEventAction({ ...toEventForm(null, locality, false), ...fields, categories }, null, [], locality);
+    if (!result.ok) setEventError(result.error);
+    else if (result.action?.kind === 'create') acceptEvents([result.action.event]);
+  };
+  const submit = () => {
+    const site = {
+      site: template?.site ?? makeSiteId(place),
+      ...locality,
+      place: place.trim(),
+      manager: { id: makeSlug(manager.name, [OPERATOR], 'manager'), name: manager.name.trim(), pin: manager.pin },
+      events,
+    };
+    create.mutate({ site, choices: counter.choices }, { onSuccess: onDone });
+  };
+
+  switch (STEPS[index]!) {
+    case 'site':
+      return (
+        <Step key="site" {...step} title={texts.siteTitle} canContinue={place.trim() !== ''}>
+          <TextField
+            label={texts.siteName}
+            autoCapitalize="words"
+            maxLength={120}
+            value={place}
+            onValue={(value) => setLocality({ ...locality, place: value })}
+          />
+          <div className="form-pair">
+            <Picker
+              label={texts.currency}
+              value={currency}
+              options={listCurrencies(currency, messages.locale)}
+              onChange={(value) => setLocality({ ...locality, currency: value })}
+            />
+            <Picker
+              label={texts.timeZone}
+              value={timeZone}
+              options={listTimeZones(timeZone)}
+              onChange={(value) => setLocality({ ...locality, timeZone: value })}
+            />
+          </div>
+          <p className="hint">{texts.siteHint}</p>
+        </Step>
+      );
+    case 'manager':
+      return (
+        <Step key="manager" {...step} title={texts.managerTitle} canContinue={isManagerComplete(manager)}>
+          <p className="hint">{texts.managerHint}</p>
+          <ManagerFields manager={manager} onChange={setManager} />
+        </Step>
+      );
+    case 'event':
+      return templateEvents.length > 0 ? (
+        <Step key="events" {...step} title={texts.eventsTitle} onNext={() => acceptEvents(templateEvents)}>
+          <p className="hint">{texts.eventHint}</p>
+          {templateEvents.map(({ id, name, starts }) => (
+            <p key={id}>
+              <strong>{name}</strong> {starts !== undefined && formatFullDate(starts, timeZone)}
+            </p>
+          ))}
+        </Step>
+      ) : (
+        <Step
+          key="event"
+          {...step}
+          title={texts.eventTitle}
+          error={eventError && inputError(() => messages.events.inputErrors[eventError])}
+          onNext={checkEvent}
+        >
+          <div className="form-pair">
+            <TextField
+              label={messages.common.name}
+              autoCapitalize="words"
+              maxLength={120}
+              value={event.name}
+              onValue={(name) => updateEvent({ name })}
+            />
+            <DateField
+              label={messages.events.times.starts}
+              timeZone={timeZone}
+              value={event.starts}
+              onValue={(starts) => updateEvent({ starts })}
+            />
+            <TextField
+              label={messages.events.capacity}
+              inputMode="numeric"
+              value={event.capacity}
+              onValue={(capacity) => updateEvent({ capacity })}
+            />
+            <TextField label={texts.price(currency)} inputMode="decimal" value={event.price} onValue={(price) => updateEvent({ price })} />
+          </div>
+          <p className="hint">{texts.eventHint}</p>
+        </Step>
+      );
+    case 'counter':
+      return (
+        <CounterStep
+          {...step}
+          counter={counter}
+          next={texts.create}
+          busy={create.isPending || create.isSuccess}
+          error={create.error}
+          onNext={submit}
+        />
+      );
+  }
+}

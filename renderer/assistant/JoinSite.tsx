@@ -1,0 +1,49 @@
+import { useState } from 'react';
+import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
+import { describeError } from '../../shared/i18n/messages';
+import { useCall } from '../api/queries';
+import { messages } from '../messages';
+import { TextField } from '../ui/fields';
+import { CodeField } from './CodeField';
+import { CounterStep, useCounter } from './CounterStep';
+import { type FlowProps, Step } from './Step';
+
+/** The errors after which the inviter may simply not have been found. */
+const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites', 'join_code_wrong'];
+
+/** Joins a site. The code comes last, so that nothing is left to ask once the site has enrolled this machine. */
+export function JoinSite({ template, onBack }: FlowProps) {
+  const [hasCounter, setHasCounter] = useState(false);
+  const [code, setCode] = useState('');
+  const [name, setName] = useState('');
+  const [address, setAddress] = useState<string | null>(null);
+  const counter = useCounter(template);
+  const join = useCall('joinSite');
+  const texts = messages.assistant;
+  const progress = texts.stepOf(texts.flows.join.title, hasCounter ? 2 : 1, 2);
+  if (!hasCounter) return <CounterStep progress={progress} counter={counter} onBack={onBack} onNext={() => setHasCounter(true)} />;
+  const submit = () =>
+    join.mutate(
+      { code, name, address: address?.trim() || null, choices: counter.choices },
+      { onError: (error) => NOT_FOUND_CODES.includes(describeError(error).code) && setAddress(address ?? '') },
+    );
+  return (
+    <Step
+      title={texts.joinTitle}
+      progress={progress}
+      next={texts.join}
+      canContinue={code.trim() !== ''}
+      busy={join.isPending || join.isSuccess}
+      error={join.error}
+      onBack={() => setHasCounter(false)}
+      onNext={submit}
+    >
+      <p className="hint">{texts.joinHint}</p>
+      <div className="form-pair">
+        <CodeField label={texts.code} value={code} onValue={setCode} />
+        <TextField label={texts.kioskName} autoCapitalize="words" maxLength={KIOSK_NAME_LENGTH_MAX} value={name} onValue={setName} />
+      </div>
+      {address !== null && <TextField label={texts.address} inputMode="decimal" maxLength={260} value={address} onValue={setAddress} />}
+    </Step>
+  );
+}

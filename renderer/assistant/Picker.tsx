@@ -1,0 +1,40 @@
+import { ChevronDown } from 'lucide-react';
+import { useState } from 'react';
+import { messages } from '../messages';
+import { ToggleButton } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { type ChoiceProps, TextField } from '../ui/fields';
+import { matchOptions } from './locality';
+
+/** A choice from a long list. The system's own list is too small for a finger, and can't be searched. */
+export function Picker({ label, value, options, onChange }: ChoiceProps<string>) {
+  const [search, setSearch] = useState<string | null>(null);
+  const choose = (next: string) => {
+    onChange(next);
+    setSearch(null);
+  };
+  return (
+    <>
+      <button type="button" className="assistant-choice" onClick={() => setSearch('')}>
+        <span>
+          <span className="label">{label}</span>
+          <span>{options.find((option) => option.value === value)?.label}</span>
+        </span>
+        <ChevronDown aria-hidden="true" />
+      </button>
+      {search !== null && (
+        <Dialog title={label} onClose={() => setSearch(null)}>
+          <TextField label={messages.assistant.search} value={search} onValue={setSearch} />
+          <div className="options scroll">
+            {matchOptions(options, search).map((option) => (
+              <ToggleButton key={option.value} on={option.value === value} onClick={() => choose(option.value)}>
+                {option.label}
+              </ToggleButton>
+            ))}
+          </div>
+          <DialogActions />
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,173 @@
+import { useQuery } from '@tanstack/react-query';
+import { FolderOpen, HardDrive, Usb } from 'lucide-react';
+import { useState } from 'react';
+import type { BackupSummary, FoundBackup } from '../../shared/api/backups';
+import { routeQuery, useCall } from '../api/queries';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Checkbox, TextField } from '../ui/fields';
+import { formatNumber, formatTimestamp } from '../ui/format';
+import { CodeField } from './CodeField';
+import { CounterStep, useCounter } from './CounterStep';
+import { type FlowProps, Step, type StepProps } from './Step';
+
+const POLL_MS = 2_000;
+const STEPS = ['backup', 'check', 'numbers', 'counter'] as const;
+
+type Navigation = Pick<StepProps, 'progress' | 'onBack'>;
+type SoldUpTo = [event: string, number: number][];
+
+/** Restores a site from a backup or from an old data folder. Nothing is written before the last step. */
+export function RestoreSite({ template, onBack, onDone }: FlowProps) {
+  const [index, setIndex] = useState(0);
+  const [summary, setSummary] = useState<BackupSummary | null>(null);
+  const [soldUpTo, setSoldUpTo] = useState<SoldUpTo>([]);
+  const counter = useCounter(template);
+  const restore = useCall('restoreSite');
+  const texts = messages.assistant;
+  const step = {
+    progress: texts.stepOf(texts.flows.restore.title, index + 1, STEPS.length),
+    onBack: () => (index === 0 ? onBack() : setIndex(index - 1)),
+  };
+  const onOpened = (opened: BackupSummary) => {
+    setSummary(opened);
+    setSoldUpTo([]);
+    setIndex(1);
+  };
+  const onNumbers = (numbers: SoldUpTo) => {
+    setSoldUpTo(numbers);
+    setIndex(3);
+  };
+  if (summary === null || STEPS[index] === 'backup') return <BackupStep {...step} onOpened={onOpened} />;
+  if (STEPS[index] === 'check') return <CheckStep {...step} summary={summary} onNext={() => setIndex(2)} />;
+  if (STEPS[index] === 'numbers') return <NumbersStep {...step} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
+  return (
+    <CounterStep
+      {...step}
+      counter={counter}
+      next={texts.restore}
+      busy={restore.isPending || restore.isSuccess}
+      error={restore.error}
+      onNext={() => restore.mutate({ soldUpTo, choices: counter.choices }, { onSuccess: onDone })}
+    />
+  );
+}
+
+/** Asks for a backup and, if it is encrypted, for the backup code. */
+function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: BackupSummary) => void }) {
+  const { data: found } = useQuery({ ...routeQuery('findBackups'), refetchInterval: POLL_MS });
+  const [encrypted, setEncrypted] = useState<FoundBackup | null>(null);
+  const [code, setCode] = useState('');
+  const [browse, inspect] = [useCall('browseBackups'), useCall('inspectBackup')];
+  const texts = messages.assistant;
+  const select = (backup: FoundBackup | null) => {
+    inspect.reset();
+    if (backup === null || backup.isEncrypted) setEncrypted(backup);
+    else inspect.mutate({ file: backup.path, code: null }, { onSuccess: onOpened });
+  };
+  if (encrypted !== null)
+    return (
+      <Step
+        key="code"
+        {...step}
+        title={texts.backupCodeTitle}
+        canContinue={code.trim() !== ''}
+        busy={inspect.isPending}
+        error={inspect.error}
+        onBack={() => select(null)}
+        onNext={() => inspect.mutate({ file: encrypted.path, code }, { onSuccess: onOpened })}
+      >
+        <p className="hint">{texts.backupCodeHint(encrypted.name)}</p>
+        <CodeField label={messages.recoverySheet.backupCode} value={code} onValue={setCode} />
+      </Step>
+    );
+  const backups = new Map([...(browse.data ?? []), ...(found ?? [])].map((backup) => [backup.path, backup]));
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  const isSearching = inspect.isPending || found === undefined;
+  const hint = backups.size === 0 || browse.data?.length === 0 ? texts.noBackups : texts.backupHint;
+  return (
+    <Step key="backup" {...step} title={texts.backupTitle} busy={inspect.isPending} error={inspect.error ?? browse.error}>
+      <p className="hint" role="status">
+        {isSearching ? messages.common.wait : hint}
+      </p>
+      {[...backups.values()].map((backup) => (
+        <button key={backup.path} type="button" className="assistant-choice" disabled={inspect.isPending} onClick={() => select(backup)}>
+          {backup.drive === null ? <HardDrive aria-hidden="true" /> : <Usb aria-hidden="true" />}
+          <span>
+            <strong>{formatTimestamp(backup.at, timeZone)}</strong>
+            <span className="hint">{backup.drive === null ? texts.ownData(backup.name) : `${backup.drive} · ${backup.name}`}</span>
+          </span>
+        </button>
+      ))}
+      <Button icon={FolderOpen} disabled={browse.isPending || inspect.isPending} onClick={() => browse.mutate()}>
+        {texts.browse}
+      </Button>
+    </Step>
+  );
+}
+
+/** Shows whose backup this is. Only a person can tell that it is genuine, by the recovery sheet and by knowing what was stolen. */
+function CheckStep({ summary, ...step }: Navigation & { summary: BackupSummary; onNext: () => void }) {
+  const { site, at, timeZone, sales, fingerprint, chain } = summary;
+  const [isConfirmed, setConfirmed] = useState(false);
+  const texts = messages.assistant;
+  const [signer, ...enrollers] = chain.map(({ kiosk, name }) => texts.kiosk(kiosk, name));
+  const isStolen = chain.some((kiosk) => kiosk.isStolen);
+  return (
+    <Step {...step} title={texts.checkTitle} canContinue={isConfirmed}>
+      <p>{texts.backupOf(site, formatTimestamp(at, timeZone), formatNumber(sales))}</p>
+      {fingerprint === null ? (
+        <p className="dialog-warning">{texts.noFingerprint}</p>
+      ) : (
+        <>
+          <p>
+            <span className="label">{messages.recoverySheet.fingerprint}</span>
+            <strong className="assistant-fingerprint">{fingerprint}</strong>
+          </p>
+          <p>
+            {texts.signedBy(signer ?? '')} {enrollers.length > 0 && texts.enrolledThrough(enrollers.join(', '))}
+          </p>
+          <p className={isStolen ? 'dialog-warning' : 'hint'}>{isStolen ? texts.signerStolen : texts.stolenHint}</p>
+        </>
+      )}
+      <Checkbox label={fingerprint === null ? texts.trusted : texts.fingerprintMatches} checked={isConfirmed} onChecked={setConfirmed} />
+    </Step>
+  );
+}
+
+interface NumbersStepProps extends Navigation {
+  readonly summary: BackupSummary;
+  readonly initial: SoldUpTo;
+  readonly onNumbers: (numbers: SoldUpTo) => void;
+}
+
+/** Asks for the last ticket numbers, so that what was sold after the backup is not sold again. An empty field has to be confirmed. */
+function NumbersStep({ summary: { events }, initial, onNumbers, ...step }: NumbersStepProps) {
+  const [typed, setTyped] = useState(new Map(initial.map(([id, number]) => [id, String(number)])));
+  const [isRestUnsold, setRestUnsold] = useState(false);
+  const texts = messages.assistant;
+  const filled = events.filter(({ id }) => typed.get(id));
+  const tooHigh = filled.find(({ id, capacity }) => Number(typed.get(id)) > capacity);
+  return (
+    <Step
+      {...step}
+      title={texts.numbersTitle}
+      canContinue={tooHigh === undefined && (isRestUnsold || filled.length === events.length)}
+      onNext={() => onNumbers(filled.map(({ id }) => [id, Number(typed.get(id))]))}
+    >
+      <p className="hint">{texts.numbersHint}</p>
+      {events.map(({ id, name, sold, downward }) => (
+        <TextField
+          key={id}
+          label={(downward ? texts.lowestNumber : texts.highestNumber)(name, formatNumber(sold))}
+          inputMode="numeric"
+          aria-invalid={id === tooHigh?.id}
+          value={typed.get(id) ?? ''}
+          onValue={(value) => setTyped(new Map(typed).set(id, value.replace(/\D/g, '').replace(/^0+/, '')))}
+        />
+      ))}
+      {tooHigh !== undefined && <p className="dialog-warning">{texts.tooHigh(tooHigh.name, formatNumber(tooHigh.capacity))}</p>}
+      {filled.length < events.length && <Checkbox label={texts.restUnsold} checked={isRestUnsold} onChecked={setRestUnsold} />}
+    </Step>
+  );
+}

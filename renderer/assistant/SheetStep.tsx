@@ -1,0 +1,41 @@
+import { FileDown, Printer } from 'lucide-react';
+import { useState } from 'react';
+import type { AssistantState } from '../../shared/api/assistant';
+import { useCall } from '../api/queries';
+import { RecoverySheetCard } from '../features/RecoverySheetCard';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Checkbox } from '../ui/fields';
+import { Step } from './Step';
+
+/** The last step of creating or restoring a site. The site exists by now, so there is no way back. */
+export function SheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
+  const [isKept, setKept] = useState(false);
+  const [print, save, start] = [useCall('printFirstSheet'), useCall('saveFirstSheet'), useCall('startSelling')];
+  const texts = messages.recoverySheet;
+  return (
+    <Step
+      title={texts.title}
+      progress={messages.assistant.siteReady}
+      next={messages.assistant.finish}
+      canContinue={isKept}
+      busy={start.isPending || start.isSuccess}
+      error={start.error ?? print.error ?? save.error}
+      onNext={() => start.mutate()}
+    >
+      <RecoverySheetCard sheet={sheet} />
+      <div className="form-pair">
+        {choices.printer !== null && (
+          <Button icon={Printer} disabled={print.isPending} onClick={() => print.mutate()}>
+            {texts.print}
+          </Button>
+        )}
+        <Button icon={FileDown} disabled={save.isPending} onClick={() => save.mutate()}>
+          {texts.save}
+        </Button>
+      </div>
+      <p role="status">{[print.isSuccess ? texts.printed : '', save.isSuccess ? texts.saved(save.data) : ''].join(' ').trim()}</p>
+      <Checkbox label={messages.assistant.sheetKept} checked={isKept} onChecked={setKept} />
+    </Step>
+  );
+}

@@ -1,0 +1,9 @@
+import { z } from 'zod';
+
+/** A PIN as it is stored, hashed with scrypt. The PIN itself never leaves the kiosk where it is typed. */
+export const pinHashSchema = z.strictObject({
+  /** The base-2 logarithm of scrypt's cost parameter N. */
+  cost: z.int().min(10).max(20),
+  salt: z.string().regex(/^[0-9a-f]{32}$/),
+  key: z.string().regex(/^[0-9a-f]{64}$/),
+});
