@@ -1,13 +1,14 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { access, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
+import { BACKUP_EXTENSION } from '../main/operator/exportFile';
 import { cupsSkipReason, TestCupsServer } from '../main/printing/testing/cups';
+import { type Installation, readInstallation, writeInstallation } from '../main/site/installation';
 import { computeZoomFactor } from '../main/window/layout';
 import { buildUnitFile, SYSTEMD_UNIT } from '../main/window/setup/supervisor';
 import { findFreePorts } from '../scripts/ports.mjs';
-import { sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { localized } from '../shared/i18n/messages';
 import { resolveTestPage } from './harness/chromium';
 import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS, unpackedProgram } from './harness/cluster';
@@ -15,35 +16,36 @@ import { launch } from './harness/launch';
 import { execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
-import { createManager, sell } from './helpers/clerk';
-import { auditScreen } from './helpers/looks';
+import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
+import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { readPrintedTickets, scanFirstCode } from './helpers/paper';
+import { tap, tapButtons, typeByTouch } from './helpers/touch';
 import { execFileAsync } from './packages/release';
 
-/** A machine that was not set up yet, with its own home folder and a provisioning file. */
+const MANAGER = { name: 'Mia', pin: '4711' };
+const SMALL_SITE = { name: 'Hall', manager: MANAGER, event: { name: 'Gala', capacity: 50, price: '9' } };
+
+interface Instance {
+  readonly app: ElectronApplication;
+  readonly page: Page;
+}
+
+/** A machine that was not set up yet, with its own home folder. */
 class Machine {
   private child: ChildProcess | null = null;
+  readonly home: string;
 
-  private constructor(
-    private readonly cluster: Cluster,
-    readonly home: string,
-    readonly file: string,
-    readonly code: string,
-  ) {}
-
-  static async make(): Promise<Machine> {
-    const cluster = await Cluster.make(['--event', 'match=100:1200'], 2, 1);
-    const target = path.join(cluster.folder, 'stick');
-    const stdout = await runProgram('site', 'provision', cluster.siteFolder, '--kiosk', '1', '--to', target);
-    const home = path.join(cluster.folder, 'home');
-    await mkdir(home);
-    const machine = new Machine(cluster, home, path.join(target, 'e2e-kiosk-1.provision'), / code (\S+)/.exec(stdout)![1]!);
-    await writeFile(machine.codeFile, `${machine.code}\n`);
-    return machine;
+  /** @param cluster a site of one kiosk, which the machine can join or become */
+  constructor(readonly cluster: Cluster) {
+    this.home = path.join(cluster.folder, 'home');
   }
 
-  get codeFile(): string {
-    return path.join(this.home, 'code');
+  /** Makes this machine kiosk 1 of the cluster's site, which has no clerks, and locks it to the counter. */
+  async install(changes: Partial<Installation> = {}): Promise<void> {
+    await cp(this.cluster.siteFolder, path.join(this.quorumHome, 'e2e'), { recursive: true });
+    const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
+    await writeInstallation({ version: 2, site: 'e2e', kiosk: 1, ...choices, metrics: null, ...changes }, this.quorumHome);
   }
 
   get quorumHome(): string {
@@ -54,6 +56,7 @@ class Machine {
     return {
       ELECTRON_RENDERER_URL: '',
       TMPDIR: this.cluster.folder,
+      HOME: this.home,
       QUORUM_HOME: this.quorumHome,
       XDG_CONFIG_HOME: path.join(this.home, 'config'),
       // Don't let the user's systemd take over the kiosk.
@@ -61,13 +64,13 @@ class Machine {
     };
   }
 
-  async start(...args: readonly string[]): Promise<{ app: ElectronApplication; page: Page }> {
+  async start(environment: Readonly<Record<string, string>> = {}): Promise<Instance> {
     const program = unpackedProgram();
     const app = await launch({
       executablePath: program.executablePath,
       chromiumSandbox: program.sandbox,
-      args: ['--lang=en-US', ...program.args, '--installed', ...args],
-      env: { ...process.env, ...this.environment } as Record<string, string>,
+      args: ['--lang=en-US', ...program.args, '--installed'],
+      env: { ...process.env, ...this.environment, ...environment } as Record<string, string>,
     });
     // Playwright can't return the process once it has exited, so keep it now.
     this.child = app.process();
@@ -94,7 +97,8 @@ class Machine {
 const test = base.extend<{ machine: Machine }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of a fixture's needs from this pattern.
   machine: async ({}, use) => {
-    const machine = await Machine.make();
+    const machine = new Machine(await Cluster.make(['--event', 'match=100:1200'], 1, 1));
+    await mkdir(machine.home);
     await use(machine);
     await machine.remove();
   },
@@ -104,118 +108,142 @@ async function expectSelling(page: Page): Promise<void> {
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_TIMEOUT_MS });
 }
 
-async function dropFile(page: Page, text: string): Promise<void> {
-  const data = await page.evaluateHandle((contents) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([contents], 'kiosk.provision'));
-    return transfer;
-  }, text);
-  await page.getByTestId('drop').dispatchEvent('drop', { dataTransfer: data });
+/** Returns the kiosk's page, once it has replaced the first screen and sells. */
+async function waitForKiosk(app: ElectronApplication): Promise<Page> {
+  const findWindow = () => app.windows().find((window) => window.url().endsWith('/index.html'));
+  await expect.poll(findWindow, { timeout: START_TIMEOUT_MS }).toBeDefined();
+  const page = await resolveTestPage(app, findWindow()!);
+  await expectSelling(page);
+  return page;
 }
 
-test('the assistant sets up a machine by file, code and options; the next start asks nothing', async ({ machine }) => {
+async function sellAsManager(page: Page, count: number): Promise<void> {
+  await signIn(page, MANAGER.name, MANAGER.pin);
+  await openShift(page, 0);
+  await goToScreen(page, 'Sell');
+  await sell(page, count);
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
+}
+
+test('a site is created by touch and sells, and its backup is restored by touch with the sheet', async ({ machine }) => {
   const { app, page } = await machine.start();
-  await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_TIMEOUT_MS });
+  await expect(page.getByRole('heading', { name: 'Set up this kiosk' })).toBeVisible({ timeout: START_TIMEOUT_MS });
   // The main process must reject another page, even one with the same preload script.
   const foreignResponse = await app.evaluate(
     async ({ BrowserWindow }, preload) => {
       const foreignWindow = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
       await foreignWindow.loadURL('app://kiosk/assistant.html');
-      const answer: unknown = await foreignWindow.webContents.executeJavaScript("window.kiosk.call('state')");
+      const answer: unknown = await foreignWindow.webContents.executeJavaScript("window.kiosk.call('setupState')");
       foreignWindow.destroy();
       return answer;
     },
     path.join(ROOT, 'out/preload/index.cjs'),
   );
   expect(foreignResponse).toEqual({ ok: false, error: localized('foreign_page') });
-  await auditScreen(page, 'file');
-  await dropFile(page, 'a letter to my aunt');
-  await expect(page.getByRole('alert')).toContainText('This is not a provisioning file');
-  await dropFile(page, await readFile(machine.file, 'utf8'));
-  await expect(page.getByRole('heading', { name: 'Code for kiosk 1, Kiosk 1' })).toBeVisible();
-  await page.getByRole('textbox', { name: 'Code' }).fill('AAAAA-AAAAA-AAAAA-AAAA');
-  // Type the last letter on the on-screen keyboard, because a new machine may have no physical one.
-  await page.getByRole('textbox', { name: 'Code' }).click();
-  await page.getByRole('button', { name: 'a', exact: true }).click();
-  await expect(page.getByRole('textbox', { name: 'Code' })).toHaveValue(/^(A{5}-?){4}$/i);
-  await page.getByRole('button', { name: 'Enter', exact: true }).click();
-  await expect(page.getByRole('alert')).toContainText('The code does not open the file');
-  await auditScreen(page, 'code');
-  await page.getByRole('textbox', { name: 'Code' }).fill(machine.code.toLowerCase());
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: /This is kiosk 1, Kiosk 1/ })).toBeVisible();
-  await page.getByText('Deutsch').click();
-  await expect(page.getByRole('heading', { name: /Das ist Kiosk 1/ })).toBeVisible();
-  await page.getByText('English').click();
-  await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
-  await auditScreen(page, 'options');
-  const kioskWindow = app.waitForEvent('window', {
-    predicate: async (other) => other.url().endsWith('/index.html'),
-    timeout: START_TIMEOUT_MS,
+  await tap(page.getByText('Deutsch'));
+  await expect(page.getByRole('button', { name: /^Standort anlegen/ })).toBeVisible();
+  await tap(page.getByText('English'));
+  await auditScreen(page, 'choices');
+  const sheet = await createSite(page, {
+    ...SMALL_SITE,
+    async onStep(heading) {
+      if (heading === 'Your site') {
+        await tapButtons(page, /^Time zone/);
+        await page.screenshot({ path: test.info().outputPath('picker.png') });
+        await typeByTouch(page.getByLabel('Search'), 'zur');
+        await tapButtons(page, 'Zurich, Europe', /^Currency/, 'Australian Dollar (AUD)');
+      }
+      if (heading === 'Recovery sheet') await tapButtons(page, 'Save as PDF');
+      if (heading === 'Recovery sheet') await expect(page.getByRole('status')).toContainText('The sheet was saved');
+      await auditScreen(page, heading);
+    },
   });
-  await page.getByRole('button', { name: 'Start selling' }).click();
-  const kioskPage = await resolveTestPage(app, await kioskWindow);
-  await expectSelling(kioskPage);
+  const [pdf] = (await readdir(machine.home, { recursive: true })).filter((name) => name.endsWith('recovery-sheet-hall.pdf'));
+  const sheetText = await execOutput('pdftotext', '-raw', path.join(machine.home, pdf!), '-');
+  for (const text of ['Hall', sheet.fingerprint, sheet.backupCode, 'choose Restore']) expect(sheetText).toContain(text);
+  const kioskPage = await waitForKiosk(app);
+  expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich' });
+  await sellAsManager(kioskPage, 2);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
-  expect(JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8'))).toEqual({
-    version: 1,
-    site: 'e2e',
-    kiosk: 1,
-    kioskMode: false,
-    startAtLogin: true,
-    language: 'en',
-    printsAtOnce: true,
-    metrics: null,
-  });
-  const certificates = path.join(machine.quorumHome, 'e2e/certificates');
-  await access(path.join(certificates, 'kiosk-1/kiosk.key'));
-  await expect(access(path.join(certificates, 'kiosk-2'))).rejects.toThrow();
+  const installation = { site: 'hall', kiosk: 1, kioskMode: false, startAtLogin: true, language: 'en', printsAtOnce: true };
+  expect(await readInstallation(machine.quorumHome)).toMatchObject({ value: installation });
+
+  const stick = path.join(machine.home, 'stick');
+  await mkdir(stick);
+  await writeFile(path.join(machine.home, 'code'), sheet.backupCode);
+  const paths = ['--site', path.join(machine.quorumHome, 'hall/site.json'), '--data', path.join(machine.quorumHome, 'hall/kiosk-1')];
+  await runProgram('backup', '1', path.join(stick, `hall${BACKUP_EXTENSION}`), '--code-file', path.join(machine.home, 'code'), ...paths);
   await machine.kill();
-  const secondStart = await machine.start();
-  await expectSelling(secondStart.page);
+
+  const replacement = await machine.start({ QUORUM_HOME: path.join(machine.home, 'replacement') });
+  await replacement.app.evaluate(({ dialog }, folder) => {
+    dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [folder] });
+  }, stick);
+  const newSheet = await restoreSite(replacement.page, {
+    backup: /stick · hall/,
+    browse: true,
+    sheet,
+    lastSeen: { Gala: 7 },
+    onStep: (heading) => expectCleanLayout(replacement.page, heading),
+  });
+  expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
+  const restoredPage = await waitForKiosk(replacement.app);
+  await sellAsManager(restoredPage, 1);
+  await expect(restoredPage.locator('.result-tickets')).toHaveText(/\b8$/);
 });
 
-test('the test page is printed completely, and the kiosk then uses that printer', async ({ machine }, info) => {
+test('a machine of version 0.1.0 says why it asks, and joins a site by touch; the next start asks nothing', async ({ machine }) => {
+  await machine.install({ version: 1 });
+  machine.cluster.launchHeadless(1);
+  const { app, page } = await machine.start();
+  await expect(page.getByText('This machine has data of site e2e from version 0.1.0')).toBeVisible({ timeout: START_TIMEOUT_MS });
+  await expect.poll(() => machine.cluster.ask(1, { op: 'buy', n: 1 }).catch(() => null)).toMatchObject({ ok: true });
+  const { code, addresses } = JSON.parse(await runProgram('client', ...machine.cluster.kioskArgs(1), '--json', 'invite'));
+  // A site on one machine does not announce itself, so the address has to be typed.
+  await joinSite(page, { code, name: 'Gate', address: addresses[0], onStep: (heading) => expectCleanLayout(page, heading) });
+  expect((await call(await waitForKiosk(app), 'view')).kiosk).toMatchObject({ id: 2, name: 'Gate' });
+  await machine.kill();
+  await expectSelling((await machine.start()).page);
+});
+
+test('the test page and the sheet are printed completely, and the kiosk then uses that printer', async ({ machine }, info) => {
   test.skip(cupsSkipReason() !== null, `a test page needs a printer: ${cupsSkipReason()}`);
   const cups = await TestCupsServer.start(['front', 'back']);
   process.env.CUPS_SERVER = cups.socket;
   try {
     const { app, page } = await machine.start();
-    await expect(page.getByRole('heading', { name: 'Which kiosk is this?' })).toBeVisible({ timeout: START_TIMEOUT_MS });
-    await dropFile(page, await readFile(machine.file, 'utf8'));
-    await page.getByRole('textbox', { name: 'Code' }).fill(machine.code);
-    await page.keyboard.press('Enter');
-    const picker = page.getByRole('combobox');
-    const printButton = page.getByRole('button', { name: 'Print a test page' });
-    await expect(picker).toHaveValue('front');
-    // If the chosen printer has been removed in the meantime, the assistant shows an error.
-    await picker.selectOption('The back printer');
-    await cups.removePrinter('back');
-    await printButton.click();
-    await expect(page.getByRole('alert')).toContainText('The printer back refused the page');
-    await picker.selectOption('The front printer');
-    await printButton.click();
-    await expect(page.getByRole('status')).toHaveText('The test page was sent to the printer.');
-    await expect.poll(() => cups.printedPages()).toHaveLength(1);
-    const [file] = await cups.printedPages();
+    const testPrinters = async () => {
+      await expect(page.getByRole('button', { name: 'The front printer' })).toHaveAttribute('aria-pressed', 'true');
+      // If the chosen printer has been removed in the meantime, the first screen shows an error.
+      await tapButtons(page, 'The back printer');
+      await cups.removePrinter('back');
+      await tapButtons(page, 'Print a test page');
+      await expect(page.getByRole('alert')).toContainText('The printer back refused the page');
+      await tapButtons(page, 'The front printer', 'Print a test page');
+      await expect(page.getByRole('status')).toHaveText('The test page was sent to the printer.');
+      await auditScreen(page, 'printers');
+    };
+    const sheet = await createSite(page, {
+      ...SMALL_SITE,
+      async onStep(heading) {
+        if (heading === 'Printer and counter') await testPrinters();
+        if (heading !== 'Recovery sheet') return;
+        await tapButtons(page, 'Print the sheet');
+        await expect.poll(() => cups.printedPages()).toHaveLength(2);
+      },
+    });
+    const [file, sheetFile] = await cups.printedPages();
+    expect(await execOutput('pdftotext', '-raw', sheetFile!, '-')).toContain(sheet.backupCode);
     const pageText = await execOutput('pdftotext', '-raw', file!, '-');
-    for (const word of ['TEST', 'e2e', 'kiosk 1', 'nothing is cut off']) expect(pageText).toContain(word);
-    expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test e2e kiosk 1');
+    for (const word of ['TEST', 'If the frame is whole']) expect(pageText).toContain(word);
+    expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test');
     const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await execOutput('pdfinfo', file!))!;
     // 80 x 127 mm in points, give or take the printing system's rounding.
     expect([Math.abs(Number(width) - 226.8) < 1, Math.abs(Number(height) - 360) < 1]).toEqual([true, true]);
-    await page.getByRole('checkbox', { name: /Full screen/ }).uncheck();
-    const kioskWindow = app.waitForEvent('window', {
-      predicate: async (other) => other.url().endsWith('/index.html'),
-      timeout: START_TIMEOUT_MS,
-    });
-    await page.getByRole('button', { name: 'Start selling' }).click();
-    const kioskPage = await resolveTestPage(app, await kioskWindow);
-    await expectSelling(kioskPage);
     // The ticket goes to the selected printer, without a dialog.
-    await sell(kioskPage, 1);
-    await expect.poll(() => cups.printedPages()).toHaveLength(2);
-    expect(await readPrintedTickets((await cups.printedPages()).slice(1))).toMatchObject([{ number: 1, kiosk: 1, copy: 0 }]);
+    await sellAsManager(await waitForKiosk(app), 1);
+    await expect.poll(() => cups.printedPages()).toHaveLength(3);
+    expect(await readPrintedTickets((await cups.printedPages()).slice(2))).toMatchObject([{ number: 1, kiosk: 1, copy: 0 }]);
   } finally {
     delete process.env.CUPS_SERVER;
     await machine.kill();
@@ -227,7 +255,8 @@ test(
   'after a crash of the page the window is still locked to the counter, and sells',
   onlyInElectron('it crashes the page'),
   async ({ machine }) => {
-    const { app, page } = await machine.start('--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
+    await machine.install();
+    const { app, page } = await machine.start();
     await expectSelling(page);
     const firstLoadedAt = await page.evaluate(() => window.performance.timeOrigin);
     const crashed = page.waitForEvent('crash');
@@ -256,9 +285,10 @@ test(
   },
 );
 
-const KIOSK_MODE_TITLE = 'a machine set up by a file asks nothing, and is locked to the counter until a manager closes it';
+const KIOSK_MODE_TITLE = 'a kiosk in kiosk mode is locked to the counter until a manager closes it';
 test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refuse'), async ({ machine }) => {
-  const { app, page } = await machine.start('--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
+  await machine.install();
+  const { app, page } = await machine.start();
   await expectSelling(page);
   const readWindowState = async () => {
     const { zoom, size, ...rest } = await app.evaluate(({ BrowserWindow, Menu, powerSaveBlocker }) => {
@@ -326,49 +356,53 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
 });
 
 test(
-  'a kiosk that can’t start says why, can be stopped, and starts once it can',
+  'a kiosk that can’t start says why, can be stopped, starts once it can, and can be set up again',
   onlyInElectron('it ends the program'),
   async ({ machine }) => {
-    const runTool = (...args: readonly string[]) => machine.run({}, '--ozone-platform=headless', '--tool', ...args);
-    await runTool('provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode');
+    await machine.install();
     const siteFolder = path.join(machine.quorumHome, 'e2e');
     const readLog = (folder: string) => readFile(path.join(machine.quorumHome, folder, 'logs/kiosk.log'), 'utf8');
 
-    const keyFile = path.join(siteFolder, 'certificates/kiosk-1/kiosk.key');
+    const keyFile = path.join(siteFolder, 'keys/kiosk-1/keys.json');
     await rename(keyFile, `${keyFile}.away`);
     const { page } = await machine.start();
-    await expect(page.getByRole('status')).toContainText('kiosk.key', { timeout: START_TIMEOUT_MS });
+    await expect(page.getByRole('status')).toContainText('keys.json', { timeout: START_TIMEOUT_MS });
+    await expect(page.getByRole('button', { name: 'Set up again' })).toBeVisible();
     await auditScreen(page, 'failure');
     expect(await readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
     await rename(`${keyFile}.away`, keyFile);
     await expectSelling(page);
+    await sellAndDismiss(page, 2);
     await machine.kill();
 
     const installedFile = path.join(machine.quorumHome, 'installed.json');
     const startWithDamaged = async (file: string, message: string, folder: string) => {
       await writeFile(file, '{');
-      const instance = await machine.start();
+      // Under systemd, the program restarts by exiting with a failure.
+      const instance = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
       await expect(instance.page.getByRole('status')).toContainText(message, { timeout: START_TIMEOUT_MS, ignoreCase: true });
       expect(await readLog(folder)).toContain(message);
       return { ...instance, ended: once(instance.app.process(), 'exit') };
     };
-    const terminatedRun = await startWithDamaged(
-      path.join(siteFolder, 'site.json'),
-      'quorum-kiosk-tool provision FILE --code-file FILE',
-      'e2e/kiosk-1',
-    );
+    const terminatedRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
     terminatedRun.app.process().kill('SIGTERM');
     expect(await terminatedRun.ended).toEqual([0, null]);
-    const closedRun = await startWithDamaged(path.join(siteFolder, 'site.json'), 'the site file', 'e2e/kiosk-1');
+    const leavingRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
+    await tapButtons(leavingRun.page, 'Set up again');
+    await tapButtons(leavingRun.page.getByRole('dialog'), 'Set up again');
+    expect(await leavingRun.ended).toEqual([1, null]);
+    const restoringRun = await machine.start();
+    await restoreSite(restoringRun.page, { backup: /Earlier data on this machine/, sheet: {} });
+    expect((await call(await waitForKiosk(restoringRun.app), 'view')).events).toMatchObject([{ sold: 2 }]);
+    await machine.kill();
+
+    const closedRun = await startWithDamaged(path.join(siteFolder, 'site.json'), 'the site file', 'e2e/kiosk-2');
     // The click may be reported as failed, because the page closes before it can reply.
     const closeButton = closedRun.page.getByRole('button', { name: 'Close' });
     await closeButton.click().catch(() => undefined);
     expect(await closedRun.ended).toEqual([0, null]);
-    // Provision the machine again, as the error message advises.
-    await runTool('provision', machine.file, '--code-file', machine.codeFile);
-    await expectSelling((await machine.start()).page);
-    await machine.kill();
-    const unconfiguredRun = await startWithDamaged(installedFile, 'is damaged: remove it', 'assistant');
+    const unconfiguredRun = await startWithDamaged(installedFile, 'is damaged: set this kiosk up again', 'assistant');
+    await expect(unconfiguredRun.page.getByRole('button', { name: 'Set up again' })).toBeVisible();
     unconfiguredRun.app.process().kill('SIGTERM');
     expect(await unconfiguredRun.ended).toEqual([0, null]);
   },
@@ -385,11 +419,12 @@ test(
       // This unit stands in for a kiosk that always fails at startup.
       await systemd.run('wrong.service', buildUnitFile(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
       const [port] = await findFreePorts(1);
-      const args = ['--provision', machine.file, '--code-file', machine.codeFile, '--kiosk-mode', '--rejoin', '--metrics', String(port)];
+      await machine.install();
+      const args = ['--rejoin', '--metrics', String(port)];
       const dataFolder = path.join(machine.quorumHome, 'e2e/kiosk-1');
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...args);
       // One-time arguments are not repeated at each restart.
-      expect(await systemd.readProperty(SYSTEMD_UNIT, 'ExecStart')).not.toMatch(/rejoin|provision/);
+      expect(await systemd.readProperty(SYSTEMD_UNIT, 'ExecStart')).not.toMatch(/rejoin|metrics/);
       const readStartPids = async () =>
         [...(await readFile(path.join(dataFolder, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(
           ([, pid]) => Number(pid),
@@ -416,9 +451,8 @@ test(
 );
 
 test('an impossible set-up ends with one message', onlyInElectron('it opens no window'), async ({ machine }) => {
-  await writeFile(machine.codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
-  const { executablePath, args } = unpackedProgram();
-  const setupArgs = ['--installed', '--provision', machine.file, '--code-file', machine.codeFile];
-  const run = execOutput(executablePath, ...sandboxArguments(executablePath), ...args, ...setupArgs);
-  await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('the code does not open the file for kiosk 1') });
+  const codeFile = path.join(machine.home, 'code');
+  await writeFile(codeFile, 'nonsense');
+  const run = machine.run({}, '--join', '127.0.0.1', '--code-file', codeFile);
+  await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('this is not a code for joining a site') });
 });

@@ -1,20 +1,9 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import { goToScreen, HUMAN_PACE, openSoloKiosk, resize, resultPanel, sell, sellAndDismiss } from './helpers/clerk';
 import { checkThemes, VIEWPORT_SIZES } from './helpers/looks';
-
-async function tap(target: Locator): Promise<void> {
-  const { x, y, width, height } = (await target.boundingBox())!;
-  const devtools = await target.page().context().newCDPSession(target.page());
-  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
-  await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await devtools.detach();
-}
-
-function keyboard(page: Page): Locator {
-  return page.getByRole('region', { name: 'On-screen keyboard' });
-}
+import { keyboard, tap } from './helpers/touch';
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const name of keys) await tap(keyboard(page).getByRole('button', { name, exact: true }));

@@ -466,7 +466,7 @@ export const errors = {
     `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
 
   // Errors during the first-time setup of a machine.
-  not_installed: () => 'this kiosk was started by its number, not installed, so it has no first screen to go back to',
+  not_installed: () => 'this kiosk was started by its number, so it has no first screen to go back to: stop it instead',
   setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
   setup_unwritable: (folder: string, code: string) =>
     `this machine was not set up, because nothing can be saved in ${folder} (${code}): make room on its disk, and try again`,

@@ -1,0 +1,148 @@
+import type { Page } from '@playwright/test';
+import { expect } from '../harness/cluster';
+import { tap, tapButtons, typeByTouch } from './touch';
+
+/** The three flows of the first screen, by touches alone. Each begins at the three choices, and ends as the kiosk starts. */
+
+export interface FlowOptions {
+  /** Whether the kiosk is to be locked to the counter. The default is false. */
+  readonly kioskMode?: boolean;
+  /** Called with the heading of each step, after it is filled in and before it is confirmed. */
+  readonly onStep?: (heading: string) => Promise<void>;
+}
+
+export interface SheetCodes {
+  readonly fingerprint: string;
+  readonly backupCode: string;
+}
+
+export interface CreateOptions extends FlowOptions {
+  /** Leave out the name and the event if the installer has filled them in. */
+  readonly name?: string;
+  readonly event?: { readonly name: string; readonly capacity: number; readonly price: string };
+  readonly manager: { readonly name: string; readonly pin: string };
+}
+
+export async function createSite(page: Page, { name, manager, event, ...options }: CreateOptions): Promise<SheetCodes> {
+  await tapButtons(page, /^Create a site/);
+  if (name !== undefined) await typeByTouch(page.getByLabel('Name of the venue'), name);
+  await confirmStep(page, options);
+  await typeByTouch(page.getByLabel('Name'), manager.name);
+  for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) {
+    await tap(page.getByLabel(label));
+    await tapButtons(page, ...manager.pin);
+  }
+  await confirmStep(page, options);
+  if (event !== undefined) {
+    await typeByTouch(page.getByLabel('Name'), event.name);
+    await typeByTouch(page.getByLabel('Total tickets'), String(event.capacity));
+    await typeByTouch(page.getByLabel(/^Price in/), event.price);
+  }
+  await confirmStep(page, options);
+  await confirmCounter(page, options);
+  return confirmSheet(page, options);
+}
+
+export interface JoinOptions extends FlowOptions {
+  readonly code: string;
+  readonly name: string;
+  /** It is typed only if the site is not found. */
+  readonly address?: string;
+}
+
+export async function joinSite(page: Page, { code, name, address, ...options }: JoinOptions): Promise<void> {
+  await tapButtons(page, /^Join a site/);
+  await confirmCounter(page, options);
+  await typeByTouch(page.getByLabel('Code for joining'), simplifyCode(code));
+  await typeByTouch(page.getByLabel(/^A name for this kiosk/), name);
+  const join = async () => {
+    await options.onStep?.('The code of your site');
+    await tapButtons(page, 'Join');
+    return readErrorUnlessClosed(page);
+  };
+  let error = await join();
+  if (error !== null && address !== undefined) {
+    await typeByTouch(page.getByLabel(/^Address/), address);
+    error = await join();
+  }
+  expect(error).toBeNull();
+}
+
+export interface RestoreOptions extends FlowOptions {
+  /** Matches the backup's entry in the list. The first match is the newest. */
+  readonly backup: RegExp;
+  /** Whether the backup is in a folder that has to be chosen. The caller must answer the system's dialog. */
+  readonly browse?: boolean;
+  /** The old recovery sheet. A data folder needs no code, and data of version 0.1.0 have no fingerprint. */
+  readonly sheet: Partial<SheetCodes>;
+  /** The last ticket number that was seen, by the event's name. */
+  readonly lastSeen?: Readonly<Record<string, number>>;
+}
+
+export async function restoreSite(page: Page, { backup, browse, sheet, lastSeen = {}, ...options }: RestoreOptions): Promise<SheetCodes> {
+  await tapButtons(page, /^Restore/);
+  if (browse) await tapButtons(page, /^Choose another folder/);
+  const entry = page.getByRole('button', { name: backup }).first();
+  await expect(entry).toBeVisible();
+  await options.onStep?.('Choose a backup');
+  await tap(entry);
+  if (sheet.backupCode !== undefined) {
+    await typeByTouch(page.getByLabel('Backup code'), simplifyCode(sheet.backupCode));
+    await confirmStep(page, options);
+  }
+  await expect(page.getByText(sheet.fingerprint ?? 'Is this your backup?')).toBeVisible();
+  await tap(page.getByRole('checkbox'));
+  await confirmStep(page, options);
+  for (const [event, number] of Object.entries(lastSeen)) await typeByTouch(page.getByLabel(`${event}: `), String(number));
+  if (await page.getByRole('checkbox').isVisible()) await tap(page.getByRole('checkbox'));
+  await confirmStep(page, options);
+  await confirmCounter(page, options);
+  return confirmSheet(page, options);
+}
+
+/** Returns a code as a person would type it: in lower case and without dashes. */
+function simplifyCode(code: string): string {
+  return code.toLowerCase().replace(/\W/g, '');
+}
+
+/** Taps the step's main button, and waits for the next step. The tap is repeated, because a quick one counts as a double tap. */
+async function confirmStep(page: Page, { onStep }: FlowOptions): Promise<void> {
+  const heading = page.getByRole('heading', { level: 1 });
+  const title = (await heading.textContent())!;
+  await onStep?.(title);
+  await expect(async () => {
+    const submit = page.locator('main', { has: heading.getByText(title, { exact: true }) }).locator('[type="submit"]:enabled');
+    if (await submit.isVisible()) await tap(submit);
+    await expect(heading).not.toHaveText(title, { timeout: 1_000 });
+  }).toPass({ timeout: 60_000 });
+}
+
+async function confirmCounter(page: Page, options: FlowOptions): Promise<void> {
+  const box = page.getByRole('checkbox', { name: /^Full screen/ });
+  if ((await box.isChecked()) !== (options.kioskMode ?? false)) await tap(box);
+  await confirmStep(page, options);
+}
+
+async function confirmSheet(page: Page, { onStep }: FlowOptions): Promise<SheetCodes> {
+  const [fingerprint, backupCode] = [
+    (await page.getByTestId('sheet-fingerprint').textContent())!,
+    (await page.getByTestId('sheet-backupCode').textContent())!,
+  ];
+  await tap(page.getByRole('checkbox'));
+  await onStep?.('Recovery sheet');
+  await tapButtons(page, 'Start selling');
+  expect(await readErrorUnlessClosed(page)).toBeNull();
+  return { fingerprint, backupCode };
+}
+
+/** Waits until the first screen closes, and returns null, or until it shows a new error, and returns that. */
+async function readErrorUnlessClosed(page: Page): Promise<string | null> {
+  const alert = page.getByRole('alert');
+  try {
+    await expect(page.getByRole('button', { name: 'One moment' }).or(alert)).toBeVisible();
+    return await alert.textContent({ timeout: 60_000 });
+  } catch (error) {
+    if (page.isClosed() || /closed/.test(String(error))) return null;
+    throw error;
+  }
+}

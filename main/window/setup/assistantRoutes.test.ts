@@ -1,0 +1,73 @@
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { pickLocality } from '../../../shared/domain/site';
+import { createBootstrapCompleter } from '../../engine/consensus';
+import { bootstrapSchema } from '../../log/values';
+import { isLoopback } from '../../mesh/addresses';
+import { verifyPin } from '../../requests/pins';
+import { ASSISTANT_CASES } from '../../requests/testing/routeCases';
+import { readInstallation } from '../../site/installation';
+import { loadSite } from '../../site/load';
+import { Tickets } from '../../tickets';
+import { bootstrap } from '../../tickets/fixtures';
+import { type AssistantDeps, createAssistantRoutes } from './assistantRoutes';
+import { findOwnAddress } from './newSite';
+
+const NEW_SITE = ASSISTANT_CASES.createSite.validArgument;
+const OUT_OF_ORDER = { said: { code: 'setup_out_of_order' } };
+
+let home: string;
+let routes: ReturnType<typeof createAssistantRoutes>;
+beforeEach(async () => {
+  home = await mkdtemp(path.join(os.tmpdir(), 'qk-assistant-'));
+  vi.stubEnv('QUORUM_HOME', home);
+  routes = createAssistantRoutes({ log: () => undefined } as unknown as AssistantDeps);
+});
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+  await rm(home, { recursive: true, force: true });
+});
+
+it('a new site has its manager from the first entry of its log, and the PIN is in no file', async () => {
+  await routes.createSite.handle(NEW_SITE);
+  const loaded = await loadSite(path.join(home, 'arena', 'site.json'));
+  if (!loaded.ok) throw new Error(loaded.message);
+  const { events, manager, uid } = loaded.value;
+  const complete = createBootstrapCompleter(events, pickLocality(loaded.value), manager);
+  const tickets = new Tickets();
+  tickets.apply(1, bootstrapSchema.parse(complete({ kind: 'founding', uid, members: bootstrap().members })));
+  expect(tickets.clerks.all()).toMatchObject([{ id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) }]);
+  const { pin } = NEW_SITE.site.manager;
+  expect(await verifyPin(pin, tickets.clerks.get('mia')!.pin)).toBe(true);
+  for (const entry of await readdir(home, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) expect(await readFile(path.join(entry.parentPath, entry.name), 'latin1')).not.toContain(pin);
+});
+
+it('creates one site, however often it is asked, and a reloaded page gets the same sheet', async () => {
+  expect(() => routes.startSelling.handle()).toThrow();
+  const first = routes.createSite.handle(NEW_SITE);
+  await expect(routes.createSite.handle(NEW_SITE)).rejects.toMatchObject(OUT_OF_ORDER);
+  await first;
+  const { finished } = await routes.setupState.handle();
+  expect(finished?.sheet).toMatchObject({ site: 'Arena', fingerprint: expect.stringMatching(/^(\w{4}-){5}\w{4}$/) });
+  await expect(routes.createSite.handle(NEW_SITE)).rejects.toMatchObject(OUT_OF_ORDER);
+  expect((await routes.setupState.handle()).finished).toEqual(finished);
+});
+
+it('stays on the first screen if the disk refuses, and can try again', async () => {
+  await writeFile(path.join(home, 'file'), '');
+  vi.stubEnv('QUORUM_HOME', path.join(home, 'file', 'home'));
+  await expect(routes.createSite.handle(NEW_SITE)).rejects.toMatchObject({ said: { code: 'setup_unwritable' } });
+  await rm(path.join(home, 'file'));
+  expect(await readInstallation()).toEqual({ ok: true, value: null });
+  await routes.createSite.handle(NEW_SITE);
+  expect(await readInstallation()).toMatchObject({ value: { site: 'arena', kiosk: 1 } });
+});
+
+it('gives a machine without a network no loopback address, which would hide it from later kiosks', async () => {
+  vi.spyOn(os, 'networkInterfaces').mockReturnValue({});
+  expect(isLoopback((await findOwnAddress()).host)).toBe(false);
+});
