@@ -57,8 +57,7 @@ export async function joinSite(page: Page, { code, name, address, ...options }: 
   await typeByTouch(page.getByLabel(/^A name for this kiosk/), name);
   const join = async () => {
     await options.onStep?.('The code of your site');
-    await tapButtons(page, 'Join');
-    return readErrorUnlessClosed(page);
+    return finish(page, 'Join');
   };
   let error = await join();
   if (error !== null && address !== undefined) {
@@ -130,19 +129,20 @@ async function confirmSheet(page: Page, { onStep }: FlowOptions): Promise<SheetC
   ];
   await tap(page.getByRole('checkbox'));
   await onStep?.('Recovery sheet');
-  await tapButtons(page, 'Start selling');
-  expect(await readErrorUnlessClosed(page)).toBeNull();
+  expect(await finish(page, 'Start selling')).toBeNull();
   return { fingerprint, backupCode };
 }
 
-/** Waits until the first screen closes, and returns null, or until it shows a new error, and returns that. */
-async function readErrorUnlessClosed(page: Page): Promise<string | null> {
+/** Taps a button that starts the kiosk. Returns null once the first screen has closed, or else the new error that it shows. */
+async function finish(page: Page, name: string): Promise<string | null> {
   const alert = page.getByRole('alert');
-  try {
-    await expect(page.getByRole('button', { name: 'One moment' }).or(alert)).toBeVisible();
-    return await alert.textContent({ timeout: 60_000 });
-  } catch (error) {
-    if (page.isClosed() || /closed/.test(String(error))) return null;
-    throw error;
-  }
+  const [oldAlert] = await alert.elementHandles();
+  await tapButtons(page, name);
+  const readError = async () => {
+    await oldAlert?.waitForElementState('hidden');
+    return alert.textContent({ timeout: 60_000 });
+  };
+  const error = await readError().catch(String);
+  // A page in a separate Chromium may briefly show that Electron's page has closed.
+  return page.isClosed() || /has been closed|Target closed/.test(error ?? '') ? null : error;
 }

@@ -17,7 +17,7 @@ async function touch(target: Locator): Promise<void> {
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] }).catch((error: unknown) => {
     // The tap may have closed the window.
-    if (!page.isClosed()) throw error;
+    if (!/closed/.test(String(error))) throw error;
   });
 }
 

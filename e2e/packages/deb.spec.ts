@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
-import { access, chmod, copyFile, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { access, chmod, copyFile, cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
+import { writeInstallation } from '../../main/site/installation';
 import { withTimeout } from '../../main/timeout';
-import type { SiteFile } from '../../shared/domain/site';
 import { Hosts } from '../harness/hosts';
 import { execOutput, runProgram, TestProcess } from '../harness/process';
 import { BUILD_TIMEOUT_MS, RELEASE_FOLDER, runDist } from './release';
@@ -38,39 +38,35 @@ class Installation {
     if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.create();
     const installation = new Installation(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
-    await installation.site('create', '--site', SITE, '--kiosks', '3', '--members', '3', '--event', 'match=100:1200');
-    const file = path.join(installation.folder, 'site.json');
-    const site = JSON.parse(await readFile(file, 'utf8')) as SiteFile;
-    const kiosks = site.kiosks.map((kiosk) => ({ ...kiosk, host: hosts.address(kiosk.id) }));
-    await writeFile(file, JSON.stringify({ ...site, kiosks }));
-    // The certificates contain the addresses.
-    await installation.site('renew');
+    const options = ['--site', SITE, '--kiosks', '1', '--host', hosts.address(1), '--event', 'match=100:1200'];
+    await runProgram('site', 'create', installation.folder, ...options);
     return installation;
-  }
-
-  async site(command: string, ...args: readonly string[]): Promise<string> {
-    return runProgram('site', command, this.folder, ...args);
   }
 
   home(id: number): string {
     return path.join(this.user.home, `kiosk-${id}`);
   }
 
-  /** Copies a kiosk's file and code to its machine, as from a USB stick. */
-  async copyToHost(id: number, file: string, code: string): Promise<{ readonly provisioningFile: string; readonly codeFile: string }> {
-    await mkdir(this.home(id), { recursive: true });
-    const provisioningFile = path.join(this.home(id), 'stick.provision');
-    const codeFile = path.join(this.home(id), 'code');
-    await copyFile(file, provisioningFile);
-    await writeFile(codeFile, `${code}\n`);
-    await this.user.chown(this.home(id));
-    return { provisioningFile, codeFile };
+  /** Makes machine 1 the site's first kiosk, and starts it. firstStart.spec.ts tests how that is done on the first screen. */
+  async found(): Promise<void> {
+    const home = path.join(this.home(1), 'data');
+    await cp(this.folder, path.join(home, SITE), { recursive: true });
+    const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
+    await writeInstallation({ version: 2, site: SITE, kiosk: 1, ...choices, metrics: null }, home);
+    await this.user.chown(this.home(1));
+    await this.start(1);
   }
 
-  /** Like `copyToHost`, then starts the kiosk for the first time. */
-  async provision(id: number, file: string, code: string): Promise<void> {
-    const { provisioningFile, codeFile } = await this.copyToHost(id, file, code);
-    await this.start(id, '--provision', provisioningFile, '--code-file', codeFile, '--kiosk-mode');
+  /** Starts a machine for the first time, with a code from kiosk 1, and waits until it is a member. Machines join in the order of their ids. */
+  async join(id: number): Promise<void> {
+    const codeFile = path.join(this.home(id), 'code');
+    const invitation = await this.client(1, 'invite');
+    expect(invitation).toMatchObject({ ok: true });
+    await mkdir(this.home(id));
+    await writeFile(codeFile, `${invitation.code}\n`);
+    await this.user.chown(this.home(id));
+    await this.start(id, '--join', this.hosts.address(1), '--code-file', codeFile, '--kiosk-mode');
+    await expect.poll(() => this.client(1, 'show')).toMatchObject({ state: { members: expect.arrayContaining([id]) } });
   }
 
   /** Starts the installed program as its user. Resolves once the kiosk is ready. */
@@ -93,9 +89,9 @@ class Installation {
   /** Sends a command to the kiosk's socket, and returns the final response. */
   async client(id: number, ...command: readonly string[]): Promise<Response> {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
-    const args = [String(id), '--site', path.join(this.folder, 'site.json'), '--data', data, '--json'];
-    // `show` is a read, and takes no --timeout option.
-    const timeoutArgs = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_TIMEOUT_MS)];
+    const args = [String(id), '--site', path.join(data, '../site.json'), '--data', data, '--json'];
+    // Only the commands that are written to the log take a --timeout option.
+    const timeoutArgs = ['show', 'invite'].includes(command[0]!) ? [] : ['--timeout', String(COMMAND_TIMEOUT_MS)];
     const deadline = Date.now() + COMMAND_TIMEOUT_MS;
     for (;;) {
       const stdout = await runProgram('client', ...args, ...command, ...timeoutArgs).catch(({ stdout }: { stdout: string }) => stdout);
@@ -133,7 +129,6 @@ test.skip(SKIP_REASON !== null, SKIP_REASON ?? '');
 
 let site: Installation;
 let releaseFolder: string;
-const codes = new Map<number, string>();
 
 test.beforeAll(async () => {
   if (SKIP_REASON !== null) return;
@@ -151,28 +146,15 @@ test.afterAll(async () => {
   await rm(releaseFolder, { recursive: true, force: true });
 });
 
-test("a site's installer only has public files; each kiosk's provisioning file is next to it, encrypted", async () => {
+test("a site's installer carries its template, and neither a key nor the uid", async () => {
   const resources = path.join(releaseFolder, 'linux-unpacked/resources');
-  expect((await readdir(path.join(resources, 'site'))).sort()).toEqual(['site.json', 'tickets.pub']);
-  const codeList = await readFile(path.join(releaseFolder, 'codes.txt'), 'utf8');
-  for (const [, id, code] of codeList.matchAll(/^kiosk (\d+) .* code (\S+)$/gm)) codes.set(Number(id), code!);
-  expect([...codes.keys()]).toEqual([1, 2, 3]);
-  for (const file of ['codes.txt', ...[1, 2, 3].map((id) => `provisioning/${SITE}-kiosk-${id}.provision`)])
-    expect((await stat(path.join(releaseFolder, file))).mode & 0o777, file).toBe(0o600);
-  // None of the site's private keys may be in the packages. Search for one line of each key.
-  const secrets = ['authority/ca.key', 'authority/tickets.key', ...[1, 2, 3].map((id) => `certificates/kiosk-${id}/kiosk.key`)];
-  for (const secret of secrets) {
-    const [, line] = (await readFile(path.join(site.folder, secret), 'utf8')).split('\n');
-    const matches = await execOutput(
-      'sh',
-      '-c',
-      'grep -rlF -- "$0" "$1" "$2" || true',
-      line!,
-      resources,
-      path.join(releaseFolder, 'provisioning'),
-    );
-    expect(matches, secret).toBe('');
-  }
+  const readJson = async (...parts: string[]) => JSON.parse(await readFile(path.join(...parts), 'utf8'));
+  const { uid, events, kiosks } = await readJson(site.folder, 'site.json');
+  expect(await readJson(resources, 'template.json')).toMatchObject({ site: SITE, events });
+  const { link, signing, backupCode } = await readJson(site.folder, 'keys/kiosk-1/keys.json');
+  // Search for one line of each private key.
+  for (const secret of [uid, backupCode, link.split('\n')[1], signing.split('\n')[1], kiosks[0].keys.signing])
+    expect(await execOutput('sh', '-c', 'grep -rlF -e "$0" "$1" || true', secret, resources)).toBe('');
 });
 
 test('three installed kiosks of a normal user start, sell, lose one, and add a fourth', async () => {
@@ -182,12 +164,14 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   await copyFile(path.join(releaseFolder, deb!), debCopy);
   await chmod(site.user.home, 0o755);
   await runAsRoot('apt-get', 'install', '-y', '-qq', '--no-install-recommends', debCopy);
+  // The version ends with the time of the build, so that apt installs any newer build over this one.
+  expect(await runAsRoot('dpkg-query', '-W', 'quorum-kiosk')).toMatch(/-\d{14}$/m);
   expect(await runAsRoot('dpkg', '--verify', 'quorum-kiosk')).toBe('');
   // On a clean Debian, a missing dependency would show here.
   const lddOutput = await runAsRoot('sh', '-c', 'ldd "/opt/quorum-kiosk/quorum-kiosk" "/opt/quorum-kiosk/"*.so*');
   expect(lddOutput.split('\n').filter((line) => line.includes('not found'))).toEqual([]);
-  const provisioningPath = (id: number) => path.join(releaseFolder, 'provisioning', `${SITE}-kiosk-${id}.provision`);
-  await Promise.all([1, 2, 3].map((id) => site.provision(id, provisioningPath(id), codes.get(id)!)));
+  await site.found();
+  for (const id of [2, 3]) await site.join(id);
   expect(await site.client(1, 'buy', '2')).toMatchObject({ ok: true, tickets: [1, 2] });
   expect(await site.client(2, 'buy', '1')).toMatchObject({ ok: true, tickets: [3] });
   expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 96 });
@@ -201,12 +185,7 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   await site.kill(3);
   expect(await site.client(1, 'buy', '4')).toMatchObject({ ok: true, remaining: 92 });
 
-  // Add a kiosk that is not in the package's site file. Its provisioning file carries the newer site file.
-  await site.site('add', '--kiosk', '4', '--host', site.hosts.address(4), '--port', '7404');
-  const provisioningFolder = path.join(site.folder, 'sticks');
-  const provisionOutput = await site.site('provision', '--kiosk', '4', '--to', provisioningFolder);
-  await site.provision(4, path.join(provisioningFolder, `${SITE}-kiosk-4.provision`), / code (\S+)/.exec(provisionOutput)![1]!);
-  expect(await site.client(1, 'add_kiosk', '4', `${site.hosts.address(4)}:7404`)).toMatchObject({ ok: true });
+  await site.join(4);
   expect(await site.client(4, 'buy', '2')).toMatchObject({ ok: true, remaining: 90 });
 
   // The operator's programs also run, without Node, a display or a checkout.
@@ -214,25 +193,11 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(await site.tool(1, 'doctor', '1')).toMatch(/\[ ok \] kiosk: it runs/);
   const backup = path.join(site.home(1), 'season.backup');
   expect(await site.tool(1, 'backup', '1', backup)).toContain(`wrote ${backup}: slots 1 to`);
-  expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
+  expect(await site.tool(1, 'audit', backup)).toMatch(/THE HISTORY IS VERIFIED/);
 
   // Without user namespaces, the sandbox uses its SUID helper.
   await site.kill(2);
   await site.start(2, '--disable-namespace-sandbox');
-
-  // A running kiosk takes new certificates from a new provisioning file.
-  await site.site('renew', '--kiosk', '1');
-  const renewalOutput = await site.site('provision', '--kiosk', '1', '--to', provisioningFolder);
-  const { provisioningFile, codeFile } = await site.copyToHost(
-    1,
-    path.join(provisioningFolder, `${SITE}-kiosk-1.provision`),
-    / code (\S+)/.exec(renewalOutput)![1]!,
-  );
-  expect(await site.tool(1, 'provision', provisioningFile, '--code-file', codeFile)).toContain(`this machine is kiosk 1 of site ${SITE}`);
-  const log = path.join(site.home(1), 'data', SITE, 'kiosk-1/logs/kiosk.log');
-  await expect
-    .poll(() => readFile(log, 'utf8').catch(() => ''), { timeout: COMMAND_TIMEOUT_MS })
-    .toContain('the certificate of kiosk 1 was renewed');
 
   // Start the killed kiosk again without arguments, as the desktop menu would.
   await site.start(3);
