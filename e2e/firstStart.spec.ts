@@ -189,7 +189,8 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
   const restoredPage = await waitForKiosk(replacement.app);
   await sellAsManager(restoredPage, 1);
-  await expect(restoredPage.locator('.result-tickets')).toHaveText(/\b8$/);
+  // Of the 50 tickets, numbers 1 to 7 are held back, and one more has just been sold.
+  expect((await call(restoredPage, 'view')).events).toMatchObject([{ remaining: 42 }]);
 });
 
 test('a machine of version 0.1.0 says why it asks, and joins a site by touch; the next start asks nothing', async ({ machine }) => {
@@ -197,7 +198,7 @@ test('a machine of version 0.1.0 says why it asks, and joins a site by touch; th
   machine.cluster.launchHeadless(1);
   const { app, page } = await machine.start();
   await expect(page.getByText('This machine has data of site e2e from version 0.1.0')).toBeVisible({ timeout: START_TIMEOUT_MS });
-  await expect.poll(() => machine.cluster.ask(1, { op: 'buy', n: 1 }).catch(() => null)).toMatchObject({ ok: true });
+  await expect.poll(() => machine.cluster.ask(1, { op: 'show' }).catch(() => null)).toMatchObject({ confirmed: true });
   const { code, addresses } = JSON.parse(await runProgram('client', ...machine.cluster.kioskArgs(1), '--json', 'invite'));
   // A site on one machine does not announce itself, so the address has to be typed.
   await joinSite(page, { code, name: 'Gate', address: addresses[0], onStep: (heading) => expectCleanLayout(page, heading) });

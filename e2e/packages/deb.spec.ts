@@ -193,7 +193,7 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(await site.tool(1, 'doctor', '1')).toMatch(/\[ ok \] kiosk: it runs/);
   const backup = path.join(site.home(1), 'season.backup');
   expect(await site.tool(1, 'backup', '1', backup)).toContain(`wrote ${backup}: slots 1 to`);
-  expect(await site.tool(1, 'audit', backup)).toMatch(/THE HISTORY IS VERIFIED/);
+  expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
 
   // Without user namespaces, the sandbox uses its SUID helper.
   await site.kill(2);
