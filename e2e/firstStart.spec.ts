@@ -18,7 +18,7 @@ import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
 import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
-import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { auditScreen } from './helpers/looks';
 import { readPrintedTickets, scanFirstCode } from './helpers/paper';
 import { tap, tapButtons, typeByTouch } from './helpers/touch';
 import { execFileAsync } from './packages/release';
@@ -74,7 +74,10 @@ class Machine {
     });
     // Playwright can't return the process once it has exited, so keep it now.
     this.child = app.process();
-    return { app, page: await resolveTestPage(app, await app.firstWindow()) };
+    const page = await resolveTestPage(app, await app.firstWindow());
+    // A page in a separate Chromium gets the size of the first screen's window.
+    if (page.viewportSize() !== null) await page.setViewportSize({ width: 1024, height: 720 });
+    return { app, page };
   }
 
   /** Runs the program and waits for it to exit. */
@@ -184,7 +187,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     browse: true,
     sheet,
     lastSeen: { Gala: 7 },
-    onStep: (heading) => expectCleanLayout(replacement.page, heading),
+    onStep: (heading) => auditScreen(replacement.page, `restore, ${heading}`),
   });
   expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
   const restoredPage = await waitForKiosk(replacement.app);
@@ -201,7 +204,7 @@ test('a machine of version 0.1.0 says why it asks, and joins a site by touch; th
   await expect.poll(() => machine.cluster.ask(1, { op: 'show' }).catch(() => null)).toMatchObject({ confirmed: true });
   const { code, addresses } = JSON.parse(await runProgram('client', ...machine.cluster.kioskArgs(1), '--json', 'invite'));
   // A site on one machine does not announce itself, so the address has to be typed.
-  await joinSite(page, { code, name: 'Gate', address: addresses[0], onStep: (heading) => expectCleanLayout(page, heading) });
+  await joinSite(page, { code, name: 'Gate', address: addresses[0], onStep: (heading) => auditScreen(page, heading) });
   expect((await call(await waitForKiosk(app), 'view')).kiosk).toMatchObject({ id: 2, name: 'Gate' });
   await machine.kill();
   await expectSelling((await machine.start()).page);

@@ -2,7 +2,7 @@ import { type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { attachLogFile, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { exitApp } from './exit';
-import type { KioskWindow } from './window';
+import { type KioskWindow, relaunch } from './window';
 
 const RETRY_MS = 5_000;
 
@@ -14,7 +14,7 @@ export async function showStartFailure(kioskWindow: KioskWindow, reason: Localiz
     attachLogFile(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${RETRY_MS / 1_000} s: ${message}`);
   }
-  if (isInstalled) ipc.serve((await import('./setup/failureRoutes')).createFailureRouter(reason));
+  if (isInstalled) ipc.serve((await import('./setup/failureRoutes')).createFailureRouter(reason, () => relaunchAfterFailure(kioskWindow)));
   else ipc.serve(async () => ({ ok: false, error: reason }));
   if (kioskWindow.failure === null) {
     // Reload the page so that it shows the error, because it may already be showing the kiosk's screen.
@@ -34,4 +34,11 @@ export function clearStartFailure(kioskWindow: KioskWindow): void {
   kioskWindow.failure = null;
   kioskWindow.mayClose = false;
   kioskWindow.window.webContents.reload();
+}
+
+/** Restarts the program from a window that shows an error. */
+export function relaunchAfterFailure(kioskWindow: KioskWindow): void {
+  // Otherwise the closing window would change the exit status to 0, and systemd would not restart the program.
+  kioskWindow.failure = null;
+  relaunch();
 }

@@ -4,23 +4,25 @@ import { log } from '../../kiosk/failStop';
 import { createRouter, type Router, route } from '../../requests/routes';
 import { leaveSite, locateKiosk, readInstallation } from '../../site/installation';
 import { readSiteFiles } from '../../site/siteFiles';
-import { relaunch } from '../window';
 
-export type FailureRoutes = typeof routes;
+export type FailureRoutes = ReturnType<typeof createFailureRoutes>;
 
 /** The routes of an installed kiosk that can't start. They need no PIN, because no PIN can be checked. */
-const routes = {
-  maySetUpAgain: route('anyone', z.void(), isBeyondRepair),
-  /** Leaves the site, keeps its data, and restarts on the first screen. */
-  setUpAgain: route('anyone', z.void(), async () => {
-    if (!(await isBeyondRepair())) return;
-    await leaveSite({ erase: false });
-    setImmediate(relaunch);
-  }),
-};
+function createFailureRoutes(relaunch: () => void) {
+  return {
+    maySetUpAgain: route('anyone', z.void(), isBeyondRepair),
+    /** Leaves the site, keeps its data, and restarts on the first screen. */
+    setUpAgain: route('anyone', z.void(), async () => {
+      if (!(await isBeyondRepair())) return;
+      await leaveSite({ erase: false });
+      setImmediate(relaunch);
+    }),
+  };
+}
 
 /** Returns a router that serves these routes, and answers all others with the reason why the kiosk can't start. */
-export function createFailureRouter(reason: LocalizedMessage): Router {
+export function createFailureRouter(reason: LocalizedMessage, relaunch: () => void): Router {
+  const routes = createFailureRoutes(relaunch);
   const router = createRouter(routes, () => ({ state: 'signed_out', clerk: null }), log);
   return async (name, argument) =>
     typeof name === 'string' && Object.hasOwn(routes, name) ? router(name, argument) : { ok: false, error: reason };

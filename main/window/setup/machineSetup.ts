@@ -8,8 +8,8 @@ import { finishLeaving, type Installation, locateKiosk, readInstallation, writeI
 import { loadSite, type Result, refused } from '../../site/load';
 import { findExpectedSite } from '../../site/template';
 import { exitApp, exitWithError } from '../exit';
-import { showStartFailure } from '../startFailure';
-import { openWindow, relaunch } from '../window';
+import { relaunchAfterFailure, showStartFailure } from '../startFailure';
+import { openWindow } from '../window';
 import { type WindowSpec, windowTitle } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 
@@ -75,7 +75,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result.said, true);
-  relaunch();
+  relaunchAfterFailure(kioskWindow);
 }
 
 /** Reads the installation. The result's value is null if the first screen has to be shown. */
