@@ -1,5 +1,6 @@
 import { type Message, messageSchema } from '../../main/log/messages';
 import type { Random } from '../../main/simulator/random';
+import { GOOD_REPORT } from '../../shared/testing/kioskReport';
 import { LOCALITY } from '../../shared/testing/locality';
 
 const BALLOT = { round: 3, priority: 0, kiosk: 2, incarnation: '0123456789abcdef' };
@@ -59,7 +60,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'hand-over', ballot: BALLOT, chosen: 4 },
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },
-  { t: 'printer', label: 'Office', state: 'ready' },
+  { t: 'report', report: GOOD_REPORT },
   { t: 'addresses', addresses: [{ kiosk: 2, host: '127.0.0.1', port: 1 }] },
 ];
 

@@ -266,7 +266,7 @@ export class Engine {
       case 'message': {
         const { type, from, message } = event;
         this.compareVersions(message);
-        if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer' && message.t !== 'addresses')
+        if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'report' && message.t !== 'addresses')
           this.enqueueInput({ type, from, message });
         return;
       }

@@ -169,7 +169,7 @@ class Kiosk implements DriverListener {
     this.service = this.requests;
     this.actions = this.requests.actions;
     this.session = this.requests.session;
-    this.status = new Status({ backups: this.backups, self, files, engine, driver, links, feed, log }, this.requests);
+    this.status = new Status({ backups: this.backups, self, files, history, engine, driver, links, feed, log }, this.requests);
     this.reports = createReports(files, history, engine, links);
     this.unprinted = new UnprintedSales(engine);
   }
@@ -208,7 +208,7 @@ class Kiosk implements DriverListener {
 
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
   setPrinter(printer: ChosenPrinter): void {
-    this.links.printers.announce(printer);
+    this.status.setPrinter(printer);
   }
 
   /** Call this when somebody uses the window. The kiosk leaves its idle mode, so that the next request is fast. */
@@ -352,6 +352,7 @@ class Kiosk implements DriverListener {
 
   /** Reads the site's files again if they have changed, closes the links that are no longer allowed, and begins a backup that is due. */
   private async reload(): Promise<void> {
+    this.status.announce();
     if (this.hasFailed) return;
     this.backups.tick();
     await this.files.tick();

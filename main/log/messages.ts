@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { PRINTER_STATES } from '../../shared/api/printing';
+import { kioskReportSchema } from '../../shared/api/kioskReport';
 import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { portSchema } from '../../shared/domain/site';
@@ -20,8 +20,8 @@ export const messageSchema = z.discriminatedUnion('t', [
     before: z.string().max(64),
     entries: z.array(z.unknown()).max(HISTORY_ENTRIES_MAX),
   }),
-  /** The sender's printer and its state. They are only displayed, and play no part in consensus. */
-  z.object({ t: z.literal('printer'), label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }),
+  /** The state of the sender's machine: its version, clock, disk, printer, reserve and backups. */
+  z.object({ t: z.literal('report'), report: kioskReportSchema }),
   /** The addresses of the sender's linked peers. With them, two peers that can't discover each other can still connect. */
   z.object({
     t: z.literal('addresses'),

@@ -11,7 +11,7 @@ import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Value } from '../log/values';
 import type { Identity } from '../paxos';
 import type { SiteFiles } from '../site/siteFiles';
-import { ChosenPrinters } from '../status/chosenPrinters';
+import { KioskReports } from '../status/kioskReports';
 import type { ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
 import { AddressBook, listenHost } from './addresses';
@@ -38,10 +38,10 @@ export interface LinksDeps {
   readonly log: (line: string) => void;
 }
 
-/** The links with the other kiosks. They carry the engine's messages, pages of the history, and the state of the printers. */
+/** The links with the other kiosks. They carry the engine's messages, pages of the history, and the kiosks' reports. */
 export class Links {
   readonly addresses: AddressBook;
-  readonly printers: ChosenPrinters;
+  readonly reports: KioskReports;
   readonly historyExchange: HistoryExchange;
   private mesh: Mesh | null = null;
   private discovery: Discovery | null = null;
@@ -65,7 +65,7 @@ export class Links {
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, feed, log } = deps;
     this.addresses = new AddressBook(files.site, self.id);
-    this.printers = new ChosenPrinters({
+    this.reports = new KioskReports({
       self: self.id,
       linked: () => this.mesh?.linkedKiosks() ?? [],
       send: (to, message) => this.send(to, message),
@@ -135,7 +135,7 @@ export class Links {
         // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
         if (message.t === 'addresses') return this.updatePeersIf(this.addresses.learnFromPeer(message.addresses));
-        if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
+        if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
       // Log the refusal only after pending fence writes are durable, because the message may announce one of those fences.
@@ -266,7 +266,7 @@ export class Links {
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });
-    this.printers.onConnected(hello.kiosk);
+    this.reports.onConnected(hello.kiosk);
     this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();
   }
@@ -285,7 +285,6 @@ export class Links {
     const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);
-    this.printers.onDisconnected(kiosk);
     this.deps.driver.input({ type: 'disconnected', kiosk });
   }
 

@@ -1,8 +1,10 @@
+import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import type { Engine } from '../engine';
+import { DISK_STALL_MS, type Engine } from '../engine';
+import type { History } from '../history/history';
 import type { Driver } from '../kiosk/driver';
 import type { Links } from '../mesh/links';
 import type { AutomaticBackups } from '../operator/automaticBackups';
@@ -10,6 +12,8 @@ import type { Actions } from '../requests/actions';
 import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';
+import { APP_VERSION } from '../version';
+import { DiskSpace, readFreeSpace } from './diskSpace';
 import { currentReserves, lostReserveWarning, missingReserveWarnings, reserveAlarms } from './reserveViews';
 import { buildView } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
@@ -25,6 +29,7 @@ const MINUTE_MS = 60_000;
 export interface StatusDeps {
   readonly self: KioskSpec;
   readonly files: SiteFiles;
+  readonly history: History;
   readonly engine: Engine;
   readonly driver: Driver;
   readonly links: Links;
@@ -33,7 +38,7 @@ export interface StatusDeps {
   readonly log: (line: string) => void;
 }
 
-/** Collects the state of a kiosk's parts into the view for screens, and writes new warnings to the log file. */
+/** Collects the state of a kiosk's parts into the view for screens and the report for the other kiosks, and writes new warnings to the log file. */
 export class Status {
   private loggedWarnings: readonly string[] = [];
   /** When each member became unreachable from this kiosk while still being reachable from another one. */
@@ -42,6 +47,8 @@ export class Status {
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
   /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
+  private printer: ChosenPrinter | null = null;
+  private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
 
   constructor(
     private readonly deps: StatusDeps,
@@ -59,8 +66,38 @@ export class Status {
     if (selling) this.startingUntil = 0;
     const mode = selling ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.changed();
-    else feed.changedUrgently(mode === 'waiting' ? FOLLOW_UP_VIEW_MS : 0);
+    else {
+      this.announce();
+      feed.changedUrgently(mode === 'waiting' ? FOLLOW_UP_VIEW_MS : 0);
+    }
     this.mode = mode;
+  }
+
+  setPrinter(printer: ChosenPrinter): void {
+    if (printer.label === this.printer?.label && printer.state === this.printer.state) return;
+    this.printer = printer;
+    this.announce();
+  }
+
+  /** Brings this kiosk's report up to date, and sends it to the others if it has changed. It waits for neither disk nor printer. */
+  announce(): void {
+    const { self, history, engine, driver, links } = this.deps;
+    const { clockOffMs, diskMs, members } = driver.view();
+    const { reserves, now } = engine.tickets;
+    const { ledger } = engine.escrow;
+    const { target, lastGoodAt, error } = this.deps.backups.state;
+    const isDiskStalled = diskMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
+    links.reports.announce({
+      version: APP_VERSION,
+      isSelling: engine.canPropose,
+      hasHistory: history.firstSlot <= 1,
+      clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
+      disk: isDiskStalled ? 'silent' : this.disk.read(),
+      printer: this.printer,
+      expectsReserve: members.length > 1 && [...reserves.fairShares(self.id, members.length, now).values()].some((share) => share > 0),
+      unreported: ledger.unreportedSales().length + ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
+      backup: target === null ? null : { lastGoodAt, hasFailed: error !== null },
+    });
   }
 
   /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
@@ -83,7 +120,7 @@ export class Status {
       addresses: links.addresses,
       keyring: files.keyring,
       roster: engine.tickets.roster,
-      printers: links.printers,
+      reports: links.reports,
       awayMs: (kiosk) => links.msSinceHeard(kiosk),
       reportedRemovedFrom: engine.fences.removedFrom,
       linkError: links.linkError,

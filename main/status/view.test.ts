@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
+import { GOOD_REPORT } from '../../shared/testing/kioskReport';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { EngineView } from '../engine';
 import { AddressBook } from '../mesh/addresses';
@@ -95,7 +96,7 @@ describe('the list of kiosks', () => {
       addresses: new AddressBook(site, 1),
       keyring: new Keyring('uid', []),
       roster: new Tickets().roster,
-      printers: { get: (kiosk) => (kiosk === 2 ? { label: 'Office', state: 'out_of_paper' } : null) },
+      reports: { get: (kiosk) => (kiosk === 2 ? { ...GOOD_REPORT, printer: { label: 'Office', state: 'out_of_paper' } } : null) },
       awayMs: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       starting: false,

@@ -10,7 +10,7 @@ import type { AddressBook } from '../mesh/addresses';
 import type { Keyring } from '../site/keyring';
 import type { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
-import type { ChosenPrinters } from './chosenPrinters';
+import type { KioskReports } from './kioskReports';
 
 export const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 
@@ -27,7 +27,7 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'b
   readonly addresses: AddressBook;
   readonly keyring: Keyring;
   readonly roster: Tickets['roster'];
-  readonly printers: Pick<ChosenPrinters, 'get'>;
+  readonly reports: Pick<KioskReports, 'get'>;
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   readonly awayMs: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
@@ -118,13 +118,15 @@ function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }:
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
-function listKiosks({ replica, addresses, keyring, roster, printers, awayMs, self }: ViewSources): readonly KioskSummary[] {
+function listKiosks({ replica, addresses, keyring, roster, reports, awayMs, self }: ViewSources): readonly KioskSummary[] {
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
     const reachedPeer = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
+    const isLinked = isSelf || peer !== undefined;
+    const report = reports.get(kiosk);
     const by = keyring.get(kiosk)?.by ?? null;
     const { clerk = null, at = null } = roster.get(kiosk) ?? {};
     return {
@@ -134,12 +136,13 @@ function listKiosks({ replica, addresses, keyring, roster, printers, awayMs, sel
       standing: membershipStatus(replica, kiosk, isSelf, peer?.incarnation),
       leader: replica.leader === kiosk,
       self: isSelf,
-      linked: isSelf || peer !== undefined,
+      linked: isLinked,
       chosen: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
-      printer: printers.get(kiosk),
+      printer: isLinked ? (report?.printer ?? null) : null,
+      report,
       enrolment: by === null ? null : { by, clerk, at },
       enrolled: listEnrolledBy([kiosk], keyring, addresses, self.id),
       joining: roster.isJoining(kiosk) && keyring.trust(kiosk) === 'pinned',

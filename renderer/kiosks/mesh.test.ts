@@ -16,6 +16,7 @@ function kiosk(id: number, reaches: readonly number[] | null): KioskSummary {
     heardMs: 0,
     reaches,
     printer: null,
+    report: null,
     enrolment: null,
     enrolled: [],
     joining: false,

@@ -7,6 +7,7 @@ import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
+import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
@@ -41,6 +42,8 @@ export interface KioskSummary {
   readonly reaches: readonly KioskId[] | null;
   /** The kiosk's printer, or null if the kiosk is not connected or runs without a window. */
   readonly printer: ChosenPrinter | null;
+  /** What it last said about itself, even if it is no longer connected. Null if it has said nothing since the local kiosk started. */
+  readonly report: KioskReport | null;
   /**
    * Which kiosk enrolled it; null for a kiosk that created or restored the site. The clerk and the time, in ms since 1970, are null unless
    * the log has the enrolment.

@@ -1,0 +1,38 @@
+import { statfs } from 'node:fs/promises';
+import type { KioskReport } from '../../shared/api/kioskReport';
+
+const BYTES_PER_MB = 1_000_000;
+export const MEASURE_INTERVAL_MS = 60_000;
+/** A disk that takes this long to tell its free space counts as hanging. */
+export const SILENT_MS = 5_000;
+
+/** Returns the free megabytes on a folder's disk, rounded to two digits so that the figure rarely changes. @throws the system's error */
+export async function readFreeSpace(folder: string): Promise<number> {
+  const { bavail, bsize } = await statfs(folder);
+  return Number(Math.floor((bavail * bsize) / BYTES_PER_MB).toPrecision(2));
+}
+
+/** The free space on a running kiosk's disk. It writes nothing, and nobody ever waits for it. */
+export class DiskSpace {
+  private latest: KioskReport['disk'] = null;
+  private startedAt = Number.NEGATIVE_INFINITY;
+  private isMeasuring = false;
+
+  constructor(private readonly measure: () => Promise<number>) {}
+
+  /** Returns the latest result, and begins the next measurement if it is due. */
+  read(): KioskReport['disk'] {
+    const elapsedMs = performance.now() - this.startedAt;
+    // Run one measurement at a time. If the disk hangs, overlapping ones would use up the I/O threads that the journal needs.
+    if (this.isMeasuring) return elapsedMs >= SILENT_MS ? 'silent' : this.latest;
+    if (elapsedMs >= MEASURE_INTERVAL_MS) void this.update();
+    return this.latest;
+  }
+
+  private async update(): Promise<void> {
+    this.isMeasuring = true;
+    this.startedAt = performance.now();
+    this.latest = await this.measure().catch(() => 'silent' as const);
+    this.isMeasuring = false;
+  }
+}

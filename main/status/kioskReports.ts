@@ -1,0 +1,48 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { KioskReport } from '../../shared/api/kioskReport';
+import type { KioskId } from '../../shared/ballot';
+import type { Message } from '../log/messages';
+
+export interface KioskReportsDeps {
+  readonly self: KioskId;
+  readonly linked: () => readonly KioskId[];
+  readonly send: (to: KioskId, message: Message) => void;
+  readonly onChange: () => void;
+}
+
+/** The latest report of each kiosk. Each sends its own when a link opens and when it changes, so an idle site sends none. */
+export class KioskReports {
+  private readonly reports = new Map<KioskId, KioskReport>();
+
+  constructor(private readonly deps: KioskReportsDeps) {}
+
+  /** Returns a kiosk's latest report, even if it is no longer linked, or null if none has arrived since this kiosk started. */
+  get(kiosk: KioskId): KioskReport | null {
+    return this.reports.get(kiosk) ?? null;
+  }
+
+  /** Records this kiosk's report, and sends it to all linked kiosks if it has changed. */
+  announce(report: KioskReport): void {
+    if (!this.update(this.deps.self, report)) return;
+    for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'report', report });
+  }
+
+  onConnected(kiosk: KioskId): void {
+    const report = this.get(this.deps.self);
+    if (report !== null) this.deps.send(kiosk, { t: 'report', report });
+  }
+
+  /** Handles a `report` message. Returns false for any other message. */
+  onMessage(from: KioskId, message: Message): boolean {
+    if (message.t !== 'report') return false;
+    this.update(from, message.report);
+    return true;
+  }
+
+  private update(kiosk: KioskId, report: KioskReport): boolean {
+    if (isDeepStrictEqual(this.get(kiosk), report)) return false;
+    this.reports.set(kiosk, report);
+    this.deps.onChange();
+    return true;
+  }
+}

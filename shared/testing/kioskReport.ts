@@ -1,0 +1,14 @@
+import type { KioskReport } from '../api/kioskReport';
+
+/** The report of a kiosk without any fault. */
+export const GOOD_REPORT: KioskReport = {
+  version: '1.9.0',
+  isSelling: true,
+  hasHistory: true,
+  clockOffMs: 0,
+  disk: 50_000,
+  printer: { label: 'Office', state: 'ready' },
+  expectsReserve: false,
+  unreported: 0,
+  backup: null,
+};
