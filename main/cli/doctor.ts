@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import type { Check } from '../operator/doctor/checks';
+import type { Check } from '../../shared/domain/findings';
 import { runChecks } from '../operator/doctor/doctor';
 import { defaultSiteFile } from '../site/folders';
 import { FAILURE_STATUS, print } from './command';
@@ -11,9 +11,10 @@ const LABELS = { good: ' ok ', warning: 'WARN', bad: 'BAD ' } as const;
 export function define(command: Command, installedSite?: string): void {
   command
     .description(
-      'Checks everything that a kiosk needs on this machine, and says how to fix what is wrong: site file, certificate and keys, ' +
-        'data folder, disk space and speed, port, address, the kiosk itself, the address, certificate and clock of every other kiosk, ' +
-        "the printer, and fonts for the site's names. It changes nothing. The kiosk may be running or not.",
+      'Checks everything that a kiosk needs on this machine, and says how to fix what is wrong: site file, keys, ' +
+        'data folder, disk space and speed, port, address, the kiosk itself, the address, key and clock of every other kiosk, ' +
+        "the printer, and fonts for the site's names. If the kiosk runs, also its links, version, reserve and backups, and whether it " +
+        'can be switched off. It changes nothing.',
     )
     .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
     .addOption(siteOption(installedSite))

@@ -169,7 +169,7 @@ export class Requests implements KioskService {
       case 'refunds':
         return handleRefunds(request, deps.engine.tickets);
       case 'status':
-        return handleStatus(deps);
+        return handleStatus(request, deps);
       case 'backups':
         try {
           if (request.target !== undefined) await deps.kiosk.backups.choose(request.target);

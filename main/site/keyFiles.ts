@@ -13,7 +13,7 @@ import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './ke
 import { type Result, refused } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
-const KEYS_FILE = 'keys.json';
+export const KEYS_FILE = 'keys.json';
 const KEYRING_FILE = 'keyring.json';
 
 const keysFileSchema = z.strictObject({ link: z.string(), signing: z.string(), certificate: z.string(), backupCode: z.string() });

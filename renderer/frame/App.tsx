@@ -45,7 +45,7 @@ import {
 } from './notices';
 import { NavRail } from './Rail';
 import { SetUpAgain } from './SetUpAgain';
-import { type Screen, screensFor } from './screens';
+import { type Page, screensFor } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except Sell. They are loaded lazily, so that the window opens faster. */
@@ -80,7 +80,7 @@ export function App() {
 
 /** The whole window. Its state outlives a session, whereas the state of `SignedIn` is dropped when the screen locks or the clerk changes. */
 function Kiosk({ view }: { view: KioskView }) {
-  const [screen, setScreen] = useState<Screen>(initialScreen(view.kiosk.id));
+  const [screen, setScreen] = useState<Page>(initialScreen(view.kiosk.id));
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const news = useKioskActivity(view);
@@ -136,10 +136,10 @@ function SignedOut({ view }: { view: KioskView }) {
 interface CounterProps {
   readonly view: KioskView;
   /** The screen to show, if this clerk may use it. */
-  readonly requestedScreen: Screen;
+  readonly requestedScreen: Page;
   readonly news: readonly KioskActivity[];
   readonly reports: readonly NoticeItem[];
-  readonly setScreen: (screen: Screen) => void;
+  readonly setScreen: (screen: Page) => void;
   readonly onSetUp: () => void;
 }
 
@@ -149,7 +149,8 @@ interface CounterProps {
  */
 function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: CounterProps) {
   const screens = screensFor(view.session);
-  const screen = screens.includes(requestedScreen) ? requestedScreen : screens[0];
+  const requestedTab = requestedScreen === 'ready' ? 'kiosks' : requestedScreen;
+  const screen = screens.includes(requestedTab) ? requestedTab : screens[0];
   const mayPrint = hasAccess(view.session, PRINT_ACCESS);
   const [saleToPrint, setSaleToPrint] = useState<string | null>(null);
   const onPrint = mayPrint ? setSaleToPrint : () => toast(messageError(localized('no_permission')));
@@ -233,7 +234,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
           notices={notices}
           onOpenMessages={() => setMessagesOpen(true)}
           onSetUp={onSetUp}
-          onShift={() => setScreen('shift')}
+          onScreen={setScreen}
         />
         <main className="screen flex-column">
           {screen !== undefined ? (
@@ -248,7 +249,8 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
                 />
               ) : (
                 <OtherScreen
-                  screen={screen}
+                  screen={screen === 'kiosks' && requestedScreen === 'ready' ? 'ready' : screen}
+                  onScreen={setScreen}
                   view={view}
                   freshness={freshness}
                   queue={queue}

@@ -1,19 +1,19 @@
-import { Banknote, Lock, LogOut, type LucideIcon, Settings2 } from 'lucide-react';
+import { Banknote, ClipboardCheck, Lock, LogOut, type LucideIcon, Settings2 } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { screensFor } from './screens';
+import { type Page, screensFor } from './screens';
 
 interface ClerkMenuProps {
   readonly view: KioskView;
-  readonly onShift: () => void;
+  readonly onScreen: (screen: Page) => void;
   readonly onSettings: () => void;
   readonly onClose: () => void;
 }
 
-/** The menu of the signed-in clerk: shift, lock, sign out, and settings. */
-export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
+/** The menu of the signed-in clerk: shift, readiness, lock, sign out, and settings. */
+export function ClerkMenu({ view: { session }, onScreen, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
       type="button"
@@ -37,7 +37,9 @@ export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: C
   return (
     <Dialog title={isSignedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
       <div className="menu flex-column">
-        {screensFor(session).includes('shift') && renderItem(Banknote, messages.shift.title, shiftHint, onShift)}
+        {screensFor(session).includes('shift') && renderItem(Banknote, messages.shift.title, shiftHint, () => onScreen('shift'))}
+        {screensFor(session).includes('kiosks') &&
+          renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onScreen('ready'))}
         {isSignedIn && renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
         {isSignedIn && renderItem(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}

@@ -18,6 +18,7 @@ import { formatTime } from '../ui/format';
 import { ClerkMenu } from './ClerkMenu';
 import { HeaderNotices } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
+import type { Page } from './screens';
 
 const CLOCK_INTERVAL_MS = 5_000;
 
@@ -28,11 +29,11 @@ interface HeaderProps {
   readonly notices: readonly NoticeItem[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
-  readonly onShift?: () => void;
+  readonly onScreen?: (screen: Page) => void;
 }
 
 /** The bar at the top of every screen. It shows the kiosk, its notices, the clerk, and whether the kiosk can sell. */
-export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, onShift }: HeaderProps) {
+export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, onScreen }: HeaderProps) {
   const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
@@ -83,8 +84,8 @@ export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, on
       ) : (
         <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
-      {openDialog === 'clerk' && isSignedIn && onShift && (
-        <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpenDialog('settings')} onClose={close} />
+      {openDialog === 'clerk' && isSignedIn && onScreen && (
+        <ClerkMenu view={view} onScreen={onScreen} onSettings={() => setOpenDialog('settings')} onClose={close} />
       )}
       {openDialog === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
     </header>

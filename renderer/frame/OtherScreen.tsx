@@ -14,16 +14,18 @@ import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
 import type { OpenSales } from '../open-sales/useOpenSales';
 import { PrintingScreen } from '../printing/PrintingScreen';
+import { ReadyScreen } from '../ready/ReadyScreen';
 import { ReportsScreen } from '../reports/ReportsScreen';
 import { SalesScreen } from '../sales/SalesScreen';
 import { ShiftScreen } from '../shift/ShiftScreen';
-import type { Screen } from './screens';
+import type { Page } from './screens';
 
 /** The console is loaded lazily, because it pulls in the schemas of all commands. */
 const ConsoleScreen = lazy(async () => ({ default: (await import('../console/ConsoleScreen')).ConsoleScreen }));
 
 interface OtherScreenProps {
-  readonly screen: Exclude<Screen, 'sell'>;
+  readonly screen: Exclude<Page, 'sell'>;
+  readonly onScreen: (screen: Page) => void;
   readonly view: KioskView;
   readonly freshness: Freshness | null;
   readonly queue: PrintQueueView | null;
@@ -36,8 +38,23 @@ interface OtherScreenProps {
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
-export function OtherScreen({ screen, view, freshness, queue, open, change, news, consoleLog, onPrint, onSell, onFlow }: OtherScreenProps) {
+export function OtherScreen({
+  screen,
+  onScreen,
+  view,
+  freshness,
+  queue,
+  open,
+  change,
+  news,
+  consoleLog,
+  onPrint,
+  onSell,
+  onFlow,
+}: OtherScreenProps) {
   switch (screen) {
+    case 'ready':
+      return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} />;
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
     case 'sales':
@@ -57,7 +74,7 @@ export function OtherScreen({ screen, view, freshness, queue, open, change, news
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':
-      return <KiosksScreen view={view} change={change} news={news} onFlow={onFlow} />;
+      return <KiosksScreen view={view} change={change} news={news} onFlow={onFlow} onReady={() => onScreen('ready')} />;
     case 'log':
       return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
     case 'console':

@@ -29,6 +29,7 @@ import '../reports/reports.css';
 import '../events/events.css';
 import '../clerks/clerks.css';
 import '../kiosks/kiosks.css';
+import '../ready/ready.css';
 import '../log/log.css';
 import '../console/console.css';
 import './print.css';

@@ -18,6 +18,8 @@ const ACCESS = {
 } as const satisfies Record<string, Access>;
 
 export type Screen = keyof typeof ACCESS;
+/** "Ready for tonight?" has no tab of its own. It belongs to that of the Kiosks screen. */
+export type Page = Screen | 'ready';
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 
 export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {

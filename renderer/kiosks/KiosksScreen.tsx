@@ -1,4 +1,4 @@
-import { Plus } from 'lucide-react';
+import { ClipboardCheck, Plus } from 'lucide-react';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
@@ -23,14 +23,15 @@ interface KiosksScreenProps {
   readonly change: ChangeController;
   readonly news: readonly KioskActivity[];
   readonly onFlow: (flow: Flow) => void;
+  readonly onReady: () => void;
 }
 
-export function KiosksScreen({ view, change, news, onFlow: openFlow }: KiosksScreenProps) {
+export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: KiosksScreenProps) {
   const onFlow = (flow: Flow) => {
     change.dismiss();
     openFlow(flow);
   };
-  const siteActions = <SiteActions view={view} onFlow={onFlow} />;
+  const siteActions = <SiteActions view={view} onFlow={onFlow} onReady={onReady} />;
   const blockedReason = findBlockedReason(view, change);
   return (
     <div className="page kiosks">
@@ -97,7 +98,7 @@ function NewsList({ news, timeZone }: { news: readonly KioskActivity[]; timeZone
 }
 
 /** What can be done for the site as a whole and for this machine, and what one failure would cost a small site. */
-function SiteActions({ view, onFlow }: Pick<KiosksScreenProps, 'view' | 'onFlow'>) {
+function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlow' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;
   const failureCost = describeFailureCost(view.memberCount);
@@ -111,6 +112,9 @@ function SiteActions({ view, onFlow }: Pick<KiosksScreenProps, 'view' | 'onFlow'
           {messages.kiosks.add}
         </Button>
       )}
+      <Button icon={ClipboardCheck} onClick={onReady}>
+        {messages.ready.title}
+      </Button>
       {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
     </section>
   );

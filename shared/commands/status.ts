@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Incarnation, KioskId, Slot } from '../ballot';
+import type { Check } from '../domain/findings';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatReserve } from '../i18n/reserveText';
 import type { Definition } from './definition';
@@ -10,6 +11,8 @@ const requestSchema = z.strictObject({
   op: z.literal('status'),
   /** Makes the client poll the status repeatedly. The kiosk ignores this field. */
   watch: z.literal(true).optional(),
+  /** Asks for `checks` in the response. Only `doctor` does. */
+  checks: z.literal(true).optional(),
 });
 
 export type StatusRequest = z.infer<typeof requestSchema>;
@@ -45,6 +48,8 @@ export interface StatusResponse {
   readonly reserves?: readonly ReserveView[];
   /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */
   readonly reserve?: LocalReserveView;
+  /** This kiosk's checks from "Ready for tonight?", if the request has asked for them. */
+  readonly checks?: readonly Check[];
 }
 
 export const status = {

@@ -1,22 +1,15 @@
 import { constants } from 'node:fs';
-import { access, lstat, open, rm, stat, statfs } from 'node:fs/promises';
+import { access, lstat, open, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { EXPIRY_WARNING_MS } from '../../../shared/constants';
-import type { SiteFile } from '../../../shared/domain/site';
-import { BUNDLE_FILES, type Bundle, bundleFolder, readExpiry, readSerial } from '../../site/load';
-import { renewalInstructions } from '../../site/remedies';
-import { loadTicketPublicKeys, TICKET_KEY_FILE } from '../../site/ticketKeys';
+import type { Check } from '../../../shared/domain/findings';
+import * as texts from '../../../shared/i18n/en';
+import { checkDisk } from '../../../shared/readiness/checks';
+import { KEYS_FILE, keysFolder } from '../../site/keyFiles';
+import type { Keyring } from '../../site/keyring';
+import { formatFingerprint } from '../../site/keys';
+import { readFreeSpace } from '../../status/diskSpace';
 import { readOfflineSales } from '../offlineSales';
 import { readOwner } from '../source';
-
-export interface Check {
-  readonly name: string;
-  /** `warningCheck` means that the checked item works but needs attention. `badCheck` means that it does not work or will soon fail. */
-  readonly state: 'good' | 'warning' | 'bad';
-  /** What the check found, as a message for the operator. */
-  readonly what: string;
-  readonly remedy: string | null;
-}
 
 export function goodCheck(name: string, what: string): Check {
   return { name, state: 'good', what, remedy: null };
@@ -33,10 +26,6 @@ export function badCheck(name: string, what: string, remedy: string | null = nul
 
 const NODE_MINIMUM = [20, 18] as const;
 const GROUP_AND_OTHERS_MODE = 0o077;
-const MIB = 1024 * 1024;
-/** Thresholds for free disk space. A season with a million sales needs about 500 MiB at each kiosk. */
-const SPACE_WARNING_BYTES = 2_048 * MIB;
-const SPACE_BAD_BYTES = 200 * MIB;
 const PROBE_COUNT = 30;
 const PROBE_BYTES = 4_096;
 /** Thresholds for fsync latency. Every sale waits for an fsync on a majority of the kiosks. */
@@ -51,39 +40,18 @@ export function checkRuntime(version: string): Check {
     : badCheck('runtime', `Node ${version} is too old`, `install Node ${NODE_MINIMUM.join('.')} or later`);
 }
 
-export async function checkCertificate(
-  folder: string,
-  site: SiteFile,
-  kiosk: number,
-  bundle: Bundle,
-  now: number,
-): Promise<readonly Check[]> {
-  const renewalAdvice = renewalInstructions(kiosk);
-  const expiresAt = readExpiry(bundle);
-  const date = new Date(expiresAt).toISOString().slice(0, 10);
-  const checks: Check[] = [];
-  if (site.revoked?.includes(readSerial(bundle.cert)) === true)
-    checks.push(badCheck('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renewalAdvice}`));
-  else if (expiresAt - now < EXPIRY_WARNING_MS)
-    checks.push(warningCheck('certificate', `it ends on ${date}, and no kiosk links with it after that`, renewalAdvice));
-  else checks.push(goodCheck('certificate', `good until ${date}`));
-  for (const name of [BUNDLE_FILES.key, TICKET_KEY_FILE]) {
-    const file = path.join(bundleFolder(folder, kiosk), name);
-    const stats = await stat(file).catch(() => null);
-    if (stats === null)
-      checks.push(
-        warningCheck(
-          'keys',
-          `there is no ${file}: this kiosk sells, and prints no tickets`,
-          `copy certificates/kiosk-${kiosk} whole from where the site was made`,
-        ),
-      );
-    else if (process.platform !== 'win32' && (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
-      checks.push(badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`));
-  }
-  const publicKeys = await loadTicketPublicKeys(folder);
-  if (!publicKeys.ok) checks.push(warningCheck('keys', publicKeys.message, 'until then this kiosk knows no tickets of a changed key'));
-  return checks;
+/** Checks keys that could be loaded: that the site still trusts them, and that nobody else on this machine can read them. */
+export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyring): Promise<Check> {
+  const trust = keyring.trust(kiosk);
+  if (trust === 'stolen' || trust === 'lost')
+    return badCheck('keys', `they were entered as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
+  const file = path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
+  if (process.platform !== 'win32' && ((await stat(file)).mode & GROUP_AND_OTHERS_MODE) !== 0)
+    return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
+  return goodCheck(
+    'keys',
+    `the site file pins them; the site's fingerprint is ${formatFingerprint(keyring.uid, keyring.chain(kiosk).at(-1)!)}`,
+  );
 }
 
 export async function checkDataFolder(data: string, uid: string, kiosk: number): Promise<Check> {
@@ -132,12 +100,7 @@ export async function checkLedger(data: string, uid: string): Promise<Check | nu
 }
 
 export async function checkDiskSpace(data: string): Promise<Check> {
-  const { bavail, bsize } = await statfs(await findExistingFolder(data));
-  const freeBytes = bavail * bsize;
-  const what = `${Math.round(freeBytes / MIB)} MiB free`;
-  const remedy = 'free some space on the disk of the data folder, or move the folder to a larger one while the kiosk is stopped';
-  if (freeBytes < SPACE_BAD_BYTES) return badCheck('disk space', what, remedy);
-  return freeBytes < SPACE_WARNING_BYTES ? warningCheck('disk space', what, remedy) : goodCheck('disk space', what);
+  return { name: 'disk space', ...checkDisk(await readFreeSpace(await findExistingFolder(data)), texts) };
 }
 
 /** Measures the latency of small synced writes, like those that store a Paxos vote, on the disk of the data folder. */

@@ -16,11 +16,14 @@ import { skipBecause } from '../../../shared/testing/skip';
 import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
-import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
+import { tlsOptions } from '../../mesh/tls';
+import { KEYS_FILE, keysFolder, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles';
+import { EMPTY_KEYRING } from '../../site/keyring';
+import { loadSite, siteFileIn } from '../../site/load';
 import { checkRuntime } from './checks';
 import { runChecks } from './doctor';
 import { checkFonts, hasGlyph } from './fonts';
-import { checkAddress, checkPeer, checkPrinter } from './network';
+import { checkAddress, checkPeer, checkPrinters } from './network';
 
 let root: string;
 let folder: string;
@@ -46,10 +49,9 @@ afterEach(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-/** Starts a server that looks like a kiosk to the doctor. It uses the certificate of kiosk `certificateOf`, and reports `date` as its time. */
-async function startPeer(kiosk: number, certificateOf = kiosk, date: string | null = null): Promise<void> {
-  const bundle = unwrap(await loadBundle(folder, certificateOf));
-  const server = https.createServer({ ...bundle, requestCert: true, rejectUnauthorized: true }, (_request, response) => {
+/** Starts a server that looks like a kiosk to the doctor. It uses the keys of kiosk `keysOf`, and reports `date` as its time. */
+async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = null, siteFolder = folder) {
+  const server = https.createServer({ ...tlsOptions(unwrap(readKeys(siteFolder, keysOf))), requestCert: true }, (_request, response) => {
     if (date !== null) response.setHeader('date', date);
     response.writeHead(404).end();
   });
@@ -58,6 +60,7 @@ async function startPeer(kiosk: number, certificateOf = kiosk, date: string | nu
     server.closeAllConnections();
     server.close();
   });
+  return server;
 }
 
 async function findCheck(name: string) {
@@ -75,7 +78,7 @@ describe('the doctor', () => {
     for (const name of [
       'runtime',
       'site file',
-      'certificate',
+      'keys',
       'data folder',
       'disk space',
       'disk speed',
@@ -86,7 +89,7 @@ describe('the doctor', () => {
       'printer',
     ])
       expect(checks.map((check) => check.name)).toContain(name);
-    expect(checks.find(({ name }) => name === 'clock of kiosk 2')).toMatchObject({ state: 'good', what: 'agrees with this one' });
+    expect(checks.find(({ name }) => name === 'clock of kiosk 2')).toMatchObject({ state: 'good', what: 'Agrees with the others' });
     expect(await readdir(data)).toEqual([]);
     for (const { state, remedy } of checks) expect(remedy === null).toBe(state === 'good');
   });
@@ -95,12 +98,12 @@ describe('the doctor', () => {
     await Promise.all([startPeer(2, 2, new Date(Date.now() - 3_600_000).toUTCString()), startPeer(3, 2)]);
     expect(await findCheck('clock of kiosk 2')).toMatchObject({
       state: 'bad',
-      what: expect.stringMatching(/^3(599|600|601) s apart/),
-      remedy: expect.stringContaining('NTP'),
+      what: expect.stringMatching(/^(59|60) min behind/),
+      remedy: expect.stringContaining('automatic date and time'),
     });
     expect(await findCheck('kiosk 3')).toMatchObject({
       state: 'bad',
-      what: expect.stringContaining('answers kiosk-2'),
+      what: expect.stringContaining('kiosk 2 answers'),
       remedy: expect.stringContaining('change address 3'),
     });
     await closers.splice(0).reduce((previous, close) => previous.then(() => void close()), Promise.resolve());
@@ -111,26 +114,28 @@ describe('the doctor', () => {
     });
   });
 
-  it('finds faults of certificate, keys and data folder', async (context) => {
+  it('sends nothing to a machine of another site, or to a stolen kiosk', async () => {
+    const otherFolder = path.join(root, 'other');
+    await cli('site', 'create', otherFolder, '--site', 'test', '--kiosks', '3');
+    await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [3] });
+    const onRequest = vi.fn();
+    for (const server of [await startPeer(2, 2, null, otherFolder), await startPeer(3)]) server.on('request', onRequest);
+    expect(await findCheck('kiosk 2')).toMatchObject({ state: 'bad', what: expect.stringContaining('its key is not known here') });
+    expect(await findCheck('kiosk 3')).toMatchObject({ state: 'bad', what: expect.stringContaining('stolen') });
+    expect(onRequest).not.toHaveBeenCalled();
+  });
+
+  it('finds faults of keys and data folder', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
-    await cli('site', 'renew', folder, '--kiosk', '1', '--days', '10');
-    expect(await findCheck('certificate')).toMatchObject({
-      state: 'warning',
-      what: expect.stringMatching(/^it ends on 20/),
-      remedy: expect.stringContaining('renew'),
-    });
-    await cli('site', 'revoke', folder, '--kiosk', '1');
-    expect(await findCheck('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('revoked') });
-    await chmod(path.join(bundleFolder(folder, 1), 'kiosk.key'), 0o644);
+    const keysFile = path.join(keysFolder(folder, 1), KEYS_FILE);
+    await chmod(keysFile, 0o644);
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
-    await chmod(path.join(bundleFolder(folder, 1), 'kiosk.key'), 0o600);
-    await rm(path.join(folder, 'tickets.pub'));
-    expect(await findCheck('keys')).toMatchObject({
-      state: 'warning',
-      what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
-    });
-    await rm(path.join(bundleFolder(folder, 1), 'kiosk.crt'));
-    expect(await findCheck('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('there is no certificate') });
+    await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
+    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('entered as stolen') });
+    await writeFile(keysFile, await readFile(path.join(keysFolder(folder, 2), KEYS_FILE)));
+    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('not those that the site file pins') });
+    await rm(keysFile);
+    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('are missing') });
     await mkdir(data);
     await chmod(data, 0o755);
     expect(await findCheck('data folder')).toMatchObject({ state: 'warning', remedy: expect.stringContaining('chmod 700') });
@@ -254,20 +259,20 @@ describe('the doctor', () => {
   it('checks the printers like the kiosk does: one that is ready is enough', async (context) => {
     skipOnWindows(context, 'Windows has no CUPS');
     const printer = (name: string, state: PrinterState) => ({ name, label: `The ${name}`, isDefault: false, state, detail: null });
-    const checkWith = (...printers: readonly PrinterView[]) => checkPrinter({ printers: async () => printers });
-    expect(await checkWith(printer('box', 'ready'))).toEqual([{ name: 'printer', state: 'good', what: 'The box', remedy: null }]);
+    const checkWith = (...printers: readonly PrinterView[]) => checkPrinters({ printers: async () => printers });
+    expect(await checkWith(printer('box', 'ready'))).toEqual([{ name: 'printer', state: 'good', what: 'The box: Ready', remedy: null }]);
     expect(await checkWith(printer('box', 'stopped'))).toMatchObject([
-      { state: 'bad', what: 'The box: stopped', remedy: expect.stringContaining('cupsenable box') },
+      { state: 'bad', what: 'The box: Stopped', remedy: expect.stringContaining('cupsenable box') },
     ]);
     expect(await checkWith(printer('box', 'out_of_paper'), printer('office', 'ready'))).toMatchObject([
-      { state: 'warning', what: 'The box: out of paper', remedy: expect.stringContaining('add paper') },
+      { state: 'warning', what: 'The box: Out of paper', remedy: expect.stringContaining('Add paper') },
       { state: 'good' },
     ]);
     expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([
-      { state: 'bad', remedy: expect.stringContaining('switched on') },
+      { state: 'bad', remedy: expect.stringContaining('on and connected') },
     ]);
     expect(await checkWith()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no printer is set up') }]);
-    expect(await checkPrinter({ printers: async () => null })).toMatchObject([
+    expect(await checkPrinters({ printers: async () => null })).toMatchObject([
       { state: 'warning', what: expect.stringContaining('no printing system'), remedy: expect.stringContaining('systemctl start cups') },
     ]);
   });
@@ -289,13 +294,14 @@ describe('the doctor', () => {
 });
 
 it('gives up on a peer that trickles its response', async () => {
-  const bundle = unwrap(await loadBundle(folder, 2));
-  const server = createTlsServer({ ...bundle }, (socket) => {
+  const server = createTlsServer(tlsOptions(unwrap(readKeys(folder, 2))), (socket) => {
     socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\nSlow: ');
     const trickle = setInterval(() => socket.write('x'), 100);
     socket.on('close', () => clearInterval(trickle));
   });
   await new Promise<void>((resolve) => server.listen(site.kiosks[1]!.port, '127.0.0.1', resolve));
   closers.push(() => server.close());
-  expect(await checkPeer(site, site.kiosks[1]!, bundle)).toMatchObject([{ what: expect.stringContaining('(no answer)') }]);
+  expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject([
+    { what: expect.stringContaining('(no answer)') },
+  ]);
 });

@@ -1,21 +1,12 @@
 import path from 'node:path';
+import type { Check } from '../../../shared/domain/findings';
 import { dataFolder } from '../../site/folders';
-import { findKiosk, loadBundle, loadSite } from '../../site/load';
-import { renewalInstructions } from '../../site/remedies';
+import { loadKeys } from '../../site/keyFiles';
+import { findKiosk, loadSite } from '../../site/load';
 import { TimeoutError, withTimeout } from '../../timeout';
-import {
-  badCheck,
-  type Check,
-  checkCertificate,
-  checkDataFolder,
-  checkDiskSpace,
-  checkDiskSpeed,
-  checkLedger,
-  checkRuntime,
-  goodCheck,
-} from './checks';
+import { badCheck, checkDataFolder, checkDiskSpace, checkDiskSpeed, checkKeys, checkLedger, checkRuntime, goodCheck } from './checks';
 import { checkFonts } from './fonts';
-import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
+import { checkAddress, checkPeer, checkPort, checkPrinters, checkStatus, fetchStatus } from './network';
 
 /** Runs every applicable check without changing anything. If `dataPath` is null, the default data folder is checked. */
 export async function runChecks(kiosk: number, siteFile: string, dataPath: string | null): Promise<readonly Check[]> {
@@ -26,22 +17,20 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   if (!self.ok) return [...checks, badCheck('site file', self.message, 'name one of these')];
   checks.push(goodCheck('site file', `site ${site.value.site}, ${site.value.kiosks.length} kiosks`));
   const folder = path.dirname(siteFile);
-  const bundle = await loadBundle(folder, kiosk, site.value.uid);
-  if (bundle.ok) checks.push(...(await checkCertificate(folder, site.value, kiosk, bundle.value, Date.now())));
-  else
-    checks.push(badCheck('certificate', bundle.message, `if this machine's clock is right: a new bundle, ${renewalInstructions(kiosk)}`));
+  const keys = loadKeys(folder, site.value, kiosk);
+  checks.push(keys.ok ? await checkKeys(folder, kiosk, keys.value.keyring) : badCheck('keys', keys.message));
   const data = dataPath ?? dataFolder(site.value.site, kiosk);
   checks.push(...(await checkDisk(data, site.value.uid, kiosk)));
   const status = await fetchStatus(data);
   checks.push(checkStatus(status, kiosk, siteFile));
-  checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
+  checks.push(await checkPort(site.value, self.value, keys.ok ? keys.value : null, status !== null));
   const linkedKiosks = status?.connected ?? [];
   const addressCheck = await checkAddress(site.value, self.value);
   // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
   checks.push(addressCheck.state === 'bad' && linkedKiosks.length > 0 ? { ...addressCheck, state: 'warning' } : addressCheck);
-  if (bundle.ok) {
+  if (keys.ok) {
     const peers = site.value.kiosks.filter(({ id }) => id !== kiosk);
-    const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, bundle.value)));
+    const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, keys.value)));
     for (const [index, { id }] of peers.entries()) {
       const [linkCheck, ...otherChecks] = peerChecks[index]!;
       // A peer that can't be reached from here is fine if it is linked anyway: only one of the two kiosks has to reach the other.
@@ -49,7 +38,11 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
       checks.push(isLinked ? goodCheck(linkCheck!.name, 'linked, though it cannot be called from here') : linkCheck!, ...otherChecks);
     }
   }
-  checks.push(...(await checkPrinter()), ...(await checkFonts(site.value)));
+  checks.push(...(await checkPrinters()), ...(await checkFonts(site.value)));
+  // A running kiosk adds the checks that only it can answer. Clocks, disk and sales were measured above, and more exactly.
+  for (const check of status?.checks ?? [])
+    if (!['clock', 'disk', 'sales'].includes(check.name))
+      checks.push(check.name === 'printer' ? { ...check, name: 'chosen printer' } : check);
   return checks;
 }
 

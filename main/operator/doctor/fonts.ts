@@ -1,6 +1,7 @@
+import type { Check } from '../../../shared/domain/findings';
 import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
-import { type Check, goodCheck, warningCheck } from './checks';
+import { goodCheck, warningCheck } from './checks';
 
 /** At most this many characters are checked, because each check starts a process. That is enough to detect a missing writing system. */
 const LETTERS_MAX = 64;

@@ -1,32 +1,36 @@
 import { lookup, Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
 import os from 'node:os';
-import type { PrinterState } from '../../../shared/api/printing';
 import type { StatusResponse } from '../../../shared/commands/status';
-import { certificateName, type KioskSpec, type SiteFile } from '../../../shared/domain/site';
+import type { Check } from '../../../shared/domain/findings';
+import type { KioskSpec, SiteFile } from '../../../shared/domain/site';
+import * as texts from '../../../shared/i18n/en';
+import { checkClock, checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
 import { isLoopback, listenHost } from '../../mesh/addresses';
-import { describeCertificateFault, isCertificateFault } from '../../mesh/refusals';
+import { checkKey, findKeyRefusal } from '../../mesh/admission';
+import { connectTls, createAgent } from '../../mesh/tls';
 import { CupsSpooler, type Spooler } from '../../printing';
-import type { Bundle } from '../../site/load';
 import { isInstalled, toolCommand } from '../../site/remedies';
+import type { LoadedSiteFiles } from '../../site/siteFiles';
 import { withTimeout } from '../../timeout';
-import { badCheck, type Check, goodCheck, warningCheck } from './checks';
+import { badCheck, goodCheck, warningCheck } from './checks';
 
 const LOCAL_HOST = '127.0.0.1';
 const PEER_TIMEOUT_MS = 3_000;
 const MS_PER_SECOND = 1_000;
-/** Thresholds for clock skew. It affects certificates and reports, but not sales. */
-const SKEW_WARNING_S = 5;
-const SKEW_BAD_S = 300;
+
+type Keys = Pick<LoadedSiteFiles, 'keys' | 'keyring'>;
 
 /** Returns the status of the kiosk that uses this data folder, or null if it is not running. */
 export async function fetchStatus(data: string): Promise<StatusResponse | null> {
   try {
     const connection = await Connection.open(await findEndpoint(data));
-    const response = await connection.execute({ op: 'status' });
+    const response = await connection.execute({ op: 'status', checks: true });
     connection.close();
     return response.ok && response.op === 'status' ? response : null;
   } catch {
@@ -56,13 +60,13 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
 }
 
 /** Checks that the port is free or, if the kiosk is running, that the kiosk itself is listening on it. */
-export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle | null, isRunning: boolean): Promise<Check> {
+export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | null, isRunning: boolean): Promise<Check> {
   const name = 'port';
   const { port } = self;
   const host = listenHost(site, self);
-  if (isRunning && bundle !== null) {
-    const result = await probe({ ...self, host: host ?? LOCAL_HOST }, bundle);
-    if (result.kind === 'response' && result.commonName === certificateName(self.id)) return goodCheck(name, `${port} is this kiosk's`);
+  if (isRunning && keys !== null) {
+    const result = await probe({ ...self, host: host ?? LOCAL_HOST }, keys);
+    if (result.kind === 'response') return goodCheck(name, `${port} is this kiosk's`);
   }
   const errorCode = await new Promise<string | null>((resolve) => {
     const server = net.createServer();
@@ -114,7 +118,7 @@ async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
-export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle): Promise<readonly Check[]> {
+export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<readonly Check[]> {
   const name = `kiosk ${peer.id}`;
   const address = `${peer.host}:${peer.port}`;
   const resolvedAddresses = await resolveHost(peer.host);
@@ -123,28 +127,17 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle)
       badCheck(name, `${peer.host} leads to this machine itself`, 'correct its host in the site file, or the hosts file of this machine'),
     ];
   const startedAt = Date.now();
-  const result = await probe(peer, bundle);
+  const result = await probe(peer, keys);
   const elapsedMs = Date.now() - startedAt;
   if (result.kind === 'error') return [explainProbeError(peer, result.code)];
-  if (result.commonName !== certificateName(peer.id))
-    return [
-      badCheck(
-        name,
-        `at ${address} answers ${result.commonName}`,
-        `correct the address of one of them: change address ${peer.id} HOST:PORT`,
-      ),
-    ];
-  return [goodCheck(name, `answers at ${address} in ${elapsedMs} ms`), checkClock(peer.id, result.date, (startedAt + Date.now()) / 2)];
+  if (result.kind === 'stranger')
+    return [badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`)];
+  return [goodCheck(name, `answers at ${address} in ${elapsedMs} ms`), checkPeerClock(peer.id, result.date, (startedAt + Date.now()) / 2)];
 }
 
 function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
   const name = `kiosk ${id}`;
   const address = `${host}:${port}`;
-  if (isCertificateFault(code)) {
-    const remedy =
-      'set the clocks of both machines; if they are right, renew the certificates where the site was made, or correct the address';
-    return badCheck(name, `at ${address}: ${describeCertificateFault(code)}`, remedy);
-  }
   if (code === 'ECONNREFUSED')
     return warningCheck(
       name,
@@ -153,67 +146,50 @@ function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
     );
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
     return badCheck(name, `the name ${host} is not known here`, "correct its host in the site file, or the network's name service");
-  if (code === 'ECONNRESET' || code === 'EPROTO') {
-    const remedy = "is it this site's kiosk, and does it take this kiosk's certificate? Look at its log file";
+  if (code === 'ECONNRESET' || code === 'EPIPE' || code === 'EPROTO' || code.startsWith('ERR_SSL')) {
+    const remedy = "is it this site's kiosk, and does it know this kiosk's key? Look at its log file";
     return badCheck(name, `at ${address} something hangs up at once`, remedy);
   }
   const remedy = 'is the machine on, and the cable in? One of the two firewalls must let the other kiosk in';
   return badCheck(name, `${address} does not answer (${code})`, remedy);
 }
 
-function checkClock(kiosk: number, peerTime: number, localTime: number): Check {
+function checkPeerClock(kiosk: number, peerTime: number, localTime: number): Check {
   const name = `clock of kiosk ${kiosk}`;
   if (Number.isNaN(peerTime)) return warningCheck(name, 'it does not tell its time', `update kiosk ${kiosk}`);
   // The Date header is truncated to whole seconds, so add half a second.
-  const skewSeconds = Math.abs(peerTime + MS_PER_SECOND / 2 - localTime) / MS_PER_SECOND;
-  const what = skewSeconds < 1 ? 'agrees with this one' : `${skewSeconds.toFixed(0)} s apart from this one`;
-  const remedy = 'set both clocks by the network (NTP): on Debian, apt install systemd-timesyncd';
-  if (skewSeconds > SKEW_BAD_S) return badCheck(name, what, remedy);
-  return skewSeconds > SKEW_WARNING_S ? warningCheck(name, what, remedy) : goodCheck(name, what);
+  return { name, ...checkClock(peerTime + MS_PER_SECOND / 2 - localTime, texts) };
 }
 
 type ProbeResult =
-  { readonly kind: 'response'; readonly commonName: string; readonly date: number } | { readonly kind: 'error'; readonly code: string };
+  | { readonly kind: 'response'; readonly date: number }
+  | { readonly kind: 'stranger'; readonly why: string }
+  | { readonly kind: 'error'; readonly code: string };
 
-/** Makes one HTTPS request to a kiosk, and returns the name in its certificate and its time, in ms since 1970. */
-function probe({ host, port }: KioskSpec, bundle: Bundle): Promise<ProbeResult> {
+/** Dials a kiosk as the mesh does. If it proves the right key, asks it for its time, in ms since 1970. Nothing is sent to anybody else. */
+async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Promise<ProbeResult> {
   const controller = new AbortController();
-  const result = new Promise<ProbeResult>((resolve) => {
-    let commonName = 'nobody';
-    const request = https.get(
-      {
-        host,
-        port,
-        path: '/',
-        ...bundle,
-        agent: false,
-        signal: controller.signal,
-        checkServerIdentity: (_host, certificate) => {
-          commonName = String(certificate.subject?.CN);
-          return undefined;
-        },
-      },
-      (response) => {
-        response.destroy();
-        resolve({ kind: 'response', commonName, date: Date.parse(response.headers.date ?? '') });
-      },
-    );
-    request.on('error', (error: NodeJS.ErrnoException) => resolve({ kind: 'error', code: error.code ?? error.message }));
-  });
-  return withTimeout(result, PEER_TIMEOUT_MS, host).catch(() => {
+  const { signal } = controller;
+  const timer = setTimeout(() => controller.abort(), PEER_TIMEOUT_MS);
+  try {
+    const { socket, peer } = await connectTls({ host, port, keys, signal });
+    const key = checkKey({ keyring, acceptsVouched: () => true, onLostKey: () => undefined }, peer);
+    const why = findKeyRefusal(key)?.message ?? (key.ok && key.kiosk !== id ? `kiosk ${key.kiosk} answers` : null);
+    if (why !== null) return { kind: 'stranger', why };
+    const request = https.get({ host, port, agent: createAgent(socket) }).on('error', () => undefined);
+    const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];
+    response.destroy();
+    return { kind: 'response', date: Date.parse(response.headers.date ?? '') };
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return { kind: 'error', code: signal.aborted ? 'no answer' : (code ?? message) };
+  } finally {
+    clearTimeout(timer);
     controller.abort();
-    return { kind: 'error', code: 'no answer' };
-  });
+  }
 }
 
-const PRINTER_PROBLEMS: Readonly<Record<Exclude<PrinterState, 'ready' | 'untold'>, readonly [what: string, remedy: string]>> = {
-  out_of_paper: ['out of paper', 'add paper; printing then continues by itself'],
-  stopped: ['stopped', 'see to paper and jams, then: cupsenable NAME'],
-  unreachable: ['cannot be reached', 'check that it is switched on and plugged in; it then reconnects by itself'],
-  none: ['gone', 'choose another printer at the kiosk'],
-};
-
-export async function checkPrinter(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
+export async function checkPrinters(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
   if (process.platform === 'win32') return [goodCheck('printer', "Windows tells of its printers in the kiosk's window alone")];
   const pdfAdvice = 'or go on with the PDF folder';
   const printers = await spooler.printers();
@@ -229,15 +205,12 @@ export async function checkPrinter(spooler: Pick<Spooler, 'printers'> = new Cups
     return [
       warningCheck('printer', 'no printer is set up: tickets go to the PDF folder', `set it up at http://localhost:631, ${pdfAdvice}`),
     ];
-  // One ready printer is enough, so if there is one, problems with the others are only warnings.
-  const reportProblem = printers.some(({ state }) => isReady(state)) ? warningCheck : badCheck;
-  return printers.map(({ label, name, state, detail }) => {
-    if (isReady(state)) return goodCheck('printer', label);
-    const [what, remedy] = PRINTER_PROBLEMS[state];
-    return reportProblem('printer', `${label}: ${what}${detail === null ? '' : ` (${detail})`}`, remedy.replace('NAME', name ?? label));
+  const checks = printers.map(({ label, name, state, detail }): Check => {
+    const { what, remedy, ...finding } = checkPrinter({ label, state }, texts);
+    const command = state === 'stopped' ? ` To resume it: cupsenable ${name ?? label}` : '';
+    return { name: 'printer', ...finding, what: detail ? `${what} (${detail})` : what, remedy: remedy && remedy + command };
   });
-}
-
-function isReady(state: PrinterState): state is 'ready' | 'untold' {
-  return state === 'ready' || state === 'untold';
+  // One ready printer is enough, so if there is one, problems with the others are only warnings.
+  const hasReadyPrinter = checks.some(({ state }) => state === 'good');
+  return checks.map((check) => (hasReadyPrinter && check.state === 'bad' ? { ...check, state: 'warning' } : check));
 }

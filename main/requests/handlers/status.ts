@@ -1,15 +1,18 @@
 import { formatBallot } from '../../../shared/ballot';
-import type { StatusResponse } from '../../../shared/commands/status';
+import type { StatusRequest, StatusResponse } from '../../../shared/commands/status';
+import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
+import { listOwnChecks } from '../../../shared/readiness/readiness';
 import { currentReserves } from '../../status/reserveViews';
 import { RUNTIME } from '../../status/view';
 import { APP_VERSION } from '../../version';
 import type { HandlerDeps } from './submitter';
 
-export function handleStatus(deps: HandlerDeps): StatusResponse {
+export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusResponse {
   const replica = deps.driver.view();
   const problem = deps.engine.problem;
-  const { role, reason, kiosks, warnings, site } = deps.feed.view;
+  const { view } = deps.feed;
+  const { role, reason, kiosks, warnings, site } = view;
   const [reserves, reserve] = [currentReserves(deps.driver), deps.engine.escrow.view()];
   return {
     ok: true,
@@ -34,5 +37,6 @@ export function handleStatus(deps: HandlerDeps): StatusResponse {
     warnings: warnings.map(toEnglish),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),
+    ...(request.checks ? { checks: listOwnChecks(view, Date.now() - view.clockOffMs, texts) } : {}),
   };
 }

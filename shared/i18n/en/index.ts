@@ -5,6 +5,7 @@ export * from './frame';
 export * from './kiosks';
 export * from './log';
 export * from './printing';
+export * from './ready';
 export * from './reports';
 export * from './sales';
 export * from './sell';

@@ -1,0 +1,68 @@
+import { mkdir } from 'node:fs/promises';
+import path from 'node:path';
+import { FakeClock, findClockLibrary } from './harness/clock';
+import { expect, test } from './harness/cluster';
+import { Namespace } from './harness/namespace';
+import { saveSettings } from './helpers/api';
+import { createManager, press, resize } from './helpers/clerk';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
+
+test('"Ready for tonight?" shows the faults of every kiosk with their remedies, and which kiosk can be switched off', async ({
+  cluster,
+  cups,
+}) => {
+  const clockLibrary = findClockLibrary();
+  test.skip(clockLibrary === null, 'needs libfaketime');
+  const mounts = await Namespace.open();
+  if (typeof mounts === 'string') return test.skip(true, mounts);
+  try {
+    // Kiosk 1 has lost its printer, the clock of kiosk 2 is an hour ahead, and the disk of kiosk 3 is nearly full.
+    await cluster.editSite((site) => ({ ...site, events: site.events.map((event) => ({ ...event, keep: 5 })) }));
+    const clock = await FakeClock.create(clockLibrary!, path.join(cluster.folder, 'clock'));
+    await clock.setOffset(3_600);
+    await mounts.run('mkdir $1; mount -t tmpfs -o size=100m,mode=0700 none $1', cluster.dataFolder(3));
+    cluster.launch(2, { env: clock.environment });
+    cluster.launch(3, { wrapper: mounts.commandPrefix });
+    const { app, page } = await cluster.open(1);
+    await cluster.waitUntilSelling(1);
+    await createManager(page, 'Maria', '4711');
+    await press(page, /Maria/, /Ready for tonight/);
+    const site = page.getByTestId('ready-site');
+    const kiosk = (id: number) => page.getByTestId(`ready-${id}`);
+    const check = (id: number, name: string) => kiosk(id).locator(`[data-check=${name}]`);
+    await expect(check(1, 'printer')).toContainText('The front printer: Ready');
+    await cups.kill();
+    await expect(check(2, 'clock')).toContainText(/60 min ahead of the others.*automatic date and time/);
+    await expect(check(3, 'disk')).toContainText(/MB free.*Delete other files/);
+    await expect(check(2, 'reserve')).toContainText('6 tickets');
+    await expect(site).toContainText(/Not ready yet.*No kiosk has reported a backup/);
+    await expect(page.locator('[data-switch-off=yes]')).toHaveCount(3);
+
+    // A backup at any kiosk is one of the site.
+    const target = path.join(cluster.folder, 'stick');
+    await mkdir(target);
+    await cluster.askUntilOk(2, { op: 'backups', target });
+    await expect(site.locator('[data-check=backups]')).toContainText(/Last one \d+ s ago, at kiosk 2/);
+    await expect(check(1, 'printer')).toContainText(/Can’t be reached.*Check that it is on and connected/);
+    await resize(app, page, 1440, 810);
+    await auditScreen(page, 'faults');
+
+    await cluster.kill(3);
+    await expect(kiosk(3)).toContainText(/Can’t be reached.*Switch it on.*Last known.*MB free/);
+    await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
+    await expect(site).toContainText('Kiosks running: 2 of 3');
+    const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
+    expect(stdout).toMatch(/\[ ok \] backups: .*at kiosk 2\n.*switching off: Keep it on.*kiosk 3/);
+
+    await saveSettings(page, { language: 'de', theme: 'dark' });
+    await page.reload();
+    await press(page, 'Kioske', 'Bereit für heute Abend?');
+    await expect(site).toContainText('Noch nicht bereit');
+    await resize(app, page, 1024, 720);
+    await page.screenshot({ path: test.info().outputPath('unreachable.png') });
+    await resize(app, page, 560, 860);
+    await expectCleanLayout(page, 'narrow');
+  } finally {
+    await mounts.close();
+  }
+});

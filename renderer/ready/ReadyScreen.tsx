@@ -1,0 +1,94 @@
+import { ArrowLeft, CircleCheck, Hand, OctagonAlert, Power, TriangleAlert } from 'lucide-react';
+import type { KioskView } from '../../shared/api/service';
+import type { Check } from '../../shared/domain/findings';
+import { assessReadiness, type KioskReadiness } from '../../shared/readiness/readiness';
+import { useNow } from '../api/clock';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { PageHeader, ScrollRegion } from '../ui/layout';
+
+/** How often the ages of the backups are updated. Everything else comes with the view. */
+const AGE_INTERVAL_MS = 5_000;
+const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
+
+/** "Ready for tonight?": one verdict for the site, and the checks of every kiosk. */
+export function ReadyScreen({ view, onBack }: { view: KioskView; onBack: () => void }) {
+  const texts = messages.ready;
+  const { state, faultCount, site, kiosks } = assessReadiness(view, useNow(AGE_INTERVAL_MS), messages);
+  const Icon = ICONS[state];
+  return (
+    <ScrollRegion className="page" aria-label={texts.title}>
+      <PageHeader title={texts.title}>
+        <Button icon={ArrowLeft} onClick={onBack}>
+          {texts.back}
+        </Button>
+      </PageHeader>
+      <div className="card ready-site" data-testid="ready-site" data-state={state}>
+        <div className="ready-verdict flex-row" role="status">
+          <Icon aria-hidden="true" />
+          <div>
+            <h3>{texts.verdicts[state]}</h3>
+            <p>{faultCount === 0 ? texts.noFaults : texts.faults(faultCount)}</p>
+          </div>
+        </div>
+        <CheckList checks={site} />
+      </div>
+      <ul className="ready-kiosks">
+        {kiosks.map((kiosk) => (
+          <KioskChecks key={kiosk.kiosk.id} {...kiosk} />
+        ))}
+      </ul>
+    </ScrollRegion>
+  );
+}
+
+function KioskChecks({ kiosk, state, checks, switchOff }: KioskReadiness) {
+  const texts = messages.ready;
+  const lastKnown = checks.filter(({ isLastKnown }) => isLastKnown);
+  const canSwitchOff = switchOff.kind === 'yes';
+  const PowerIcon = canSwitchOff ? Power : Hand;
+  return (
+    <li className="card ready-kiosk flex-column" data-testid={`ready-${kiosk.id}`} data-state={state}>
+      <div className="ready-kiosk-head flex-row">
+        <strong className="ready-number numeric" aria-hidden="true">
+          {kiosk.id}
+        </strong>
+        <h3>
+          <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
+          {kiosk.name}
+        </h3>
+        {kiosk.self && <span className="note">{texts.here}</span>}
+      </div>
+      <CheckList checks={checks.filter(({ isLastKnown }) => !isLastKnown)} />
+      {lastKnown.length > 0 && (
+        <div className="ready-last-known">
+          <h4 className="label">{texts.lastKnown}</h4>
+          <CheckList checks={lastKnown.map((check) => ({ ...check, remedy: null }))} />
+        </div>
+      )}
+      <div className="ready-switch" data-switch-off={switchOff.kind}>
+        <PowerIcon aria-hidden="true" />
+        <strong>{canSwitchOff ? texts.canSwitchOff : texts.keepOn}</strong>
+        <p>{switchOff.text}</p>
+      </div>
+    </li>
+  );
+}
+
+function CheckList({ checks }: { checks: readonly Check<keyof typeof messages.ready.names>[] }) {
+  return (
+    <ul className="ready-checks">
+      {checks.map(({ name, state, what, remedy }) => {
+        const Icon = ICONS[state];
+        return (
+          <li key={name} data-check={name} data-state={state}>
+            <Icon role="img" aria-label={messages.ready.states[state]} />
+            <strong>{messages.ready.names[name]}</strong>
+            <span>{what}</span>
+            {remedy !== null && <p>{remedy}</p>}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

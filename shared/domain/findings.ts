@@ -1,0 +1,11 @@
+export interface Finding {
+  /** `warning` means that the checked item works but needs attention. `bad` means that it does not work or will soon fail. */
+  readonly state: 'good' | 'warning' | 'bad';
+  readonly what: string;
+  /** What to do about it, or null if nothing is wrong or `what` already says so. */
+  readonly remedy: string | null;
+}
+
+export interface Check<Name extends string = string> extends Finding {
+  readonly name: Name;
+}

@@ -1,0 +1,108 @@
+// Texts for "Ready for tonight?".
+
+import type { Catalogue } from '../catalogue';
+import { ticketCount } from './plurals';
+
+export const ready: Catalogue['ready'] = {
+  title: 'Bereit für heute Abend?',
+  hint: 'Alle Kioske prüfen',
+  back: 'Zurück zu den Kiosken',
+  verdicts: { good: 'Ja, alles ist bereit', warning: 'Bereit, aber mit Hinweisen', bad: 'Noch nicht bereit' },
+  faults: (n) => `${n} ${n === 1 ? 'Punkt ist' : 'Punkte sind'} zu klären. Diese Seite aktualisiert sich selbst.`,
+  noFaults: 'Alle Prüfungen sind bestanden. Diese Seite aktualisiert sich selbst.',
+  states: { good: 'In Ordnung', warning: 'Warnung', bad: 'Störung' },
+  here: 'Dieser Kiosk',
+  lastKnown: 'Zuletzt bekannt',
+  names: {
+    sales: 'Verkauf',
+    backups: 'Sicherungen',
+    links: 'Netz',
+    version: 'Software',
+    clock: 'Uhr',
+    disk: 'Festplatte',
+    printer: 'Drucker',
+    reserve: 'Vorrat',
+    backup: 'Sicherung',
+  },
+  sales: {
+    good: (running, members) => `Der Standort verkauft. Kioske in Betrieb: ${running} von ${members}`,
+    stopped: 'Dieser Kiosk kann nicht gemeinsam mit den anderen verkaufen',
+    remedy: 'Mehr als die Hälfte der Kioske muss laufen und verbunden sein. Beheben Sie die Störungen unten.',
+  },
+  links: {
+    good: (kiosks) => `Verbunden mit Kiosk ${kiosks}`,
+    alone: 'Der einzige Kiosk dieses Standorts',
+    away: (age) => `Nicht erreichbar; letzter Kontakt vor ${age}`,
+    unseen: 'Nicht erreichbar; kein Kontakt seit dem Start dieses Kiosks',
+    awayRemedy:
+      'Schalten Sie ihn ein, starten Sie Quorum Kiosk und prüfen Sie sein Netzwerkkabel. Kommt er nicht wieder, legen Sie ihn unter „Kioske“ still.',
+    none: 'Mit keinem anderen Kiosk verbunden',
+    missing: (kiosks) => `Keine Verbindung mit Kiosk ${kiosks}`,
+    missingRemedy: 'Prüfen Sie die Kabel, und ob alle Kioske im selben Netzwerk sind.',
+    lost: 'Er hat seine Daten verloren und stimmt nicht mit ab',
+    lostRemedy: 'Nehmen Sie ihn unter „Kioske“ wieder auf.',
+    noMember: 'Kein Mitglied des Standorts',
+    noMemberRemedy: 'Warten Sie, falls er gerade beitritt. Sonst fügen Sie ihn unter „Kioske“ hinzu.',
+    behind: 'Holt den Stand der anderen auf',
+    behindRemedy: 'Lassen Sie ihn eingeschaltet. Das dauert meist weniger als eine Minute.',
+    notSelling: 'Verbunden, verkauft aber nicht',
+    notSellingRemedy: 'Gehen Sie zu diesem Kiosk. Sein Bildschirm nennt den Grund und was zu tun ist.',
+  },
+  version: {
+    older: (version, newest) => `${version}, aber ein anderer Kiosk hat ${newest}`,
+    remedy: 'Installieren Sie dort die neuere Version, sobald er ausgeschaltet werden darf.',
+  },
+  clock: {
+    good: 'Stimmt mit den anderen überein',
+    alone: 'Kein Vergleich möglich; prüfen Sie sie mit Ihrer Uhr',
+    ahead: (age) => `Geht gegenüber den anderen ${age} vor`,
+    behind: (age) => `Geht gegenüber den anderen ${age} nach`,
+    remedy:
+      'Vergleichen Sie die Kioske mit Ihrer Uhr. Stellen Sie am falschen in den Systemeinstellungen Datum und Uhrzeit auf automatisch.',
+  },
+  disk: {
+    free: (space) => `${space} frei`,
+    fullRemedy: 'Löschen Sie auf diesem Gerät andere Dateien und leeren Sie den Papierkorb. Mit voller Festplatte verkauft es nicht mehr.',
+    silent: 'Antwortet nicht',
+    silentRemedy: 'Starten Sie dieses Gerät neu. Geschieht es wieder, ersetzen Sie den Kiosk.',
+  },
+  printer: {
+    noWindow: 'Nicht nötig: läuft ohne Bildschirm',
+    folder: 'Kein Drucker: Tickets werden als PDF gespeichert',
+    folderRemedy: 'Um auf Papier zu drucken, wählen Sie an diesem Kiosk unter „Drucken“ einen Drucker.',
+  },
+  reserve: {
+    holds: (n) => `${ticketCount(n)} für den Verkauf ohne Netz`,
+    none: 'Für die laufenden Verkäufe nicht vorgesehen',
+    missing: 'Noch keine Tickets für den Verkauf ohne Netz',
+    missingRemedy: 'Lassen Sie ihn eingeschaltet und verbunden. Er erhält sie von selbst.',
+    unreported: (n) => `Verkäufe und Scans ohne Netz, die den anderen noch fehlen: ${n}`,
+    unreportedRemedy: 'Lassen Sie ihn eingeschaltet. Er meldet sie, sobald genug Kioske verbunden sind.',
+    lost: 'Sein Vorrat ist verloren; diese Tickets sind nicht verkäuflich',
+    lostRemedy: 'Sehen Sie unter „Kioske“ bei den Vorräten nach.',
+  },
+  backup: {
+    notHere: 'Nicht an diesem Kiosk',
+    never: 'Noch keine',
+    age: (age) => `Zuletzt vor ${age}`,
+    failed: (last) => `Der letzte Versuch ist fehlgeschlagen. ${last}`,
+    remedy: 'Prüfen Sie, ob das Laufwerk an diesem Kiosk steckt und Platz hat. Sichern Sie dann dort unter „Kioske“.',
+    newest: (age, kiosk) => `Zuletzt vor ${age}, an Kiosk ${kiosk}`,
+    noneInSite: 'Kein Kiosk hat eine Sicherung gemeldet',
+    siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
+  },
+  canSwitchOff: 'Darf ausgeschaltet oder aktualisiert werden',
+  keepOn: 'Eingeschaltet lassen',
+  switchOff: {
+    yes: 'Die anderen verkaufen weiter. Schalten Sie immer nur einen Kiosk aus.',
+    unreachable: 'Falls er läuft, hat er vielleicht noch Verkäufe zu melden. Verbinden Sie ihn zuerst.',
+    onlyKiosk: 'Er ist der einzige Kiosk; ohne ihn wird nichts verkauft. Warten Sie bis Kassenschluss.',
+    twoKiosks:
+      'Bei zwei Kiosken sind beide nötig. Der andere verkauft sonst nur seinen Vorrat. Warten Sie bis Kassenschluss, oder fügen Sie einen dritten hinzu.',
+    majority: (kiosks) => `Ohne ihn bleiben zu wenige Kioske zum Verkaufen. Nehmen Sie zuerst wieder in Betrieb: Kiosk ${kiosks}.`,
+    weakLinks: 'Den anderen fehlen Verbindungen, um ohne ihn zu verkaufen. Stellen Sie diese zuerst her.',
+    changing: 'Ein Kiosk wird gerade hinzugefügt oder entfernt. Warten Sie das ab.',
+    onlyHistory: 'Kein anderer laufender Kiosk hat alle früheren Verkäufe. Warten Sie, bis sie kopiert sind.',
+    unreported: 'Er hat Verkäufe oder Scans, die den anderen noch fehlen. Warten Sie, bis er sie gemeldet hat.',
+  },
+};

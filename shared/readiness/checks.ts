@@ -1,0 +1,162 @@
+// The checks that the window's "Ready for tonight?" and `doctor` share. They only judge facts that somebody else has measured.
+
+import { BACKUP_OLD_MS } from '../api/backups';
+import type { KioskReport } from '../api/kioskReport';
+import type { ChosenPrinter } from '../api/printing';
+import type { KioskSummary, KioskView } from '../api/service';
+import type { Finding } from '../domain/findings';
+import { formatAge } from '../i18n/age';
+import type { Catalogue } from '../i18n/catalogue';
+import { isCaughtUp, isMember, isOnline } from './members';
+
+export type Texts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
+
+/** What the checks need of a kiosk's view. */
+export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'why' | 'reserves' | 'pending'>;
+
+export interface KioskFacts {
+  readonly site: SiteFacts;
+  readonly kiosk: KioskSummary;
+  /** The site's time, in ms since 1970. */
+  readonly now: number;
+}
+
+/** Thresholds for free disk space. A season with a million sales needs about 500 MB at each kiosk. */
+const SPACE_WARNING_MB = 2_000;
+const SPACE_BAD_MB = 200;
+const MB_PER_GB = 1_000;
+/** Thresholds for clock skew. It affects the times in reports and the end of sales at a kiosk that is cut off. */
+const SKEW_WARNING_MS = 5_000;
+const SKEW_BAD_MS = 300_000;
+const MS_PER_SECOND = 1_000;
+
+/** The checks of one kiosk, in the order in which they are shown. One returns null if the kiosk has not reported what it needs. */
+export const KIOSK_CHECKS = {
+  links: checkLinks,
+  version: withReport(checkVersion),
+  clock: withReport(({ clockOffMs }, { site }, texts) =>
+    site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : good(texts.ready.clock.alone),
+  ),
+  disk: withReport(({ disk }, _facts, texts) => (disk === null ? null : checkDisk(disk, texts))),
+  printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
+  reserve: withReport(checkReserve),
+  backup: withReport(checkBackup),
+} satisfies Record<string, (facts: KioskFacts, texts: Texts) => Finding | null>;
+
+export type CheckName = keyof typeof KIOSK_CHECKS;
+
+/** Judges a clock that is `offsetMs` ahead of the others. */
+export function checkClock(offsetMs: number, { ready: { clock } }: Texts): Finding {
+  if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return good(clock.good);
+  const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatMs(offsetMs));
+  return (Math.abs(offsetMs) > SKEW_BAD_MS ? bad : warning)(what, clock.remedy);
+}
+
+export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: Texts): Finding {
+  if (freeMb === 'silent') return bad(disk.silent, disk.silentRemedy);
+  const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
+  if (freeMb >= SPACE_WARNING_MB) return good(what);
+  return (freeMb < SPACE_BAD_MB ? bad : warning)(what, disk.fullRemedy);
+}
+
+/** Judges a kiosk's printer, which is null if the kiosk has no window. */
+export function checkPrinter(printer: ChosenPrinter | null, { ready, print }: Texts): Finding {
+  if (printer === null) return good(ready.printer.noWindow);
+  const { label, state } = printer;
+  if (label === null) return warning(ready.printer.folder, ready.printer.folderRemedy);
+  const what = `${label}: ${print.printerStates[state]}`;
+  return state === 'ready' || state === 'untold' ? good(what) : bad(what, print.remedies[state]);
+}
+
+/** Checks that this kiosk sells together with the others. */
+export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: Texts): Finding {
+  const members = kiosks.filter(isMember);
+  if (why === null) return good(sales.good(members.filter(isOnline).length, members.length));
+  return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
+}
+
+/** Checks that at least one member has a fresh backup. Every backup has the whole site's sales. */
+export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
+  const newest = findNewestBackup(kiosks, now);
+  if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
+  const what = backup.newest(formatMs(newest.ageMs), newest.kiosk);
+  return newest.ageMs < BACKUP_OLD_MS ? good(what) : warning(what, backup.remedy);
+}
+
+/** Returns the member with the newest good backup, and that backup's age, or null if none has reported one. */
+export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): { readonly kiosk: number; readonly ageMs: number } | null {
+  const backups = kiosks.flatMap((kiosk) => {
+    const ageMs = kiosk.report === null || !isMember(kiosk) || kiosk.stolen !== null ? null : findBackupAge(kiosk.report, now);
+    return ageMs === null ? [] : [{ kiosk: kiosk.id, ageMs }];
+  });
+  return backups.sort((a, b) => a.ageMs - b.ageMs)[0] ?? null;
+}
+
+/** A backup from the future was made while the clock was wrong, so it does not count as fresh either. */
+function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number | null {
+  const lastGoodAt = backup?.lastGoodAt ?? null;
+  return lastGoodAt === null ? null : Math.abs(now + clockOffMs - lastGoodAt);
+}
+
+function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): Finding {
+  if (!isOnline(kiosk)) return bad(kiosk.heardMs === null ? links.unseen : links.away(formatMs(kiosk.heardMs)), links.awayRemedy);
+  if (kiosk.standing === 'lost') return bad(links.lost, links.lostRemedy);
+  if (!isMember(kiosk)) return warning(links.noMember, links.noMemberRemedy);
+  const others = site.kiosks.filter((other) => other !== kiosk && isMember(other));
+  if (others.length === 0) return good(links.alone);
+  // A kiosk that is switched off is a fault of that kiosk, and not of each of the others.
+  const running = others.filter(({ id }) => site.kiosks.some((other) => other.reaches?.includes(id)));
+  const missing = running.filter(({ id }) => kiosk.reaches?.includes(id) === false);
+  if (missing.length > 0) return warning(links.missing(listIds(missing)), links.missingRemedy);
+  if (running.length === 0) return bad(links.none, links.missingRemedy);
+  if (!isCaughtUp(kiosk)) return warning(links.behind, links.behindRemedy);
+  if (kiosk.report?.isSelling === false && site.why === null) return bad(links.notSelling, links.notSellingRemedy);
+  return good(links.good(listIds(running)));
+}
+
+function checkVersion({ version }: KioskReport, { site }: KioskFacts, { ready }: Texts): Finding {
+  const versions = site.kiosks.filter(isMember).flatMap(({ report }) => report?.version ?? []);
+  const newest = [version, ...versions].sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]!;
+  return version === newest ? good(version) : warning(ready.version.older(version, newest), ready.version.remedy);
+}
+
+function checkReserve({ expectsReserve, unreported }: KioskReport, { site, kiosk }: KioskFacts, { ready: { reserve } }: Texts): Finding {
+  const reserves = site.reserves.filter((held) => held.kiosk === kiosk.id);
+  if (reserves.some(({ state }) => state === 'lost')) return warning(reserve.lost, reserve.lostRemedy);
+  if (unreported > 0) return warning(reserve.unreported(unreported), reserve.unreportedRemedy);
+  const count = reserves.flatMap(({ state, items }) => (state === 'open' ? items : [])).flatMap(({ tickets }) => tickets).length;
+  if (count > 0) return good(reserve.holds(count));
+  return expectsReserve ? warning(reserve.missing, reserve.missingRemedy) : good(reserve.none);
+}
+
+function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: Texts): Finding {
+  if (report.backup === null) return good(backup.notHere);
+  const ageMs = findBackupAge(report, now);
+  const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
+  if (report.backup.hasFailed) return warning(backup.failed(what), backup.remedy);
+  return ageMs !== null && ageMs < BACKUP_OLD_MS ? good(what) : warning(what, backup.remedy);
+}
+
+function withReport(check: (report: KioskReport, facts: KioskFacts, texts: Texts) => Finding | null) {
+  return (facts: KioskFacts, texts: Texts) => (facts.kiosk.report === null ? null : check(facts.kiosk.report, facts, texts));
+}
+
+function listIds(kiosks: readonly KioskSummary[]): string {
+  return kiosks.map(({ id }) => id).join(', ');
+}
+
+function formatMs(ms: number): string {
+  return formatAge(Math.round(Math.abs(ms) / MS_PER_SECOND));
+}
+
+function good(what: string): Finding {
+  return { state: 'good', what, remedy: null };
+}
+
+function warning(what: string, remedy: string): Finding {
+  return { state: 'warning', what, remedy };
+}
+
+function bad(what: string, remedy: string): Finding {
+  return { state: 'bad', what, remedy };
+}

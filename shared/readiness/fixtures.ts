@@ -1,0 +1,38 @@
+import type { KioskReport } from '../api/kioskReport';
+import type { KioskSummary } from '../api/service';
+import { GOOD_REPORT } from '../testing/kioskReport';
+import type { SiteFacts } from './checks';
+
+/** How a kiosk differs from a member without faults. */
+export type Differences = Partial<Omit<KioskSummary, 'report'>> & { readonly report?: Partial<KioskReport> | null };
+
+export const AWAY = { linked: false, chosen: null, lag: null, reaches: null, heardMs: 180_000 } as const;
+
+/** Returns what kiosk 1 knows of a site in which all running kiosks are linked with each other. The kiosks are numbered from 1. */
+export function createSite(kiosks: readonly Differences[], site: Partial<SiteFacts> = {}): SiteFacts {
+  const running = kiosks.flatMap(({ chosen }, index) => (chosen === null ? [] : [index + 1]));
+  const summaries = kiosks.map(({ report, ...differences }, index): KioskSummary => {
+    const id = index + 1;
+    return {
+      id,
+      name: `Gate ${id}`,
+      address: '',
+      standing: 'member',
+      leader: id === 1,
+      self: id === 1,
+      linked: true,
+      chosen: 1_000,
+      lag: 0,
+      heardMs: 0,
+      reaches: running.filter((other) => other !== id),
+      printer: null,
+      report: report === null ? null : { ...GOOD_REPORT, ...report },
+      enrolment: null,
+      enrolled: [],
+      joining: false,
+      stolen: null,
+      ...differences,
+    };
+  });
+  return { kiosk: { id: 1, name: 'Gate 1' }, kiosks: summaries, why: null, reserves: [], pending: [], ...site };
+}

@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest';
+import { CATALOGUES } from '../i18n';
+import type { SiteFacts } from './checks';
+import { AWAY, createSite, type Differences } from './fixtures';
+import { assessReadiness } from './readiness';
+
+const HOUR_MS = 3_600_000;
+const NOW = Date.UTC(2026, 5, 1);
+const backupOf = (hoursAgo: number, hasFailed = false) => ({ backup: { lastGoodAt: NOW - hoursAgo * HOUR_MS, hasFailed } });
+const BACKED_UP = { report: backupOf(3) };
+
+function assess(kiosks: readonly Differences[], site?: Partial<SiteFacts>) {
+  return assessReadiness(createSite(kiosks, site), NOW, CATALOGUES.en);
+}
+
+/** Returns a line for each fault, after checking that it is counted and has a remedy. */
+function listFaults(kiosks: readonly Differences[], facts?: Partial<SiteFacts>): readonly string[] {
+  const { site, kiosks: rows, faultCount, state: verdict } = assess(kiosks, facts);
+  const current = rows.flatMap(({ kiosk, checks }) =>
+    checks.filter(({ isLastKnown }) => !isLastKnown).map((check) => ({ ...check, name: `${kiosk.id} ${check.name}` })),
+  );
+  for (const { state, remedy } of [...site, ...current]) expect(remedy === null).toBe(state === 'good');
+  const faults = [...site, ...current].filter(({ state }) => state !== 'good');
+  expect(faultCount).toBe(faults.length);
+  expect(verdict).toBe(faults.map(({ state }) => state).sort()[0] ?? 'good');
+  return faults.map(({ name, state, what }) => `${name}, ${state}: ${what}`);
+}
+
+it('finds no fault in a good site, even one of a single kiosk', () => {
+  expect(listFaults([BACKED_UP, {}, {}])).toEqual([]);
+  expect(listFaults([BACKED_UP])).toEqual([]);
+  expect(
+    assess([BACKED_UP])
+      .kiosks[0]!.checks.map(({ name }) => name)
+      .join(' '),
+  ).toBe('links version clock disk printer reserve backup');
+});
+
+it.each<[string, Differences]>([
+  ['links, bad: Can’t be reached; last heard 3 min ago', AWAY],
+  ['links, bad: Can’t be reached; not heard since this kiosk started', { ...AWAY, heardMs: null, report: null }],
+  ['links, bad: It has lost its data, and has no vote', { standing: 'lost' }],
+  ['links, bad: Linked, but not selling', { report: { isSelling: false } }],
+  ['links, warning: No link with kiosk 3', { reaches: [1] }],
+  ['links, warning: Catching up with the others', { lag: 500 }],
+  ['links, warning: Not a member of the site', { standing: 'learner' }],
+  ['version, warning: 1.8.10, but another kiosk has 1.9.0', { report: { version: '1.8.10' } }],
+  ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
+  ['clock, bad: 60 min ahead of the others', { report: { clockOffMs: HOUR_MS } }],
+  ['disk, warning: 1.5 GB free', { report: { disk: 1_500 } }],
+  ['disk, bad: 190 MB free', { report: { disk: 190 } }],
+  ['disk, bad: Does not respond', { report: { disk: 'silent' } }],
+  ['printer, bad: Office: Out of paper', { report: { printer: { label: 'Office', state: 'out_of_paper' } } }],
+  ['printer, warning: No printer: tickets are saved as PDF files', { report: { printer: { label: null, state: 'ready' } } }],
+  ['reserve, warning: None yet, so it can’t sell if it is cut off', { report: { expectsReserve: true } }],
+  ['reserve, warning: Offline sales and scans that the others don’t have yet: 4', { report: { unreported: 4 } }],
+  ['backup, warning: Last one 40 h ago', { report: backupOf(40) }],
+  ['backup, warning: The latest attempt failed. Last one 5 h ago', { report: backupOf(5, true) }],
+  ['backup, warning: None yet', { report: { backup: { lastGoodAt: null, hasFailed: false } } }],
+])('blames only the kiosk that has the fault: %s', (fault, kiosk) => {
+  expect(listFaults([BACKED_UP, kiosk, {}])).toEqual([`2 ${fault}`]);
+});
+
+it('compares versions by their numbers', () => {
+  expect(listFaults([BACKED_UP, { report: { version: '1.10.0' } }])).toEqual(['1 version, warning: 1.9.0, but another kiosk has 1.10.0']);
+});
+
+it('takes the reserves from the log', () => {
+  const reserve = { id: '7.1', kiosk: 1, since: 0, items: [{ event: 'gala', tickets: [4, 5] }] };
+  const kiosks = [{ report: { ...backupOf(1), expectsReserve: true } }];
+  expect(listFaults(kiosks, { reserves: [{ ...reserve, state: 'open' }] })).toEqual([]);
+  expect(listFaults(kiosks, { reserves: [{ ...reserve, state: 'lost' }] })).toEqual([expect.stringContaining('reserve is lost')]);
+});
+
+it('shows what was last known of an unreachable member first, and leaves out a retired kiosk', () => {
+  const { kiosks, faultCount } = assess([BACKED_UP, {}, { ...AWAY, report: { disk: 100 } }, { ...AWAY, standing: 'none' }]);
+  expect([kiosks.length, faultCount]).toEqual([3, 1]);
+  expect(kiosks[0]!.checks).toContainEqual(expect.objectContaining({ name: 'disk', what: '100 MB free', isLastKnown: true }));
+});
+
+it('says that a kiosk without a majority does not sell', () => {
+  const faults = listFaults([BACKED_UP, AWAY, AWAY], { why: { kind: 'no_majority', reached: 1, members: 3 } });
+  expect(faults.map((fault) => fault.split(':')[0])).toEqual(['sales, bad', '2 links, bad', '3 links, bad', '1 links, bad']);
+});
+
+it.each<[string, readonly Differences[], string]>([
+  ['none', [{}, {}], 'warning'],
+  ['an old one', [{}, { report: backupOf(40) }], 'warning'],
+  ['a fresh one at any member', [{ report: backupOf(40) }, BACKED_UP], 'good'],
+  ['a fresh one at a member that is off', [{}, { ...AWAY, ...BACKED_UP }], 'good'],
+  ['one at a kiosk whose clock is days behind', [{}, { report: { ...backupOf(100), clockOffMs: -99 * HOUR_MS } }], 'good'],
+  ['one from the future', [{}, { report: backupOf(-100) }], 'warning'],
+  ['one at a retired kiosk', [{}, { ...BACKED_UP, standing: 'none' }], 'warning'],
+  ['one at a stolen kiosk', [{}, { ...BACKED_UP, stolen: 'here' }], 'warning'],
+])('judges the backups of the site: %s', (_name, kiosks, state) => {
+  expect(assess(kiosks).site).toContainEqual(expect.objectContaining({ name: 'backups', state }));
+});

@@ -1,0 +1,65 @@
+import type { KioskSummary } from '../api/service';
+import type { Check, Finding } from '../domain/findings';
+import { type CheckName, checkSales, checkSiteBackup, KIOSK_CHECKS, type SiteFacts, type Texts } from './checks';
+import { isMember, isOnline } from './members';
+import { judgeSwitchOff, type SwitchOff } from './switchOff';
+
+const WORST_FIRST = ['bad', 'warning', 'good'] as const;
+
+export interface KioskReadiness {
+  readonly kiosk: KioskSummary;
+  readonly state: Finding['state'];
+  /** `isLastKnown` marks what an unreachable kiosk reported earlier. That does not count as a fault. */
+  readonly checks: readonly (Check<CheckName> & { readonly isLastKnown: boolean })[];
+  readonly switchOff: { readonly kind: SwitchOff['kind']; readonly text: string };
+}
+
+export interface Readiness {
+  /** The worst state of all checks. */
+  readonly state: Finding['state'];
+  readonly faultCount: number;
+  readonly site: readonly Check<'sales' | 'backups'>[];
+  /** The members, and the other kiosks that are linked. Those with the worst faults come first. */
+  readonly kiosks: readonly KioskReadiness[];
+}
+
+/** Runs all checks on what one kiosk knows of its site. `now` is the site's time, in ms since 1970. */
+export function assessReadiness(site: SiteFacts, now: number, texts: Texts): Readiness {
+  const siteChecks = [
+    { name: 'sales', ...checkSales(site, texts) },
+    { name: 'backups', ...checkSiteBackup(site, now, texts) },
+  ] as const;
+  const kiosks = site.kiosks.filter((kiosk) => isMember(kiosk) || isOnline(kiosk)).map((kiosk) => assessKiosk(site, kiosk, now, texts));
+  kiosks.sort(
+    (a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
+  );
+  const findings = [...siteChecks, ...kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown))];
+  return { state: findWorstState(findings), faultCount: findings.filter(({ state }) => state !== 'good').length, site: siteChecks, kiosks };
+}
+
+/** Returns the checks of the local kiosk and of its site as one list, for `doctor`. */
+export function listOwnChecks(facts: SiteFacts, now: number, texts: Texts): readonly Check[] {
+  const { site, kiosks } = assessReadiness(facts, now, texts);
+  const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.self)!;
+  const advice = switchOff.kind === 'yes' ? texts.ready.canSwitchOff : texts.ready.keepOn;
+  return [
+    ...checks.map(({ name, state, what, remedy }) => ({ name, state, what, remedy })),
+    ...site,
+    { name: 'switching off', state: 'good', what: `${advice}. ${switchOff.text}`, remedy: null },
+  ];
+}
+
+function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: Texts): KioskReadiness {
+  const checks = (Object.keys(KIOSK_CHECKS) as CheckName[]).flatMap((name) => {
+    const finding = KIOSK_CHECKS[name]({ site, kiosk, now }, texts);
+    return finding === null ? [] : [{ name, ...finding, isLastKnown: name !== 'links' && !isOnline(kiosk) }];
+  });
+  const switchOff = judgeSwitchOff(site, kiosk);
+  const reasons = texts.ready.switchOff;
+  const text = switchOff.kind === 'majority' ? reasons.majority(switchOff.awaited.join(', ')) : reasons[switchOff.kind];
+  return { kiosk, state: findWorstState(checks), checks, switchOff: { kind: switchOff.kind, text } };
+}
+
+function findWorstState(findings: readonly Finding[]): Finding['state'] {
+  return WORST_FIRST.find((state) => findings.some((finding) => finding.state === state)) ?? 'good';
+}

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import type { SiteFacts } from './checks';
+import { AWAY, createSite, type Differences } from './fixtures';
+import { judgeSwitchOff } from './switchOff';
+
+/** Every state that a kiosk can be in, with what it means for the site: a seat among the members, a working vote, and the history. */
+const STATES: readonly { name: string; kiosk: Differences; seat: boolean; vote: boolean; history: boolean }[] = [
+  { name: 'well', kiosk: {}, seat: true, vote: true, history: true },
+  { name: 'no history', kiosk: { report: { hasHistory: false } }, seat: true, vote: true, history: false },
+  { name: 'unreported', kiosk: { report: { unreported: 2 } }, seat: true, vote: true, history: true },
+  { name: 'away', kiosk: AWAY, seat: true, vote: false, history: false },
+  { name: 'behind', kiosk: { lag: 900 }, seat: true, vote: false, history: true },
+  { name: 'lost', kiosk: { standing: 'lost' }, seat: true, vote: false, history: true },
+  { name: 'learner', kiosk: { standing: 'learner' }, seat: false, vote: false, history: false },
+];
+
+const CHANGE = { requestId: 'r', op: 'change', at: 0, target: null } as const;
+
+function combinations<T>(choices: readonly T[], length: number): T[][] {
+  return length === 0 ? [[]] : combinations(choices, length - 1).flatMap((rest) => choices.map((choice) => [...rest, choice]));
+}
+
+function judge(site: SiteFacts, id: number) {
+  return judgeSwitchOff(site, site.kiosks[id - 1]!);
+}
+
+it.each([1, 2, 3, 4, 5])('says yes exactly if the others outvote all absent members and lack nothing, for all states of %i kiosks', (n) => {
+  const mistakes: string[] = [];
+  for (const states of combinations(STATES, n)) {
+    const site = createSite(states.map(({ kiosk }) => kiosk));
+    for (const [index, own] of states.entries()) {
+      const others = states.toSpliced(index, 1);
+      const votes = others.filter(({ vote }) => vote).length;
+      const absent = states.filter(({ seat }) => seat).length - votes;
+      const sellsOn = !own.seat || own.name === 'lost' || votes > absent;
+      const keepsHistory = own.name === 'no history' || others.some(({ history }) => history);
+      const isSafe = own.name !== 'away' && sellsOn && keepsHistory && own.name !== 'unreported';
+      const isAllowed = judge(site, index + 1).kind === 'yes';
+      const isAllowedInChange = judge({ ...site, pending: [CHANGE] }, index + 1).kind === 'yes';
+      if (isAllowed !== isSafe || isAllowedInChange) mistakes.push(`kiosk ${index + 1} of ${states.map(({ name }) => name).join(', ')}`);
+    }
+  }
+  expect(mistakes.slice(0, 5)).toEqual([]);
+});
+
+it.each([3, 4, 5])('says yes exactly if one of the others can still lead, for all ways to link %i kiosks', (n) => {
+  const ids = Array.from({ length: n }, (_, index) => index + 1);
+  const pairs = ids.flatMap((a) => ids.filter((b) => a < b).map((b) => [a, b]));
+  for (const isUp of combinations([true, false], pairs.length)) {
+    const links = pairs.filter((_, index) => isUp[index]);
+    const site = createSite(
+      ids.map((id) => ({ reaches: links.filter((link) => link.includes(id)).map(([a, b]) => (a === id ? b! : a!)) })),
+    );
+    const ends = links.filter((link) => !link.includes(1)).flat();
+    const hasLeader = ids.some((id) => 2 * (1 + ends.filter((end) => end === id).length) > n);
+    expect(judge(site, 1).kind, links.join(' ')).toBe(hasLeader ? 'yes' : 'weakLinks');
+  }
+});
+
+it.each<[string, readonly Differences[], object]>([
+  ['a site of one', [{}], { kind: 'onlyKiosk' }],
+  ['a site of two, with a third that is no member yet', [{}, {}, { standing: 'learner' }], { kind: 'twoKiosks' }],
+  ['four members, one of them off', [{}, {}, {}, AWAY], { kind: 'majority', awaited: [4] }],
+  ['three members and two that were retired', [{}, {}, {}, { ...AWAY, standing: 'none' }, { ...AWAY, standing: 'none' }], { kind: 'yes' }],
+  ['a kiosk that hangs with its link open', [{}, { chosen: null }, {}], { kind: 'majority', awaited: [2] }],
+  ['a hanging disk', [{}, {}, { report: { disk: 'silent' } }], { kind: 'majority', awaited: [3] }],
+  ['a kiosk that does not sell', [{}, {}, { report: { isSelling: false } }], { kind: 'majority', awaited: [3] }],
+  ['a kiosk that has not reported yet', [{}, {}, { report: null }], { kind: 'majority', awaited: [3] }],
+  ['a busy site', [{}, { lag: 12 }, { lag: 30 }], { kind: 'yes' }],
+  ['a link in one direction', [{}, { reaches: [1] }, {}], { kind: 'weakLinks' }],
+  ['a change that is not in force', [{}, {}, { standing: 'joining' }], { kind: 'changing' }],
+  ['a newcomer that is about to add itself', [{}, {}, {}, { standing: 'learner', joining: true }], { kind: 'changing' }],
+  ['a newcomer that never came', [{}, {}, {}, { ...AWAY, standing: 'none', joining: true }], { kind: 'yes' }],
+  ['a stolen member', [{}, {}, {}, {}, { ...AWAY, stolen: 'logged' }], { kind: 'changing' }],
+  ['the only history', [{}, { report: { hasHistory: false } }, { report: { hasHistory: false } }], { kind: 'onlyHistory' }],
+  ['offline sales', [{ report: { unreported: 1 } }, {}, {}], { kind: 'unreported' }],
+  ['a kiosk that is unreachable', [AWAY, {}, {}], { kind: 'unreachable' }],
+])('gives the reason for %s', (_name, kiosks, expected) => {
+  expect(judge(createSite(kiosks), 1)).toEqual(expected);
+});
