@@ -32,9 +32,6 @@ export const OFFLINE_VERSION = 3;
 /** The command version that introduced `enrol` and `stolen`. */
 export const KEYS_VERSION = 4;
 
-/** Warnings about a certificate begin this long before it expires. */
-export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;
-
 /** The maximum number of tickets of an event, and the highest price of a ticket in cents. */
 export const MAX_CAPACITY = 1_000_000;
 export const MAX_PRICE_CENTS = 10_000_000;

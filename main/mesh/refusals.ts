@@ -28,31 +28,6 @@ export function sanitizeForLog(text: string): string {
     .slice(0, QUOTE_CHARS_MAX);
 }
 
-/** OpenSSL's error codes for a certificate that was not issued by this site's authority. */
-const UNKNOWN_ISSUER_CODES = new Set([
-  'CERT_SIGNATURE_FAILURE',
-  'DEPTH_ZERO_SELF_SIGNED_CERT',
-  'SELF_SIGNED_CERT_IN_CHAIN',
-  'UNABLE_TO_GET_ISSUER_CERT',
-  'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
-  'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
-]);
-const OUT_OF_DATE_CODES = new Set(['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID']);
-
-export function describeCertificateFault(code: string): string {
-  if (UNKNOWN_ISSUER_CODES.has(code)) return 'its certificate is from another site';
-  if (OUT_OF_DATE_CODES.has(code)) return 'its certificate has expired, or the clocks of the two machines differ';
-  return `its certificate is not accepted (${code})`;
-}
-
-export function isOutOfDate(code: string): boolean {
-  return OUT_OF_DATE_CODES.has(code);
-}
-
-export function isCertificateFault(code: string): boolean {
-  return UNKNOWN_ISSUER_CODES.has(code) || OUT_OF_DATE_CODES.has(code);
-}
-
 interface DisconnectDetails {
   readonly message?: unknown;
   readonly description?: { readonly message?: unknown } | null;

@@ -24,9 +24,3 @@ export function replacementRemedy(file: string, manualAdvice: string): string {
   const isOwnFile = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
   return isOwnFile ? 'set this kiosk up again' : manualAdvice;
 }
-
-/** Returns the instructions for renewing a kiosk's certificate. */
-export function renewalInstructions(kiosk: number): string {
-  const renewStep = `where the site was made: ${toolCommand('site')} renew <folder> --kiosk ${kiosk}`;
-  return `${renewStep}; then copy certificates/kiosk-${kiosk} here`;
-}

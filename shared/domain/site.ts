@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type KioskId, kioskIdSchema } from '../ballot';
+import { kioskIdSchema } from '../ballot';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT, NAME_ID_PATTERN, PAGE_BYTES } from '../constants';
 import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
 import { pinHashSchema } from './pinHash';
@@ -173,8 +173,4 @@ export function describeIssue(issue: z.core.$ZodIssue): string {
     '',
   );
   return location ? `${location}: ${issue.message}` : issue.message;
-}
-
-export function certificateName(kiosk: KioskId): string {
-  return `kiosk-${kiosk}`;
 }

@@ -280,12 +280,6 @@ export const errors: Catalogue['errors'] = {
     `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
   signer_stolen: (kiosk) =>
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, wurde gestohlen, daher beweist die Signatur nichts; scannen Sie es an einem Kiosk`,
-  ticket_key_missing: (file) =>
-    `der Signaturschlüssel ${file} fehlt: das Verzeichnis dieses Kiosks oder eine neue Einrichtungsdatei beim Betreiber anfordern`,
-  ticket_key_unreadable: (file, code) =>
-    `der Signaturschlüssel ${file} lässt sich nicht lesen (${code}): Besitzer und Rechte der Datei korrigieren`,
-  ticket_key_wrong: (file) =>
-    `der Signaturschlüssel ${file} ist kein Ed25519-Schlüssel in PEM: das Verzeichnis dieses Kiosks oder eine neue Einrichtungsdatei beim Betreiber anfordern`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
   ticket_undone: (sale) => `dieses Ticket von Verkauf ${sale} ist erstattet und gilt nicht mehr; kein Einlass`,

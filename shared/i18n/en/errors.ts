@@ -280,9 +280,6 @@ export const errors = {
     `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
   signer_stolen: (kiosk: number) =>
     `kiosk ${kiosk}, which signed this ticket, was stolen, so the signature proves nothing; scan it at a kiosk`,
-  ticket_key_missing: (file: string) => `the signing key ${file} is missing; get this kiosk's bundle from the operator`,
-  ticket_key_unreadable: (file: string, code: string) => `the signing key ${file} can't be read (${code}): correct its owner and mode`,
-  ticket_key_wrong: (file: string) => `the signing key ${file} is invalid; get this kiosk's bundle from the operator`,
   ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
   not_of_sale: (sale: string, number: number, event: string) => `sale ${sale} has no ticket ${number} of ${event}; don't admit anybody`,
   ticket_undone: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; don't admit anybody`,
