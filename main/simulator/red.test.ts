@@ -377,11 +377,13 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives one number to two machines',
+    firstSeed: 3,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { get: () => undefined }) },
     caughtBy: /enrol should be refused/,
   },
   {
     name: 'leaves the reserve of a stolen kiosk open',
+    firstSeed: 7,
     variant: {
       corrupt: ({ reserves }) => {
         const { end } = reserves;
@@ -392,8 +394,9 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
+    firstSeed: 9,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { isStolen: () => false }) },
-    caughtBy: /stolen: |idle: |should be refused as not_allowed/,
+    caughtBy: /stolen: |should be refused as not_allowed/,
   },
 ];
 

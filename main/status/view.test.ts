@@ -7,6 +7,7 @@ import type { EngineView } from '../engine';
 import { AddressBook } from '../mesh/addresses';
 import { Keyring } from '../site/keyring';
 import { Tickets } from '../tickets';
+import { fakeEnrolment } from '../tickets/fixtures';
 import { buildView, classifyConnection } from './view';
 
 /** A kiosk in a site of three that has not heard from the others yet. */
@@ -111,6 +112,20 @@ describe('the list of kiosks', () => {
       ...overrides,
     });
   }
+
+  it('says who enrolled a kiosk, and whether it is joining or stolen', () => {
+    const { roster } = new Tickets();
+    const [third, fourth, fifth] = [fakeEnrolment(3, 'third', 2), fakeEnrolment(4, 'fourth', 3), fakeEnrolment(5, 'fifth', 2)];
+    roster.add({ ...fourth, clerk: 'mia', at: 7 });
+    roster.markStolen(5);
+    const keyring = new Keyring('uid', [third.enrolment, fourth.enrolment, fifth.enrolment], { enrolments: [], stolen: [2, 5], lost: [] });
+    expect(view({ roster, keyring }).kiosks.slice(1)).toMatchObject([
+      { id: 2, enrolment: null, enrolled: [3, 4], joining: false, stolen: 'here' },
+      { id: 3, enrolment: { by: 2, clerk: null, at: null }, enrolled: [4], joining: false, stolen: null },
+      { id: 4, enrolment: { by: 3, clerk: 'mia', at: 7 }, enrolled: [], joining: true, stolen: null },
+      { id: 5, stolen: 'logged' },
+    ]);
+  });
 
   it('has address, standing, leader, link, lag, last contact, reached kiosks and printer', () => {
     const rows = view().kiosks.map(({ id, name, address, standing, leader, self, linked, lag, heardMs, reaches, printer }) => [
