@@ -281,13 +281,14 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells from a copied folder',
-    firstSeed: 54,
+    firstSeed: 58,
     variant: { trustsLedger: ({ original }) => !original },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
   },
   {
     name: 'takes a reported sale for a repeated request',
+    firstSeed: 20,
     variant: {
       corrupt: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.findByRequest(requestId) }),
     },
