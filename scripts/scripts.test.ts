@@ -103,14 +103,14 @@ it.for([
 
 describe('npm start', () => {
   it('sets a demo site of version 0.1.0 aside with its data, and leaves a current one alone', async () => {
-    await mkdir(path.join(folder, 'kiosk-1'));
-    await writeFile(path.join(folder, 'start.pid'), '1');
-    await writeFile(path.join(folder, 'site.json'), JSON.stringify({ kiosks: [{ id: 1, keys: {} }] }));
-    setOldDemoAside(folder);
-    expect(await readdir(folder)).toContain('site.json');
-    await writeFile(path.join(folder, 'site.json'), JSON.stringify({ kiosks: [{ id: 1 }] }));
-    setOldDemoAside(folder);
-    expect((await readdir(folder, { recursive: true })).sort()).toEqual([
+    await mkdir(tempPath('kiosk-1'));
+    await writeFile(tempPath('start.pid'), '1');
+    await writeFile(tempPath('site.json'), JSON.stringify({ kiosks: [{ id: 1, keys: {} }] }));
+    setOldDemoAside(tempPath());
+    expect(await readdir(tempPath())).toContain('site.json');
+    await writeFile(tempPath('site.json'), JSON.stringify({ kiosks: [{ id: 1 }] }));
+    setOldDemoAside(tempPath());
+    expect((await readdir(tempPath(), { recursive: true })).sort()).toEqual([
       '0.1.0',
       path.join('0.1.0', 'kiosk-1'),
       path.join('0.1.0', 'site.json'),

@@ -303,7 +303,7 @@ describe('the signer of a backup', () => {
       expect(formatReport(result)).toContain(`signer: kiosk 3, enrolled by kiosk 2, enrolled by kiosk 1; fingerprint ${fingerprint}`);
     }
     expect(await cli('audit', file, '--fingerprint', fingerprint)).toMatchObject({ status: 0 });
-    expect(await cli('audit', file, '--fingerprint', 'AAAA')).toMatchObject({ status: 1, out: expect.stringContaining('is not AAAA') });
+    expect(await cli('audit', file, '--fingerprint', 'AAAA')).toMatchObject({ status: 1, stdout: expect.stringContaining('is not AAAA') });
   });
 
   it('is refused if it only claims to be enrolled', async () => {
