@@ -10,7 +10,7 @@ export interface Subcommand {
 /** The subcommands that both a checkout and an installed app have. */
 export const OPERATOR_COMMANDS: Readonly<Record<string, Subcommand>> = {
   client: { summary: 'send commands to a running kiosk: show, status, buy ...', load: () => import('./client') },
-  doctor: { summary: 'check ports, clocks, certificates, disk, printer and peers', load: () => import('./doctor') },
+  doctor: { summary: 'check ports, clocks, keys, disk, printer and peers', load: () => import('./doctor') },
   backup: { summary: 'save everything that was sold in one signed file', load: () => import('./backup') },
   restore: { summary: 'restore a lost site from a backup', load: () => import('./restore') },
   audit: { summary: 'check a backup or a data folder, entry by entry', load: () => import('./audit') },
