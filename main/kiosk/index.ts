@@ -27,6 +27,7 @@ import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { type Result, refused } from '../site/load';
+import { buildRecoverySheet } from '../site/recoverySheet';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { type MetricsServer, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
@@ -177,6 +178,10 @@ class Kiosk implements DriverListener {
   /** The details that the kiosk prints in its `readyInfo` line once it has started. */
   get readyInfo() {
     return { kiosk: this.options.kiosk, pid: process.pid, port: this.links.port };
+  }
+
+  get recoverySheet() {
+    return buildRecoverySheet(this.files, this.options.kiosk);
   }
 
   get site() {

@@ -104,7 +104,7 @@ export async function restoreAsNewSite(
 ): Promise<Result<KioskFiles & Generation>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
-  const oldKiosks = enrolments.map(({ kiosk }) => kiosk);
+  const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
   const folderOf = (kiosk: KioskId) => data ?? path.join(home, siteId, `kiosk-${kiosk}`);
   const nextKiosk = Math.max(...oldKiosks, ...stolen, ...facts.members.map(({ kiosk }) => kiosk)) + 1;
   let kiosk = self.id ?? nextKiosk;

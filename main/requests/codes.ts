@@ -2,15 +2,21 @@ import type { KioskId } from '../../shared/ballot';
 import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { signTicketCode, verifyCode } from '../signing/code';
+import { type CodeVerification, signTicketCode, verifyCode } from '../signing/code';
 import type { SiteFiles } from '../site/siteFiles';
 import { reserveOfSale, type Tickets } from '../tickets';
 
 type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys'> };
 
-/** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */
-export function readCode(text: string, { keyring, site }: Verifier): CodeCheck {
+/** Like `verifyCode`, but passes a code of version 0.1.0 whose key is gone. Such a code is only ever valid with its sale's secret. */
+function verifyForLog(text: string, { keyring, site }: Verifier): CodeVerification {
   const result = verifyCode(text, keyring, site.oldTicketKeys);
+  return !result.ok && result.unchecked !== undefined ? { ok: true, ...result.unchecked } : result;
+}
+
+/** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */
+export function readCode(text: string, verifier: Verifier): CodeCheck {
+  const result = verifyForLog(text, verifier);
   return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
 }
 
@@ -19,7 +25,7 @@ export function readCode(text: string, { keyring, site }: Verifier): CodeCheck {
  * signature is the only proof, so it must be that of a kiosk that can have made the sale.
  */
 export function readCodeAtGate(text: string, { keyring, site }: Verifier, tickets: Tickets): CodeCheck {
-  const result = verifyCode(text, keyring, site.oldTicketKeys);
+  const result = verifyForLog(text, { keyring, site });
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
-import { PAPERS, PRINT_DECISIONS } from '../../shared/api/printing';
+import { PAPERS, PRINT_DECISIONS, type PrintChoice } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isMutating, type PageRequest, requestSchema } from '../../shared/api/requests';
 import type { Actor, KioskView } from '../../shared/api/service';
@@ -16,7 +16,7 @@ import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
-import { type PageDeps, type PrintQueue, renderTicketPreviews } from '../printing';
+import { drawRecoverySheet, type PageDeps, type PrintQueue, renderTicketPreviews } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { runConsoleLine } from './consoleLine';
@@ -47,7 +47,16 @@ export interface RouteDeps {
   /** The running kiosk. Its `service` is an instance of the `Requests` class in `requests.ts`. */
   readonly kiosk: Pick<
     RunningKiosk,
-    'service' | 'session' | 'setUnplugged' | 'reports' | 'actions' | 'backups' | 'invitation' | 'addresses' | 'abandonData'
+    | 'service'
+    | 'session'
+    | 'setUnplugged'
+    | 'reports'
+    | 'actions'
+    | 'backups'
+    | 'recoverySheet'
+    | 'invitation'
+    | 'addresses'
+    | 'abandonData'
   >;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
@@ -55,6 +64,8 @@ export interface RouteDeps {
   readonly desktop: Desktop;
   readonly machine: Machine;
   readonly pages: () => PageDeps;
+  /** Prints a page that must not be kept in the print queue. */
+  readonly printPage: (page: string, choice: PrintChoice & { readonly printer: string }) => Promise<void>;
   readonly mode: WindowMode;
 }
 
@@ -122,7 +133,7 @@ export function createStartupRoutes(
 }
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
-export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, desktop, machine, pages, mode }: RouteDeps) {
+export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, desktop, machine, pages, printPage, mode }: RouteDeps) {
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
@@ -278,6 +289,12 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     chooseBackupTarget: route(['kiosks'], backupTargetSchema, (target) => kiosk.backups.choose(target)),
     /** Begins a backup. The view tells how it ends. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
+    recoverySheet: route(['clerks'], noArgument, () => kiosk.recoverySheet),
+    printRecoverySheet: route(['clerks'], noArgument, () => {
+      const { printer, paper } = queue.view().choice;
+      if (printer === null) throw appError('sheet_needs_printer');
+      return printPage(drawRecoverySheet(kiosk.recoverySheet, pages().language), { printer, paper });
+    }),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
     setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {

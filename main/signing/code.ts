@@ -27,6 +27,8 @@ export type CodeVerification =
       readonly ok: false;
       /** The text is not a ticket code, belongs to another site, names a kiosk whose key is not known here, or has a bad signature. */
       readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
+      /** The contents of a code of version 0.1.0 whose key is gone. Only the secret of a sale in the log can prove it. */
+      readonly unchecked?: SignedTicket;
     } & MessageFields);
 
 /** The domain separators of ticket signatures. The same key signs backups and enrolments, and the signatures must not be interchangeable. */
@@ -56,9 +58,9 @@ export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSi
 /**
  * Checks a code's signature, without network or log. The caller must still check whether the signer is stolen, and only the log knows
  * whether the ticket was refunded or used.
- * @param oldKeys the public keys that signed the site's tickets in version 0.1.0
+ * @param oldKeys the public keys that signed the site's tickets in version 0.1.0. An empty list means that they are gone
  */
-export function verifyCode(code: string, keyring: Keyring, oldKeys: readonly string[] = []): CodeVerification {
+export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly string[]): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
   const isOld = text.startsWith(OLD_CODE_PREFIX);
@@ -74,7 +76,9 @@ export function verifyCode(code: string, keyring: Keyring, oldKeys: readonly str
   const { signer } = contents;
   if (signer !== null && (keyring.trust(signer) === 'unknown' || keyring.get(signer) === undefined))
     return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
-  const keys = signer === null ? oldKeys : [keyring.get(signer)!.signing];
+  if (signer === null && oldKeys?.length === 0)
+    return { ok: false, reason: 'unknown_signer', unchecked: contents, ...messageFields('old_ticket_keys_gone') };
+  const keys = signer === null ? (oldKeys ?? []) : [keyring.get(signer)!.signing];
   const message = signedMessage(isOld ? OLD_DOMAIN_SEPARATOR : DOMAIN_SEPARATOR, uid, payload);
   if (!keys.some((key) => isSignedBy(key, message, bytes.subarray(-SIGNATURE_BYTES))))
     return { ok: false, reason: 'forged', ...messageFields('code_forged') };

@@ -12,7 +12,7 @@ import { appError } from '../../shared/i18n/messages';
 import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog } from '../kiosk/failStop';
-import type { DocumentPrinter, PrintQueue, Spooler } from '../printing';
+import { type DocumentPrinter, type PrintQueue, printPage, type Spooler } from '../printing';
 import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/records';
 import { OpenSales } from '../requests/openSales';
 import type { Desktop, Machine } from '../requests/routes';
@@ -185,6 +185,7 @@ function serve(
     },
     machine: { isInstalled: installed !== null, restart: main.restart, leaveSite: main.leaveSite },
     pages: () => createPageDeps(printingDeps),
+    printPage: (page, choice) => printPage(page, choice, system),
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);

@@ -5,6 +5,7 @@ import { isInProgress, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
+import { siteTime } from '../api/clock';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
@@ -35,6 +36,7 @@ import { Header } from './Header';
 import { FullPageNotice } from './Notice';
 import { NoticeRows } from './NoticeRows';
 import {
+  backupNotices,
   hasNoClerks,
   type NoticeItem,
   openSalesNotices,
@@ -220,6 +222,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openSalesNotices(openSales),
+    ...backupNotices(view, siteTime()),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (

@@ -1,7 +1,10 @@
 import { useState } from 'react';
+import { hasAccess } from '../../shared/api/access';
+import { BACKUP_OLD_MS } from '../../shared/api/backups';
 import type { KioskView } from '../../shared/api/service';
 import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
+import { findNewestBackup } from '../../shared/readiness/checks';
 import { notesToShow } from '../features/notes';
 import { isGateConflict, isOffline, localTicketsLeft } from '../features/offline';
 import { type Flow, findFlowFor, findRemedy, offerText } from '../kiosks/flows/flow';
@@ -9,7 +12,7 @@ import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
 import { useEffect } from '../ui/effects';
-import { capitalize } from '../ui/format';
+import { capitalize, formatDate } from '../ui/format';
 
 /** A notice for the header of the window. */
 export interface NoticeItem {
@@ -78,6 +81,17 @@ export function stateNotices(
     else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning, ...offer(findFlowFor(warning)) });
   }
   return notices;
+}
+
+/** Warns a manager if the site has no recent backup. `now` is the site's time, in ms since 1970. */
+export function backupNotices(view: KioskView, now: number): readonly NoticeItem[] {
+  const { session, kiosks, site } = view;
+  if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
+  const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
+  if (ageMs !== null && ageMs < BACKUP_OLD_MS) return [];
+  const { none, noneText, old, oldText } = messages.backups;
+  const [title, text] = ageMs === null ? [none, noneText] : [old(formatDate(now - ageMs, site.timeZone)), oldText];
+  return [{ id: 'backup', kind: 'note', title, text }];
 }
 
 /** Returns one notice for all conflicts between gates that no clerk here has dismissed. The Gate screen goes on listing them. */

@@ -11,6 +11,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatTime, formatTimestamp } from '../ui/format';
+import { BackupsButton } from './Backups';
 import { ChangeStatus, OtherChanges } from './ChangeLine';
 import { canWriteOff, describeFailureCost, type Flow, findSuccessor, lacksMajority } from './flows/flow';
 import { KioskCard } from './KioskCard';
@@ -115,6 +116,7 @@ function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' |
       <Button icon={ClipboardCheck} onClick={onReady}>
         {messages.ready.title}
       </Button>
+      <BackupsButton view={view} />
       {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
     </section>
   );

@@ -113,7 +113,7 @@ export const siteSchema = z
     events: z.array(eventSchema).min(1).max(200),
     /** Without a manager, the site starts with no clerks, and everybody has full access until one is added. */
     manager: firstManagerSchema.optional(),
-    /** The public keys that signed the tickets of version 0.1.0, if the site was restored from that version. */
+    /** The public keys that signed the tickets of version 0.1.0, if the site was restored from that version. Empty if they are gone. */
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
     /** The certificates that version 0.1.0 had revoked. It is ignored, and only allowed so that such a file can still be read. */
     revoked: z.array(z.string()).optional(),

@@ -2,9 +2,13 @@ import type { Command } from '../../../shared/commands';
 import { RESERVES_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { LOCALITY } from '../../../shared/testing/locality';
+import { unwrap } from '../../cli/command';
+import { cli } from '../../cli/testing/run';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Bootstrap, Value } from '../../log/values';
+import { makeSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
+import { loadSite, siteFileIn } from '../../site/load';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';
 
@@ -79,6 +83,15 @@ export async function writeDataFolder(folder: string, entries: readonly AppliedE
   await store.archive.append(entries);
   if (tickets !== null) await store.saveSnapshot(tickets.snapshot());
   await store.close();
+}
+
+/** Creates the site `one` with two kiosks, and a data folder of kiosk 1 with some sales. Returns the site file. */
+export async function createSoldSite(folder: string, data: string): Promise<string> {
+  const file = siteFileIn(folder);
+  await cli('site', 'create', folder, '--site', 'one', '--kiosks', '2');
+  await writeSite(file, await makeSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
+  await writeDataFolder(data, makeHistory(20).entries);
+  return file;
 }
 
 /**

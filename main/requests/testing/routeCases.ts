@@ -60,6 +60,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },
   drives: { roles: 'kiosks', validArgument: undefined },
   chooseBackupTarget: { roles: 'kiosks', validArgument: '/media/stick', anyText: true },
+  recoverySheet: { roles: 'clerks', validArgument: undefined },
+  printRecoverySheet: { roles: 'clerks', validArgument: undefined },
   backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
   startKiosk: { roles: 'kiosks', validArgument: 4 },

@@ -374,6 +374,9 @@ export const errors: Catalogue['errors'] = {
     `das Programm für die Sicherungen ist abgestürzt (${code}): erneut versuchen oder an einem anderen Kiosk sichern`,
   backup_failed: (detail) =>
     `die Verkäufe dieses Kiosks lassen sich gerade nicht sichern: später oder an einem anderen Kiosk versuchen; ${systemMessage(detail)}`,
+  sheet_needs_printer: () => 'dieser Kiosk hat keinen Drucker: auf der Seite „Drucken“ einen wählen oder das Blatt abschreiben',
+  old_ticket_keys_gone: () =>
+    'der Schlüssel dieses Tickets wurde nicht mit dem Standort wiederhergestellt: das Ticket an einem Kiosk scannen',
   backup_too_new: () => 'diese Sicherung stammt von einer neueren Version: zuerst das Programm auf diesem Gerät aktualisieren',
   backup_not_verified: (detail) => `diese Sicherung ist beschädigt oder wurde verändert: eine andere wählen; ${systemMessage(detail)}`,
   restore_failed: (detail) =>

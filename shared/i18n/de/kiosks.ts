@@ -94,6 +94,29 @@ export const assistant: Catalogue['assistant'] = {
   testPage: 'Wenn der Rahmen vollständig ist, schneidet der Drucker nichts ab.',
 };
 
+export const backups: Catalogue['backups'] = {
+  title: 'Sicherungen',
+  noTarget: 'Dieser Kiosk sichert noch nicht. Ein Kiosk genügt, denn jede Sicherung enthält die Verkäufe des ganzen Standorts.',
+  target: (place) => `Dieser Kiosk sichert nach ${place}`,
+  lastGood: (when) => `Letzte gute Sicherung: ${when}`,
+  running: 'Eine Sicherung läuft. Sie können dies schließen und weiter verkaufen.',
+  how: 'Gesichert wird nach jeder abgeschlossenen Schicht und einmal am Tag. Jede Sicherung ist verschlüsselt und geprüft, alte werden ausgedünnt. Zum Wiederherstellen brauchen Sie das Notfallblatt.',
+  now: 'Jetzt sichern',
+  choose: 'Ort wählen',
+  change: 'Ort ändern',
+  tapDrive:
+    'Tippen Sie auf den Stick oder das Laufwerk für die Sicherungen, und lassen Sie es eingesteckt. Ihre anderen Dateien bleiben unberührt.',
+  noDrives: 'Stecken Sie einen USB-Stick in dieses Gerät. Er erscheint hier nach wenigen Sekunden.',
+  useFolder: 'Ordner verwenden',
+  folder: 'Ganzer Pfad des Ordners',
+  folderHint:
+    'Nehmen Sie einen Ordner im Netz oder einen, der woandershin kopiert wird. Eine Sicherung auf diesem Gerät geht mit ihm verloren.',
+  none: 'Kein laufender Kiosk hat gesichert',
+  noneText: 'Siehe Kioske, Sicherungen.',
+  old: (date) => `Keine Sicherung seit dem ${date}`,
+  oldText: 'Den Grund sehen Sie unter Kioske, Sicherungen.',
+};
+
 export const recoverySheet: Catalogue['recoverySheet'] = {
   title: 'Notfallblatt',
   site: 'Standort',

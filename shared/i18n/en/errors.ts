@@ -373,6 +373,9 @@ export const errors = {
   backup_read_back_wrong: () => 'the backup was damaged when it was read back: the drive may be failing, so choose another one',
   backup_crashed: (code: string) => `the program that makes backups has crashed (${code}): try again, or make the backups at another kiosk`,
   backup_failed: (detail: string) => `this kiosk's sales can't be backed up now: try again later, or at another kiosk (${detail})`,
+  sheet_needs_printer: () => 'this kiosk has no printer: choose one on the Printing screen, or copy the sheet by hand',
+  old_ticket_keys_gone: () =>
+    'the key that signed this ticket was not restored with the site: scan the ticket at a kiosk, which knows its sale',
   backup_too_new: () => 'a newer version of the program made this backup: update the program on this machine first',
   backup_not_verified: (detail: string) => `this backup is damaged or was changed: choose another one (${detail})`,
   restore_failed: (detail: string) => `the site was not restored: check that this machine's disk has room, and try again (${detail})`,

@@ -86,6 +86,27 @@ export const assistant = {
   testPage: 'If the frame is whole, the printer cuts nothing off.',
 };
 
+export const backups = {
+  title: 'Backups',
+  noTarget: 'This kiosk makes no backups yet. One kiosk is enough, because each backup has the sales of the whole site.',
+  target: (place: string) => `This kiosk backs up to ${place}`,
+  lastGood: (when: string) => `Last good backup: ${when}`,
+  running: 'A backup is being made. You can close this and go on selling.',
+  how: 'A backup is made after each closed shift and once a day. It is encrypted and checked, and old ones are thinned out. To restore it you need the recovery sheet.',
+  now: 'Back up now',
+  choose: 'Choose a place',
+  change: 'Change the place',
+  tapDrive: 'Tap the stick or drive for the backups, and leave it plugged in. Your other files on it are not touched.',
+  noDrives: 'Plug a USB stick into this machine. It appears here after a few seconds.',
+  useFolder: 'Use a folder',
+  folder: 'Full path of the folder',
+  folderHint: "Use a folder on the network, or one that is copied elsewhere. A backup on this machine's disk is lost with the machine.",
+  none: 'No backup at the running kiosks',
+  noneText: 'Set it up under Kiosks, Backups.',
+  old: (date: string) => `No backup since ${date}`,
+  oldText: 'See why under Kiosks, Backups.',
+};
+
 export const recoverySheet = {
   title: 'Recovery sheet',
   site: 'Site',

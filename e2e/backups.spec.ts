@@ -1,0 +1,46 @@
+import { mkdir, readdir, rename } from 'node:fs/promises';
+import path from 'node:path';
+import { expect, test } from './harness/cluster';
+import { countAndClose, goToScreen, openKioskWithShift, press, resize } from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
+
+test('a manager chooses a place once, and a closed shift is backed up there', async ({ soloSite }) => {
+  const { app, page } = await openKioskWithShift(soloSite);
+  const stick = path.join(soloSite.folder, 'stick');
+  const dialog = page.getByRole('dialog');
+  await resize(app, page, 1024, 720);
+  await expect(page.getByTestId('backup')).toContainText('No backup');
+  await goToScreen(page, 'Kiosks');
+  await press(page, 'Backups');
+  await auditScreen(page, 'backups-none');
+  await press(dialog, 'Choose a place');
+  await expect(dialog).toContainText('stick');
+  await auditScreen(page, 'backups-drives');
+  await press(dialog, 'Use a folder');
+  await dialog.getByRole('textbox').fill(stick);
+  await press(dialog, 'Save');
+  await expect(dialog).toContainText('There is no folder or drive');
+  await auditScreen(page, 'backups-folder');
+  await mkdir(stick);
+  await press(dialog, 'Save');
+  await expect(dialog).toContainText('Last good backup');
+  await expect(page.getByTestId('backup')).toHaveCount(0);
+
+  await press(dialog, 'Recovery sheet');
+  await expect(page.getByTestId('sheet-backupCode')).toHaveText(/^(\w{5}-){3}\w{5}$/);
+  await auditScreen(page, 'backups-sheet');
+  await press(dialog, 'Close', 'Close');
+  await goToScreen(page, 'Shift');
+  await press(page, 'Count and close');
+  await countAndClose(page, 10_000);
+  const isBackup = expect.stringMatching(/\.backup$/);
+  await expect.poll(() => readdir(path.join(stick, 'quorum-kiosk-backups'))).toEqual([isBackup, isBackup]);
+
+  await goToScreen(page, 'Kiosks');
+  await press(page, 'Backups');
+  await expect(dialog).not.toContainText('being made');
+  await rename(stick, `${stick}-unplugged`);
+  await press(dialog, 'Back up now');
+  await expect(dialog).toContainText('plug the drive in');
+  await auditScreen(page, 'backups-missing');
+});

@@ -1,0 +1,171 @@
+import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { appError, localized } from '../../shared/i18n/messages';
+import { cli } from '../cli/testing/run';
+import { refused } from '../site/load';
+import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
+import * as backupModule from './backup';
+import { BACKUP_JOBS } from './backupJobs';
+import { selectSurplus } from './backupRecord';
+import { isEmptyMountPoint, listDrives } from './drives';
+import { BACKUPS_FOLDER } from './exportFile';
+import { isSealed } from './sealedFile';
+import { createSoldSite } from './testing/sold';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+
+let root: string;
+let siteFile: string;
+let closedShifts: number | null;
+const inRoot = (...names: string[]) => path.join(root, ...names);
+const listStick = async () => (await readdir(inRoot('stick', BACKUPS_FOLDER))).sort();
+
+beforeEach(async () => {
+  root = await mkdtemp(path.join(os.tmpdir(), 'qk-automatic-'));
+  siteFile = await createSoldSite(inRoot('site'), inRoot('data'));
+  await mkdir(inRoot('stick'));
+  closedShifts = 0;
+  vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.UTC(2027, 0, 1) });
+});
+afterEach(async () => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  await rm(root, { recursive: true, force: true });
+});
+
+const runHere: JobRunner = async (name, argument) => {
+  const result = await BACKUP_JOBS[name](argument as never);
+  if (!result.ok) throw appError(result.said.code as 'unexpected', ...(result.said.values as [string]));
+  return result.value as never;
+};
+
+function start(runJob = runHere) {
+  const deps = { siteFile, kiosk: 1, dataFolder: inRoot('data'), runJob, flush: async () => {}, onChange() {}, log() {} };
+  return new AutomaticBackups({ ...deps, countClosedShifts: () => closedShifts });
+}
+
+async function startOnStick(runJob = runHere) {
+  const backups = start(runJob);
+  await backups.choose(inRoot('stick'));
+  await backups.backUp();
+  return backups;
+}
+
+/** Lets time pass, and returns whether the kiosk then attempts a backup. */
+async function attemptsAfter(backups: AutomaticBackups, ms: number): Promise<boolean> {
+  vi.advanceTimersByTime(ms);
+  backups.tick();
+  if (!backups.state.isRunning) return false;
+  await backups.backUp();
+  return true;
+}
+
+describe('an automatic backup', () => {
+  it('is made when a target is chosen, after a closed shift, daily, and after the kiosk was off', async () => {
+    const pretend = (async (_name, order) => ({
+      made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } },
+      removed: [],
+      order,
+    })) as JobRunner;
+    expect(await attemptsAfter(start(pretend), DAY_MS)).toBe(false);
+    const backups = await startOnStick(pretend);
+    expect(backups.state).toEqual({ target: inRoot('stick'), lastGoodAt: Date.now(), error: null, isRunning: false });
+    expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
+    closedShifts = 1;
+    expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, DAY_MS - 1), await attemptsAfter(backups, 1)]).toEqual([
+      true,
+      false,
+      true,
+    ]);
+    expect(await attemptsAfter(start(pretend), START_DELAY_MS)).toBe(false);
+    closedShifts = 2;
+    const restarted = start(pretend);
+    expect([await attemptsAfter(restarted, 1), await attemptsAfter(restarted, START_DELAY_MS)]).toEqual([false, true]);
+    vi.setSystemTime(Date.now() - 365 * DAY_MS);
+    expect([await attemptsAfter(restarted, 1), await attemptsAfter(restarted, 1)]).toEqual([true, false]);
+  });
+
+  it('is encrypted with the backup code, and replaces only its own old files', async () => {
+    const backups = await startOnStick();
+    const [first] = await listStick();
+    const file = inRoot('stick', BACKUPS_FOLDER, first!);
+    expect(await isSealed(file)).toBe(true);
+    expect(await cli('audit', file, '--site', siteFile)).toMatchObject({ status: 0 });
+    const foreignFiles = ['notes', 'one-2020-01-01T00-00-00-000Z-kiosk-1.backup', 'one-x-kiosk-2.backup.new'];
+    for (const name of [...foreignFiles, `${first}.new`]) await writeFile(inRoot('stick', BACKUPS_FOLDER, name), 'x');
+    closedShifts = 1;
+    await attemptsAfter(backups, HOUR_MS);
+    await attemptsAfter(backups, 3 * DAY_MS);
+    const ownFiles = ['one-2027-01-01T01-00-00-000Z-kiosk-1.backup', 'one-2027-01-04T01-00-00-000Z-kiosk-1.backup'];
+    expect(await listStick()).toEqual([...foreignFiles, ...ownFiles].sort());
+  });
+
+  it('does not go to the mount point of an unplugged stick, and follows when the stick returns', async () => {
+    const backups = await startOnStick();
+    const { lastGoodAt } = backups.state;
+    await rename(inRoot('stick'), inRoot('pocket'));
+    await mkdir(inRoot('stick'));
+    await attemptsAfter(backups, DAY_MS);
+    expect(backups.state).toMatchObject({ lastGoodAt, error: { code: 'backup_target_missing' } });
+    expect(await readdir(inRoot('stick'))).toEqual([]);
+    expect([await listDrives([root]), await isEmptyMountPoint(inRoot('stick'), [root])]).toEqual([[], true]);
+    await rm(inRoot('stick'), { recursive: true });
+    await expect(backups.choose(inRoot('stick'))).rejects.toMatchObject({ said: { code: 'backup_folder_unknown' } });
+    await rename(inRoot('pocket'), inRoot('stick'));
+    expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, MINUTE_MS)]).toEqual([false, true]);
+    expect(backups.state).toMatchObject({ lastGoodAt: Date.now(), error: null });
+  });
+
+  it('makes room on a full target, but never deletes the last good one', async () => {
+    const backups = await startOnStick();
+    for (let day = 0; day < 2; day += 1) await attemptsAfter(backups, DAY_MS);
+    const [, second, third] = await listStick();
+    const full = refused(backupModule.describeTargetError({ code: 'ENOSPC' }));
+    const write = vi.spyOn(backupModule, 'writeBackup').mockResolvedValueOnce(full);
+    await attemptsAfter(backups, DAY_MS);
+    const afterThinning = await listStick();
+    expect(afterThinning).toEqual([second, third, expect.any(String)]);
+    write.mockResolvedValue(full);
+    await attemptsAfter(backups, DAY_MS);
+    expect(backups.state.error).toEqual(localized('backup_target_full'));
+    expect(await listStick()).toEqual(afterThinning.slice(-1));
+  });
+
+  it('does not count if it reads back differently', async () => {
+    const { writeBackup } = backupModule;
+    vi.spyOn(backupModule, 'writeBackup').mockImplementation(async (location, file, code) => {
+      const result = await writeBackup(location, file, code);
+      await writeFile(file, (await readFile(file)).subarray(0, -1));
+      return result;
+    });
+    expect((await startOnStick()).state).toMatchObject({ lastGoodAt: null, error: { code: 'backup_read_back_wrong' } });
+    expect(await listStick()).toEqual([]);
+  });
+
+  it('is given up if its process hangs or crashes, and does not hold up the end of the kiosk', async () => {
+    const runScript = (script: string) => createJobRunner([process.execPath, '-e', script, '--']);
+    const hang = runScript('setInterval(() => {}, 1_000)');
+    await expect(hang('drives', null, 100)).rejects.toMatchObject({ said: { code: 'backup_target_silent' } });
+    await expect(runScript('process.exit(7)')('drives', null, MINUTE_MS)).rejects.toMatchObject({ said: localized('backup_crashed', '7') });
+    const backups = start((name, ...rest) => (name === 'prepare' ? runHere : hang)(name, ...rest));
+    await backups.choose(inRoot('stick'));
+    await backups.abort();
+    expect(backups.state).toMatchObject({ isRunning: false, error: null });
+  });
+});
+
+it('keeps all backups of two days, then one a day for two weeks, then one a week', () => {
+  let kept: readonly { file: string; at: number }[] = [];
+  const end = 70 * DAY_MS;
+  for (let at = 0; at <= end; at += 6 * HOUR_MS) {
+    const all = [...kept, { file: `${at}`, at }];
+    kept = all.filter((backup) => !selectSurplus(all, at).includes(backup));
+  }
+  const countAged = (from: number, to: number) => kept.filter(({ at }) => end - at >= from * DAY_MS && end - at < to * DAY_MS).length;
+  expect([countAged(0, 2), countAged(2.25, 14), countAged(14.25, 71)]).toEqual([8, 12, 8]);
+  expect(selectSurplus(kept, 1_000 * DAY_MS)).not.toContain(kept.at(-1));
+});

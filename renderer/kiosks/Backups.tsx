@@ -1,0 +1,120 @@
+import { useQuery } from '@tanstack/react-query';
+import { Check, DatabaseBackup, Hourglass, OctagonAlert, Usb } from 'lucide-react';
+import { useState } from 'react';
+import { hasAccess } from '../../shared/api/access';
+import type { KioskView } from '../../shared/api/service';
+import { routeQuery, useCall, useRoute } from '../api/queries';
+import { RecoverySheetCard } from '../features/RecoverySheetCard';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine, ErrorText, messageError } from '../ui/errors';
+import { TextField } from '../ui/fields';
+import { formatFullDate } from '../ui/format';
+import { StatusLine } from '../ui/layout';
+
+/** How often the list of drives is read again while it is shown, so that a stick appears when it is plugged in. */
+const DRIVES_POLL_MS = 3_000;
+
+type Step = 'state' | 'target' | 'sheet';
+
+/** Opens this kiosk's automatic backups and the recovery sheet. */
+export function BackupsButton({ view }: { view: KioskView }) {
+  const [step, setStep] = useState<Step | null>(null);
+  const back = () => setStep('state');
+  return (
+    <>
+      <Button icon={DatabaseBackup} onClick={back}>
+        {messages.backups.title}
+      </Button>
+      {step === 'state' && <StateDialog view={view} onStep={setStep} />}
+      {step === 'target' && <TargetDialog onClose={back} />}
+      {step === 'sheet' && <SheetDialog onClose={back} />}
+    </>
+  );
+}
+
+function StateDialog({ view, onStep }: { view: KioskView; onStep: (step: Step | null) => void }) {
+  const texts = messages.backups;
+  const { target, lastGoodAt, error, isRunning } = view.backup;
+  const backUp = useCall('backUpNow');
+  return (
+    <Dialog title={texts.title} onClose={() => onStep(null)}>
+      <p className="backups-target">{target === null ? texts.noTarget : texts.target(target)}</p>
+      {lastGoodAt !== null && (
+        <StatusLine tone={error === null ? 'good' : undefined} icon={Check}>
+          <span>{texts.lastGood(formatFullDate(new Date(lastGoodAt).toISOString(), view.site.timeZone))}</span>
+        </StatusLine>
+      )}
+      {isRunning && (
+        <StatusLine tone="waits" icon={Hourglass}>
+          <span>{texts.running}</span>
+        </StatusLine>
+      )}
+      {!isRunning && error !== null && (
+        <StatusLine tone="bad" icon={OctagonAlert}>
+          <ErrorText error={messageError(error)} />
+        </StatusLine>
+      )}
+      <p className="hint">{texts.how}</p>
+      <ErrorLine error={backUp.error} />
+      <DialogActions
+        close={messages.common.close}
+        confirm={target === null ? texts.choose : texts.now}
+        disabled={isRunning}
+        onConfirm={() => (target === null ? onStep('target') : backUp.mutate())}
+      >
+        {hasAccess(view.session, ['clerks']) && <Button onClick={() => onStep('sheet')}>{messages.recoverySheet.title}</Button>}
+        {target !== null && <Button onClick={() => onStep('target')}>{texts.change}</Button>}
+      </DialogActions>
+    </Dialog>
+  );
+}
+
+function TargetDialog({ onClose }: { onClose: () => void }) {
+  const texts = messages.backups;
+  const drives = useQuery({ ...routeQuery('drives'), refetchInterval: DRIVES_POLL_MS });
+  /** The path that is being typed, or null while the drives are listed. */
+  const [folder, setFolder] = useState<string | null>(null);
+  const { mutate, isPending, error } = useCall('chooseBackupTarget');
+  const choose = (target: string) => mutate(target, { onSuccess: onClose });
+  return (
+    <Dialog title={texts.choose} onClose={onClose}>
+      {folder === null ? (
+        <>
+          <p>{drives.isPending ? messages.common.wait : drives.data?.length ? texts.tapDrive : texts.noDrives}</p>
+          <div className="options">
+            {drives.data?.map(({ path, name }) => (
+              <Button key={path} icon={Usb} disabled={isPending} onClick={() => choose(path)}>
+                {name}
+              </Button>
+            ))}
+          </div>
+        </>
+      ) : (
+        <DialogForm onSubmit={() => choose(folder.trim())}>
+          <TextField label={texts.folder} autoFocus autoCapitalize="none" maxLength={1_000} value={folder} onValue={setFolder} />
+          <p className="hint">{texts.folderHint}</p>
+        </DialogForm>
+      )}
+      <ErrorLine error={error ?? (folder === null ? drives.error : null)} />
+      <DialogActions confirm={folder === null ? undefined : messages.common.save} disabled={isPending || folder?.trim() === ''}>
+        {folder === null && <Button onClick={() => setFolder('')}>{texts.useFolder}</Button>}
+      </DialogActions>
+    </Dialog>
+  );
+}
+
+function SheetDialog({ onClose }: { onClose: () => void }) {
+  const texts = messages.recoverySheet;
+  const sheet = useRoute('recoverySheet');
+  const print = useCall('printRecoverySheet');
+  return (
+    <Dialog title={texts.title} onClose={onClose}>
+      {sheet.data !== undefined && <RecoverySheetCard sheet={sheet.data} />}
+      {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
+      <ErrorLine error={sheet.error ?? print.error} />
+      <DialogActions close={messages.common.close} confirm={texts.print} disabled={print.isPending} onConfirm={() => print.mutate()} />
+    </Dialog>
+  );
+}
