@@ -9,8 +9,9 @@ import type { OpenInvitation } from '../shared/commands/invite';
 import { resolveTestPage } from './harness/chromium';
 import { type Cluster, expect, killApp, test, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
+import { call } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
-import { button, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
+import { button, createManager, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
 import {
   addKiosk,
   changeAddress,
@@ -108,7 +109,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       const invitation = await readInvitation(page);
       await tapInFlow(page, 'Cancel');
       await expect(dialog).toBeHidden();
-      await expect.poll(() => page.evaluate(() => window.kiosk.call('invitation', undefined))).toMatchObject({ value: { state: 'none' } });
+      await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
       await expect(newcomers.enrol(invitation, 'Late')).rejects.toThrow('has no valid code');
     });
 
@@ -193,4 +194,16 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
   } finally {
     await newcomers.close();
   }
+});
+
+test('a theft without a majority leads on to a recovery, and is then entered in the log', async ({ cluster }) => {
+  const { page } = await cluster.openSite(1);
+  await createManager(page, 'Maria', PIN);
+  await cluster.killKiosks([2, 3]);
+  await enterAsStolen(page, 3, PIN);
+  await expect(page.getByTestId('flow-done')).toContainText('locked out at this kiosk');
+  await tapInFlow(page, /Recover$/);
+  await confirmRecovery(page, [2], { match: 3 });
+  await expect.poll(async () => (await call(page, 'view')).kiosks[2]).toMatchObject({ id: 3, stolen: 'logged' });
+  await expect(page.getByRole('dialog')).toBeHidden();
 });

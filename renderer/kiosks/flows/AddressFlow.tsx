@@ -2,7 +2,6 @@ import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import { parseKioskAndAddress } from '../../../shared/commands/parsing';
 import { isOnline } from '../../features/members';
-import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { inputError } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
@@ -10,9 +9,8 @@ import { FlowDialog, Success, useFlow } from './FlowDialog';
 
 /** Gives a kiosk's new address. Without a majority the log can't record it, but this kiosk dials it all the same. */
 export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
-  const { approval } = useFlow();
+  const { approval, action } = useFlow();
   const texts = messages.flows.address;
-  const action = useAction();
   const [address, setAddress] = useState('');
   const [isSent, setIsSent] = useState(false);
   const run = async () => {

@@ -3,6 +3,7 @@ import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
 import { MAX_CAPACITY } from '../../../shared/constants';
+import type { Action } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
@@ -18,6 +19,8 @@ interface FlowState {
   readonly title: string;
   /** The manager's PIN, which every step sends along. It is undefined where none is needed. */
   readonly approval: Approval | undefined;
+  /** Sends the flows' requests. It outlives a flow, so that a late response does not interrupt the next one as a message. */
+  readonly action: Action;
   /** Goes on to another flow with the same PIN, or closes the dialog. */
   readonly onFlow: (flow: Flow | null) => void;
 }

@@ -6,6 +6,7 @@ import { call } from '../../api/call';
 import { useRoute } from '../../api/queries';
 import { PinDialog } from '../../features/ApprovalDialog';
 import { isMember } from '../../features/members';
+import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { toDisplayError } from '../../ui/errors';
@@ -27,6 +28,7 @@ interface FlowHostProps {
 /** Asks for a manager's PIN, and then shows a flow. The PIN is forgotten when the dialog closes or the screen locks. */
 export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
   const [approval, setApproval] = useState<Approval>();
+  const action = useAction();
   const { session } = view;
   const title = findTitle(flow, view);
   const isExempt = flow.kind === 'menu' || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
@@ -40,7 +42,7 @@ export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
     return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onFlow(null)} />;
   }
   return (
-    <FlowContext.Provider value={{ view, title, approval, onFlow }}>
+    <FlowContext.Provider value={{ view, title, approval, action, onFlow }}>
       <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
     </FlowContext.Provider>
   );

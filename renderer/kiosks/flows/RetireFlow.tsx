@@ -7,7 +7,6 @@ import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { routeQuery } from '../../api/queries';
 import { isMember, isOnline } from '../../features/members';
 import { findName } from '../../features/orderText';
-import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { messageError } from '../../ui/errors';
@@ -71,9 +70,8 @@ export function RetireFlow({ kiosk, intro = null }: { kiosk: KioskSummary; intro
 
 /** Frees the unsold tickets of a lost reserve, after importing its kiosk's ledger if there is one. */
 export function WriteOffFlow({ id }: { id: string }) {
-  const { view, approval } = useFlow();
+  const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;
-  const action = useAction();
   const [isConfirmed, setIsConfirmed] = useState(false);
   const [imported, setImported] = useState<string | null>(null);
   const [outcome, setOutcome] = useState<string | null>(null);

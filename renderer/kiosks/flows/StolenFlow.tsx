@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
-import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Checkbox } from '../../ui/fields';
 import { formatTimestamp } from '../../ui/format';
@@ -9,9 +8,8 @@ import { describeKiosk } from './flow';
 
 /** Locks a kiosk out. Before and after, it lists the kiosks that this one has enrolled, because a thief may add more meanwhile. */
 export function StolenFlow({ id }: { id: number }) {
-  const { view, approval } = useFlow();
+  const { view, approval, action } = useFlow();
   const texts = messages.flows.stolen;
-  const action = useAction();
   const [ticked, checkbox] = useTickedKiosks();
   const [wasEntered, setWasEntered] = useState(false);
   // A kiosk from before a restore may have no card.
