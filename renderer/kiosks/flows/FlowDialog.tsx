@@ -44,8 +44,9 @@ interface FlowDialogProps {
 export function FlowDialog({ action = null, done = false, error = null, children }: FlowDialogProps) {
   const { title, onFlow } = useFlow();
   const { close, cancel } = messages.common;
+  // The key gives each step a dialog of its own, so that the second half of a double tap is ignored (see `useTouchInput`).
   return (
-    <Dialog title={title} className="flow" onClose={() => onFlow(null)}>
+    <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlow(null)}>
       <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
       <ErrorLine error={error} />
       <DialogActions

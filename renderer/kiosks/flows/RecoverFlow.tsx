@@ -50,7 +50,6 @@ export function RecoverFlow() {
   const run = () => mutate({ op: 'recover', site: view.site.id, heldBack: numbers! });
   return (
     <FlowDialog
-      key="numbers"
       action={{ label: texts.confirm, run, disabled: numbers === null || isPending, danger: true }}
       error={response === undefined ? null : refusalError(response)}
     >
