@@ -23,16 +23,17 @@ it('a site is restored from its automatic backup on a new machine, which another
   const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
   const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, name!), backupCode));
   const { host, port } = (await site.readSite()).kiosks[0]!;
-  const restored = unwrap(await restoreAsNewSite(backup, { self: { host, port }, soldUpTo: new Map(), data: site.dataFolder(4) }));
+  // The site file has pinned kiosks 1 to 5, so 6 is the next unused number.
+  const restored = unwrap(await restoreAsNewSite(backup, { self: { host, port }, soldUpTo: new Map(), data: site.dataFolder(6) }));
   await writeKioskFiles(site.siteFolder, restored);
-  await site.start(4);
-  expect(await site.sellWithRetry(4, 'after')).toEqual([100]);
+  await site.start(6);
+  expect(await site.sellWithRetry(6, 'after')).toEqual([100]);
 
-  const { code } = await site.runJsonCommand(4, 'invite');
+  const { code } = await site.runJsonCommand(6, 'invite');
   const joined = unwrap(await joinSite({ code: String(code), address: `${host}:${port}`, name: null, expectedSite: null }));
   await writeKioskFiles(site.siteFolder, joined);
   await site.start(joined.kiosk);
-  await site.expectStatus(4, { members: [4, 5] });
-  expect(await site.sellWithRetry(5, 'joined')).toEqual([99]);
-  expect(await site.firstEvent(5)).toMatchObject({ sold: 4 });
+  await site.expectStatus(6, { members: [6, 7] });
+  expect(await site.sellWithRetry(7, 'joined')).toEqual([99]);
+  expect(await site.firstEvent(7)).toMatchObject({ sold: 4 });
 });
