@@ -6,7 +6,7 @@ import { routeQuery, useCall } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
-import { formatNumber, formatTimestamp } from '../ui/format';
+import { formatNumber } from '../ui/format';
 import { CodeField } from './CodeField';
 import { CounterStep, useCounter } from './CounterStep';
 import { type FlowProps, Step, type StepProps } from './Step';
@@ -82,7 +82,6 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
       </Step>
     );
   const backups = new Map([...(browse.data ?? []), ...(found ?? [])].map((backup) => [backup.path, backup]));
-  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   const isSearching = inspect.isPending || found === undefined;
   const hint = backups.size === 0 || browse.data?.length === 0 ? texts.noBackups : texts.backupHint;
   return (
@@ -94,7 +93,7 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
         <button key={backup.path} type="button" className="assistant-choice" disabled={inspect.isPending} onClick={() => select(backup)}>
           {backup.drive === null ? <HardDrive aria-hidden="true" /> : <Usb aria-hidden="true" />}
           <span>
-            <strong>{formatTimestamp(backup.at, timeZone)}</strong>
+            <strong>{formatBackupTime(backup.at)}</strong>
             <span className="hint">{backup.drive === null ? texts.ownData(backup.name) : `${backup.drive} · ${backup.name}`}</span>
           </span>
         </button>
@@ -115,7 +114,7 @@ function CheckStep({ summary, ...step }: Navigation & { summary: BackupSummary; 
   const isStolen = chain.some((kiosk) => kiosk.isStolen);
   return (
     <Step {...step} title={texts.checkTitle} canContinue={isConfirmed}>
-      <p>{texts.backupOf(site, formatTimestamp(at, timeZone), formatNumber(sales))}</p>
+      <p>{texts.backupOf(site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
       {fingerprint === null ? (
         <p className="dialog-warning">{texts.noFingerprint}</p>
       ) : (
@@ -170,4 +169,9 @@ function NumbersStep({ summary: { events }, initial, onNumbers, ...step }: Numbe
       {filled.length < events.length && <Checkbox label={texts.restUnsold} checked={isRestUnsold} onChecked={setRestUnsold} />}
     </Step>
   );
+}
+
+/** Formats a time with its year, because a stick may hold the backups of several seasons. The default zone is this machine's. */
+function formatBackupTime(at: number, timeZone?: string): string {
+  return new Date(at).toLocaleString(messages.locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
 }
