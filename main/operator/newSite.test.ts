@@ -74,6 +74,10 @@ describe('a site whose keys are lost', () => {
     });
   });
 
+  it('shows no signer for a data folder, which anybody could have written', async () => {
+    expect(unwrap(await inspectBackup(inRoot('old/one/kiosk-1'), null)).summary).toMatchObject({ fingerprint: null, chain: [] });
+  });
+
   it('is not restored with a wrong code, or from a damaged file', async () => {
     expect(await inspectBackup(sheet.file, 'WRONG')).toMatchObject({ said: { code: 'backup_code_wrong' } });
     expect(await inspectBackup(inRoot('old/one/site.json'), null)).toMatchObject({ said: { code: 'backup_unreadable' } });

@@ -66,13 +66,15 @@ export async function inspectBackup(
   // If the keys of version 0.1.0 are gone, the list is empty. Its tickets are then recognized by the sale's secret, which the log has.
   const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
   const oldTicketKeys = head?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
+  // A data folder is not signed, so anybody could have written the keys in it.
+  const isSigned = head !== null && fingerprint !== null;
   const summary: BackupSummary = {
     site: siteIdSchema.safeParse(head?.site ?? oldSite?.site ?? path.basename(path.dirname(backup))).data ?? FALLBACK_SITE,
     uid,
     timeZone: facts.bootstrap.locality.timeZone,
     at: head?.at ?? facts.at,
-    fingerprint,
-    chain: (fingerprint === null ? [] : chain).map((id) => ({
+    fingerprint: isSigned ? fingerprint : null,
+    chain: (isSigned ? chain : []).map((id) => ({
       kiosk: id,
       name: facts.members.findLast((member) => member.kiosk === id)?.name ?? `Kiosk ${id}`,
       isStolen: stolen.includes(id),

@@ -39,6 +39,7 @@ const FULL_COMMAND = {
   reason: 'r7006',
   reserve: '7011.1',
   change: 'add 7',
+  kiosks: [7012],
   items: [{ n: 7001, event: 'e7003', category: 'c7007' }],
 };
 const FULL_RESULT = {
@@ -52,6 +53,7 @@ const FULL_RESULT = {
   notes: [],
   freed: [],
   heldBack: [],
+  reserves: ['7013.1'],
 };
 
 /** Returns the numbers in a text. They are sorted, because each language may mention them in a different order. */

@@ -27,7 +27,7 @@ export interface BackupSummary {
   readonly timeZone: string;
   /** When the backup was written, or for a data folder the time of its last entry, in ms since 1970. */
   readonly at: number;
-  /** To be compared with the recovery sheet. It is null for data of version 0.1.0, and for a data folder whose site file is gone. */
+  /** To be compared with the recovery sheet. It is null for a data folder, which is not signed, and for a backup of version 0.1.0. */
   readonly fingerprint: string | null;
   /** The kiosk that signed the backup, then the one that enrolled it, and so on. It is empty if `fingerprint` is null. */
   readonly chain: readonly ChainKiosk[];

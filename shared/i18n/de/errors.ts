@@ -424,7 +424,7 @@ export const errors: Catalogue['errors'] = {
   runs_twice: (kiosk) =>
     `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: hier den Standort verlassen oder den anderen ausschalten`,
   name_unknown: (kiosk, host) =>
-    `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, den Namen in der Standortdatei korrigieren`,
+    `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, die Adresse dieses Kiosks ändern`,
   not_valid_now: (kiosk, today) =>
     `die Uhr von Kiosk ${kiosk} zeigt den ${today}, was nicht stimmen kann: die Uhr stellen oder diesen Kiosk mit den anderen verbinden`,
 

@@ -64,7 +64,8 @@ export const assistant: Catalogue['assistant'] = {
     'Verwenden Sie diese Sicherung nicht, wenn ein hier genannter Kiosk gestohlen wurde und der Dieb sie geschrieben haben könnte.',
   signerStolen:
     'Ein hier genannter Kiosk wurde gestohlen; ein Dieb könnte diese Sicherung geschrieben haben. Wählen Sie eine andere, außer sie war immer in Ihren Händen.',
-  noFingerprint: 'Diese Daten haben keinen Fingerabdruck, etwa weil sie aus Version 0.1.0 stammen. Nur Sie wissen, woher sie kommen.',
+  noFingerprint:
+    'Diese Daten haben keinen Fingerabdruck, weil sie der Datenordner eines Kiosks sind oder aus Version 0.1.0 stammen. Nur Sie wissen, woher sie kommen.',
   fingerprintMatches: 'Der Fingerabdruck ist derselbe wie auf meinem Notfallblatt',
   trusted: 'Diese Daten stammen von meinem eigenen Kiosk',
   numbersTitle: 'Seit der Sicherung verkaufte Tickets',

@@ -425,9 +425,9 @@ export const errors = {
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>
-    `kiosk ${kiosk} runs twice, and the site uses the other machine; bring this one the files of its own kiosk, or end the other`,
+    `kiosk ${kiosk} runs twice, and the site uses the other machine; let this one leave the site, or switch the other off`,
   name_unknown: (kiosk: number, host: string) =>
-    `waiting for the network: the address of ${host} (kiosk ${kiosk}) can't be found; if this does not change, correct the name in the site file`,
+    `waiting for the network: the address of ${host} (kiosk ${kiosk}) can't be found; if this does not change, change that kiosk's address`,
   not_valid_now: (kiosk: number, today: string) =>
     `the clock of kiosk ${kiosk} says ${today}, which can't be right; correct the clock, or connect this kiosk to the others`,
 

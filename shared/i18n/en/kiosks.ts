@@ -56,7 +56,8 @@ export const assistant = {
   stolenHint: 'Don’t use this backup if a kiosk named here was stolen and the thief could have written it.',
   signerStolen:
     'A kiosk named here was stolen, so a thief could have written this backup. Choose another, unless it was always in your hands.',
-  noFingerprint: 'These data have no fingerprint, for example because they are from version 0.1.0. Only you can tell where they come from.',
+  noFingerprint:
+    'These data have no fingerprint, because they are a kiosk’s data folder or from version 0.1.0. Only you can tell where they come from.',
   fingerprintMatches: 'The fingerprint is the same as on my recovery sheet',
   trusted: 'These data come from my own kiosk',
   numbersTitle: 'Tickets sold since the backup',

@@ -52,8 +52,6 @@ export const errors: Texts = {
     `kiosk ${self} was recovered, but kiosks ${runningKiosks.join(' and ')} are still selling, so this one does not sell: choose Rejoin, then readmit it at kiosk ${runningKiosks[0]}`,
   states_differ: (self, others) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, choose Rejoin at the wrong one`,
-  runs_twice: (kiosk) =>
-    `kiosk ${kiosk} runs twice, and the site uses the other machine; let this one leave the site, or switch the other off`,
   recovered_twice: (kiosk, self) =>
     `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: choose Rejoin, then add it again at kiosk ${kiosk}`,
 };
