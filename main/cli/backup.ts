@@ -44,7 +44,7 @@ export function define(command: Command, installedSite?: string): void {
     });
 }
 
-/** Runs a job of the automatic backups for the kiosk that has started this process. Selling goes first. */
+/** Runs one of `BACKUP_JOBS` for the kiosk that started this process. It runs at low priority, so that sales are not slowed down. */
 async function runJob(json: string): Promise<void> {
   os.setPriority(os.constants.priority.PRIORITY_LOW);
   const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];

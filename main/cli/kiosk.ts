@@ -6,7 +6,10 @@ import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
 import { addKioskOptions, findJoinedKiosk, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
 
-/** Defines the `kiosk` subcommand, which has no window. `npm run kiosk` only runs it with `--headless`, and otherwise starts Electron. */
+/**
+ * Defines the `kiosk` subcommand, which runs a kiosk without a window. `npm run kiosk` uses this subcommand if it is given `--headless`,
+ * and starts Electron otherwise.
+ */
 export function define(command: Command): void {
   addKioskOptions(command)
     .description(

@@ -19,7 +19,7 @@ export interface KioskArguments {
   readonly metrics: MetricsAddress | null;
 }
 
-/** The arguments of a command line that names no kiosk. It runs the kiosk of this machine, or makes this machine one. */
+/** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
 export interface UnnamedArguments {
   readonly base: Omit<KioskArguments, 'kiosk' | 'sitePath'>;
   readonly join: JoinArguments | null;
@@ -69,7 +69,10 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
   return { base, join: null };
 }
 
-/** Returns the kiosk that a checkout runs if none is named: the one that joins now, or that has joined earlier. It is null if none has. */
+/**
+ * Returns the kiosk to run in a source checkout when the command line has no kiosk id. With `--join`, it joins the site first. Otherwise it
+ * returns the kiosk that joined earlier, or null if there is none.
+ */
 export async function findJoinedKiosk({ base, join }: UnnamedArguments): Promise<Result<KioskArguments> | null> {
   const result = join === null ? null : await (await import('../pairing/unattended')).joinCheckout(join);
   if (result?.ok === false) return result;

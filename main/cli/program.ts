@@ -7,7 +7,7 @@ export interface Subcommand {
   readonly load: () => Promise<{ define(command: Command, installedSite?: string): void }>;
 }
 
-/** The subcommands that both a checkout and an installed app have. */
+/** The subcommands that are available both in a source checkout and in an installed app. */
 export const OPERATOR_COMMANDS: Readonly<Record<string, Subcommand>> = {
   client: { summary: 'send commands to a running kiosk: show, status, buy ...', load: () => import('./client') },
   doctor: { summary: 'check ports, clocks, keys, disk, printer and peers', load: () => import('./doctor') },

@@ -79,7 +79,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
 }
 
-/** @param oldSite the site of version 0.1.0 that is in `siteFile`, or null if there is no such file */
+/** @param oldSite the contents of `siteFile` if version 0.1.0 wrote it, or null if the file does not exist */
 async function restoreWithNewKeys(
   siteFile: string,
   oldSite: SiteFile | null,

@@ -45,7 +45,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   else print(`signed by this site: ${ticketText}; only a kiosk knows whether it was refunded or used`);
 }
 
-/** Returns the keys in the site file, with everything that the kiosks in this folder have learned since. */
+/** Returns a keyring that combines the keys in the site file with the saved keyrings of all kiosks in this folder. */
 function mergeKeyrings(folder: string, site: SiteFile): Keyring {
   const saved = site.kiosks.map(({ id }) => unwrap(readKeyring(folder, id), USAGE_STATUS));
   return new Keyring(site.uid, listPins(site), {

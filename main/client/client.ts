@@ -81,7 +81,10 @@ export class Client {
     if (openResult?.ok) openResult.connection.close();
   }
 
-  /** Parses a line, fetching the kiosk's currency if the line has an amount. Later lines also wait for that fetch, to stay in order. */
+  /**
+   * Parses a line. If it contains an amount of money, the site's currency is first fetched from the kiosk. Later lines wait for that fetch
+   * too, so that all commands are sent in order.
+   */
   private async parse(text: string): Promise<ParsedLine | null> {
     try {
       return parseLine(text, this.currency === null ? null : await this.currency);

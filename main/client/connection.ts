@@ -13,7 +13,7 @@ const REPLY_LINE_MAX_BYTES = 256 * 1024 * 1024;
 /** How long the client waits for a response beyond the request's own timeout. */
 const GRACE_MS = 3_000;
 const READ_TIMEOUT_MS = 15_000;
-/** Connecting needs a time limit, because on Windows a named pipe waits for its server. */
+/** The time limit for connecting. Without one, connecting to a Windows named pipe would wait for as long as its server is busy. */
 const CONNECT_TIMEOUT_MS = 5_000;
 
 interface PendingRequest {

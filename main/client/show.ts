@@ -15,8 +15,8 @@ interface Page {
 }
 
 /**
- * Reads the state, then the log up to the slot of that state, even if more is committed meanwhile. Only the first page has to be
- * confirmed by a majority, because applied entries never change.
+ * Yields the log page by page. The first response includes the kiosk's state, and the log is read only up to the slot of that state, even
+ * if more is committed meanwhile. Only the first page has to be confirmed by a majority, because applied entries never change.
  * @returns the refusal that ended the reading early, or null
  */
 async function* fetchPages(execute: Execute, request: ShowRequest): AsyncGenerator<Page, Refusal | null> {

@@ -21,7 +21,7 @@ const QUEUE_MAX = 512;
 /** The maximum size of a page that is sent to another kiosk. It leaves room for the other fields of the message. */
 const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
 
-/** The slot and state hash of a snapshot. The entries up to that slot may be missing. */
+/** The slot and state hash of a snapshot. This kiosk may lack the log entries up to that slot. */
 export interface SnapshotBase {
   readonly slot: Slot;
   readonly hash: string;
@@ -75,7 +75,7 @@ export class History {
     return null;
   }
 
-  /** The oldest slot from which the history has no gaps. */
+  /** The first slot of the unbroken run of entries that ends at the newest one. */
   get firstSlot(): Slot {
     return this.archive.last >= Math.max(1, this.base.slot) ? this.archive.firstSlot : this.base.slot + 1;
   }

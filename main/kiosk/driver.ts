@@ -11,7 +11,7 @@ import { type Store, writeFences } from '../storage';
 
 /** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
 const CONFIRM_TIMEOUT_MS = 5_000;
-/** If this many requests arrive in one turn of the event loop, the driver waits another turn for more, up to `BATCH_MAX`. */
+/** If at least `BATCH_MIN` requests arrive in one turn of the event loop, the driver waits another turn, until it has `BATCH_MAX`. */
 const BATCH_MIN = 2;
 const BATCH_MAX = 256;
 
@@ -30,7 +30,7 @@ export interface DriverListener {
 
 /** Runs the engine on a real clock, disk and network, and turns its responses into promises. */
 export class Driver {
-  /** The callbacks of pending requests, by handle, and of pending reads, by id. */
+  /** The callbacks of pending requests, keyed by handle. `reads` holds those of pending reads, keyed by id. */
   private readonly requests = new Map<number, (outcome: Outcome) => void>();
   private readonly reads = new Map<RequestId, (confirmed: boolean) => void>();
   private readonly readPrefix = `r-${randomBytes(6).toString('hex')}`;
@@ -99,8 +99,8 @@ export class Driver {
   /** Gives an event to the engine and executes the effects. Does nothing once the engine has stopped. */
   input(event: Event): void {
     if (this.stopped) return;
-    // Submit the batched requests first, because a tick could time out an earlier attempt of one of them. Messages and disk events can't,
-    // so they may overtake the batch and leave it to fill.
+    // Most events must enter the engine after the batched requests: a tick, for example, could time out a request whose retry is still in
+    // the batch. Messages and disk events can't cause a timeout, so they go ahead while the batch keeps filling.
     const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'saved';
     this.step(mayOvertake ? [event] : [...this.takeBatch(), event]);
   }
@@ -134,8 +134,8 @@ export class Driver {
   }
 
   /**
-   * Collects the requests of one turn of the event loop so that they share a slot, because a slot costs as much as ten commands. If several
-   * arrived in this turn, it waits another turn for more. A lone request does not wait that extra turn.
+   * Collects the requests of one turn of the event loop so that they share a slot, because the overhead of a slot is as high as the cost of
+   * ten commands. If several arrived in this turn, it waits another turn for more. A lone request does not wait that extra turn.
    */
   private collectBatch(previousLength: number): void {
     setImmediate(() => {

@@ -10,7 +10,7 @@ import { scan } from '../storage/line';
 
 /** Runs scenarios from the simulator against real kiosks, with real processes, sockets and files. */
 
-/** How many other sales are made between a sale and its cancel. It is more than fit into one page of the log. */
+/** How many other sales are made between a sale and its cancel. These are too many for one page of the log. */
 const SALES_BEFORE_CANCEL = 600;
 
 let site: LiveSite;

@@ -7,7 +7,10 @@ import type { Store } from '../storage';
 import { Tickets } from '../tickets';
 import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from './timing';
 
-/** Each run counts its heartbeat rounds from a random multiple of this. A run would take years to reach the next multiple. */
+/**
+ * Each process starts numbering its heartbeat rounds at a random multiple of this value, so that it does not reuse the numbers of an
+ * earlier process. It would take years to count up to the next multiple.
+ */
 const ROUNDS_PER_PROCESS = 2 ** 32;
 const FIRST_ROUND_MAX = 2 ** 20;
 
@@ -22,7 +25,8 @@ export function engineConfig(files: SiteFiles, self: KioskSpec, { incarnation, r
     locality: pickLocality(site),
     manager: site.manager,
     firstRound: randomInt(FIRST_ROUND_MAX) * ROUNDS_PER_PROCESS,
-    // Enrolments prove that the site has a log, so a founder that has lost its data folder must not found it again.
+    // A kiosk must not bootstrap a site that already has a log. Enrolments in the saved keyring come from the log, so they prove that one
+    // exists even if this kiosk has lost its data folder.
     mayBootstrap: !rejoins && files.keyring.save().enrolments.length === 0,
     random: Math.random,
     clock: Date.now,

@@ -39,7 +39,8 @@ let isShuttingDown = false;
 /**
  * Makes sure that this process ends within `STOP_KILL_MS` of the first call, whatever hangs. Being killed loses nothing, because the kiosk
  * acknowledges only what is on its disk.
- * @param status the intended exit status. For 0 the signal is SIGALRM, after which systemd does not restart the kiosk.
+ * @param status the intended exit status. If it is 0, the watchdog kills with SIGALRM instead of SIGKILL, so that systemd does not restart
+ * the kiosk.
  */
 export function armShutdownWatchdog(status = 0): void {
   if (!isShuttingDown) killSelfAfter(STOP_KILL_MS, status === 0 ? 'ALRM' : 'KILL');
@@ -60,7 +61,8 @@ export function installFailStop(exit: (status: number) => void = process.exit): 
   for (const stream of [process.stdout, process.stderr]) {
     // Ignore write errors. Desktop sessions redirect these streams to a file, and if that disk is full the kiosk must stay up to report it.
     stream.on('error', () => undefined);
-    // Node's writes to a terminal block, so Ctrl-S would freeze the kiosk. Only a private API turns that off, and not on Windows.
+    // Node's writes to a terminal block, so Ctrl-S would freeze the kiosk. Make them non-blocking. That takes a private API, which has no
+    // effect on Windows.
     if (stream.isTTY) (stream as { _handle?: { setBlocking(on: boolean): void } })._handle?.setBlocking(false);
   }
   process.on('uncaughtException', die);

@@ -62,9 +62,9 @@ export interface KioskOptions {
   readonly log: (line: string) => void;
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
-  /** Called once the data folder is locked, so that files may be opened in it. The result is awaited. */
+  /** Called once the data folder is locked, so that files may be opened in it. If it returns a promise, the start waits for it. */
   readonly onFolder: (folder: string) => unknown;
-  /** Called once the kiosk can be displayed. It has no links yet and may still fail to start. */
+  /** Called as soon as the window can show the kiosk. At that point the kiosk has no links yet, and may still fail to start. */
   readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
   readonly onStopping?: () => void;
 }
@@ -98,7 +98,7 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
   }
 }
 
-/** Builds one kiosk from its parts, passes the engine's effects to them, and starts and stops them in order. */
+/** A running kiosk. It creates the components, passes the engine's effects to them, and starts and stops them in order. */
 class Kiosk implements DriverListener {
   readonly service: KioskService;
   readonly actions: Actions;
@@ -235,7 +235,7 @@ class Kiosk implements DriverListener {
     return this.engine.escrow.owns(sale);
   }
 
-  /** Registers work to finish before the kiosk stops, such as printing, which needs the log. It gets at most `limitMs`. */
+  /** Registers work that must finish before the kiosk stops, such as printing, which needs the log. `work` is passed its time limit. */
   beforeStop(work: (limitMs: number) => Promise<void>): void {
     this.finishWork = work;
   }
@@ -243,7 +243,8 @@ class Kiosk implements DriverListener {
   /** Opens the links, the client's socket and the metrics. @throws if the kiosk can't listen */
   async open(): Promise<void> {
     const { engine, driver } = this;
-    // Give the split-brain guard its fences (with a tick) and the time of the last sale before any handshake describes this kiosk's log.
+    // Handshakes describe this kiosk's log to its peers, so the split-brain guard must be ready before the links open. The tick gives the
+    // guard its saved fences, and `last-sale` gives it the time of the last sale.
     driver.input({ type: 'tick' });
     const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
     if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
@@ -331,13 +332,16 @@ class Kiosk implements DriverListener {
     }
   }
 
-  /** Passes the keys, the addresses and the thefts in the log on to the keyring and the address book. */
+  /** Copies the enrolled keys and the stolen kiosks from the log to the keyring, and the enrolled addresses to the address book. */
   private learnRoster(): void {
     void learnRoster({ files: this.files, engine: this.engine });
     this.links.learnEnrolled();
   }
 
-  /** Tells the engine if a kiosk from before a restore is running or the site's time is impossible, and when that has ended. */
+  /**
+   * Tells the engine when an obstacle to selling appears or disappears. There are two: a kiosk from before a restore is still running, or
+   * the site's clock shows a time before `EARLIEST_TIME`.
+   */
   private checkObstacles(): void {
     const lostKiosk = this.links.findLostKiosk();
     const { siteTime } = this.engine;
@@ -376,7 +380,7 @@ class Kiosk implements DriverListener {
     this.resolveStopped(0);
   }
 
-  /** Returns the reserve, hands over the leadership, and then closes everything. */
+  /** Gives the offline reserve back to the site, hands over the leadership, and then closes everything. */
   private async close(): Promise<void> {
     const { driver, engine } = this;
     const waitWhile = async (isBusy: () => boolean, limitMs: number) => {

@@ -94,7 +94,7 @@ describe('kill -9 at every step (S11)', () => {
 
   it('while it creates its data folder: it starts again and sells', async () => {
     const site = await DiskSite.make(1);
-    // Each start continues with the files of the previous one, which was killed one step earlier.
+    // Each start is killed one system call later than the previous start, and finds the files that the previous start left behind.
     for (const call of ['fsync', 'rename'] as const) {
       let n = 1;
       while (await killDuringStartup(site, { call, n })) n += 1;
@@ -137,8 +137,8 @@ describe('kill -9 at every step (S11)', () => {
       const stepLabel = `${step.call} ${step.n}, ${step.file}`;
       await restore();
       const victim = site.launch(1, withKillAt(step));
-      // Make exactly as many sales as the recorded run, whose last sale triggered the snapshot. One more would keep the journal's first
-      // segment from being deleted, so unanswered requests are retried with the same id.
+      // Make exactly as many sales as the recorded run, whose last sale triggered the snapshot. An extra sale would keep the journal's
+      // first segment from being deleted. To avoid one, retry unanswered requests with the same id.
       const isDone = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
       if ((await victim.waitForLine(READY_PATTERN)) !== null) {
         for (let id = site.newId(); !isDone(); ) if ((await site.buy(1, id)).ok) id = site.newId();

@@ -23,7 +23,10 @@ export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
-/** How often the site file is checked for changes, and the links for whether they are still allowed. */
+/** The interval at which the kiosk checks whether the site file has changed and whether its links are still allowed. */
 export const RELOAD_INTERVAL_MS = 2_000;
-/** No kiosk sells at an earlier time, in ms since 1970. A clock that shows one was never set, or its battery is empty. */
+/**
+ * The earliest plausible time, in ms since 1970. Kiosks refuse to sell if the site's clock shows an earlier time, because such a clock was
+ * never set or has an empty battery.
+ */
 export const EARLIEST_TIME = Date.UTC(2025, 0, 1);

@@ -23,7 +23,10 @@ const KIOSKS = [1, 2, 3];
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
 const GAP_MAX_MS = 10_000;
-/** How many sales are timed before the upgrade. During it, a gap of up to `GAP_MAX_FACTOR` times their longest gap is also accepted. */
+/**
+ * How many sales are timed before the upgrade, as a baseline. During the upgrade, a gap between sales is also acceptable if it is at most
+ * `GAP_MAX_FACTOR` times the longest gap in the baseline.
+ */
 const BASELINE_SALES = 10;
 const GAP_MAX_FACTOR = 10;
 /** The pause between sales, which keeps them from starving the rest of the test. */

@@ -46,7 +46,9 @@ export class AddressBook {
     return members.reduce((changed, member) => this.learn(member) || changed, false);
   }
 
-  /** Learns where kiosks were when they were enrolled. Any address that is already known is newer. */
+  /**
+   * Learns the addresses that kiosks had when they were enrolled. Kiosks that already have an address are skipped, because theirs is newer.
+   */
   learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): boolean {
     return kiosks
       .filter(({ enrolment }) => !this.trustedAddresses.has(enrolment.kiosk))
@@ -66,7 +68,10 @@ export class AddressBook {
     return true;
   }
 
-  /** Learns addresses that a peer has shared. Those of unknown kiosks are ignored, because each would be probed until the next restart. */
+  /**
+   * Learns addresses that a peer has shared. Addresses of unknown kiosks are ignored, because each would otherwise be probed until the next
+   * restart.
+   */
   learnFromPeer(addresses: readonly PeerAddress[]): boolean {
     return addresses.filter((address) => this.trustedAddresses.has(address.kiosk) && this.learnFromNetwork(address)).length > 0;
   }

@@ -7,7 +7,10 @@ import { sanitizeForLog } from './refusals';
 
 type Refused = { readonly ok: false } & LinkRefusal;
 
-/** The kiosk that a key belongs to. One with a `refusal` gets as far as the hello, so that it can be told why it may not link. */
+/**
+ * The result of `checkKey`: the kiosk that owns the key. If `refusal` is set, that kiosk may not link, but it may still send its hello, so
+ * that it can be told the reason.
+ */
 export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly refusal: LinkRefusal | null } | Refused;
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | Refused;

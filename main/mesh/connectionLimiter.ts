@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
 
-/** A connection that has not proved that it belongs to the site yet. */
+/** A connection whose peer has not yet proved that it belongs to the site. */
 interface PendingConnection {
   readonly address: string;
   readonly socket: Socket;
@@ -69,7 +69,10 @@ export class ConnectionLimiter {
     return true;
   }
 
-  /** Stops counting a connection that has proved that it belongs to the site, and refunds its token. Accepts the TCP or the TLS socket. */
+  /**
+   * Marks a connection as authenticated: it no longer counts against the limits, and its handshake token is refunded. `socket` may be the
+   * TCP or the TLS socket.
+   */
   markAuthenticated(socket: Socket): void {
     const address = peerAddress(socket);
     this.reserve(address);

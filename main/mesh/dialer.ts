@@ -33,7 +33,7 @@ const OTHER_PROGRAM = 'the program that answers there is not a kiosk: correct th
  */
 export class Dialer {
   private activeSocket: Socket | null = null;
-  /** Aborts the TLS connection that is being opened, or over which `activeSocket` runs. */
+  /** Aborts the current TLS connection, whether it is still being opened or already carries `activeSocket`. */
   private attempt: AbortController | null = null;
   private readonly probes = new Set<net.Socket>();
   private probeCount = 0;
@@ -50,7 +50,7 @@ export class Dialer {
     private readonly resolver: HostResolver,
   ) {}
 
-  /** The reason why dialling fails, if it is an unknown host name. */
+  /** An error message if the peer's host name can't be resolved, and otherwise null. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
     return this.resolver.isUnresolvable(host) ? localized('name_unknown', kiosk, host) : null;
@@ -102,7 +102,7 @@ export class Dialer {
     this.dialAfter(retryMs * (1 + RECONNECT_JITTER * (2 * Math.random() - 1)));
   }
 
-  /** Logs the cause, unless it is null because the peer is merely unreachable, and dials again later. */
+  /** Logs why the attempt failed, and dials again later. `cause` is null if the peer is merely unreachable, which is not logged. */
   private failBecause(cause: string | null, retryMs?: number): void {
     const { kiosk, host, port } = this.peer;
     if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`);
@@ -182,7 +182,7 @@ export class Dialer {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
       if (socket.active) return this.failBecause(this.describeFailure(error));
-      // Believe that this kiosk was removed or stolen only if the peer itself may link.
+      // The refusal may claim that this kiosk was removed or stolen. Act on it only if the peer's own key is trusted.
       if (findKeyRefusal(checkKey(options, key)) === null) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       this.failBecause(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });

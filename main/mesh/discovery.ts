@@ -17,7 +17,7 @@ const LOOPBACK_OPTIONS = { interface: '127.0.0.1', bind: '0.0.0.0' };
 /** A search sends this many queries, because one may be lost, and waits this long after each. */
 const SEARCH_QUERIES = 4;
 const SEARCH_WAIT_MS = 750;
-/** A search ignores further answers, which anybody can forge, once it has this many. */
+/** The maximum number of addresses that one search reports. The limit is needed because anybody can forge mDNS answers. */
 const SEARCH_RESULTS_MAX = 100;
 
 export interface DiscoveryOptions {
@@ -100,7 +100,7 @@ export async function searchKiosks(signal: AbortSignal, onFound: (address: Addre
     found.add(key);
     onFound(address);
   };
-  // If a socket fails, it finds nothing, and the user is asked for the address.
+  // Socket errors are ignored. The search then finds nothing, and the user is asked for the address.
   const sockets = [false, true].map((isLocal) => openMdns(isLocal, onKiosk, () => undefined));
   for (let query = 0; query < SEARCH_QUERIES && !signal.aborted; query++) {
     for (const { sendQuery } of sockets) sendQuery();

@@ -17,7 +17,7 @@ const HOST = '127.0.0.1';
 
 export interface TestKeys extends PrivateKeys, LinkKeys {
   readonly uid: string;
-  /** The kiosk's own enrolment, its signer's, and so on. */
+  /** The chain of enrolments: the kiosk's own, then that of the kiosk that signed it, and so on. */
   readonly chain: readonly Enrolment[];
   /** The enrolments that the kiosk's site file pins. */
   readonly pins: readonly Enrolment[];
@@ -38,7 +38,7 @@ export async function makeSiteKeys(uid = UID): Promise<readonly [TestKeys, TestK
   ];
 }
 
-/** Makes the keys of a kiosk that `signer` enrols. It pins itself and all that its signer pins. */
+/** Makes the keys of a kiosk that `signer` enrols. The new kiosk pins its own enrolment and every enrolment that `signer` pins. */
 export async function enrol(kiosk: number, signer: TestKeys): Promise<TestKeys> {
   const { uid } = signer;
   const keys = generateKeys();

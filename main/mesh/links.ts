@@ -23,7 +23,10 @@ import type { PairingHandler } from './options';
 const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
 const ALIVE_MS = 3_000;
-/** A kiosk from before a restore counts as running for this long after it has proved its key. Kiosks redial every few seconds. */
+/**
+ * A lost kiosk (one from before a restore) counts as running for this long after its last TLS handshake with this kiosk. That is long
+ * enough, because kiosks redial every few seconds.
+ */
 const LOST_ALIVE_MS = 15_000;
 
 export interface LinksDeps {
@@ -33,7 +36,7 @@ export interface LinksDeps {
   readonly engine: Engine;
   readonly driver: Driver;
   readonly feed: ViewFeed;
-  /** Called whenever a kiosk from before a restore proves its key. */
+  /** Called whenever a lost kiosk (one from before a restore) completes a TLS handshake with this kiosk. */
   readonly onLostKiosk: () => void;
   readonly log: (line: string) => void;
 }
@@ -47,16 +50,19 @@ export class Links {
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | null = null;
   private closePromise: Promise<void> | null = null;
-  /** Kiosks that are being added. They are linked even if they were removed before, or if their keys are only vouched for. */
+  /** Kiosks that are being added. They may link even if they were removed earlier, or if their keys are only `vouched` (see `Trust`). */
   private readonly joiningKiosks = new Set<KioskId>();
   /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
-  /** When each kiosk from before a restore last proved its key, by the monotonic clock. */
+  /** When each lost kiosk (one from before a restore) last completed a TLS handshake with this kiosk, by the monotonic clock. */
   private readonly lostSeenAt = new Map<KioskId, number>();
   private hasDuplicateId = false;
-  /** Whether the demo has pulled the cable. Changes queue on `plugQueue`, because the port must be released before it is reopened. */
+  /**
+   * Whether the demo is simulating an unplugged network cable. Changes run one at a time on `plugQueue`, because the port must be released
+   * before it is reopened.
+   */
   isUnplugged = false;
   private plugQueue: Promise<void> = Promise.resolve();
   /** Takes the connections of machines that want to join. */
@@ -138,7 +144,7 @@ export class Links {
         if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
-      // Log the refusal only after pending fence writes are durable, because the message may announce one of those fences.
+      // A refusal may say that this kiosk has stopped selling. Log it only once the fence that records this is on disk.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
@@ -207,7 +213,8 @@ export class Links {
     if (command.op !== 'change') return;
     const { kind, kiosk } = command.change;
     if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
-    // A moved kiosk's new address is dialled at once, because the site may have no majority without it. Skip that if it is still linked.
+    // Dial a moved kiosk's new address at once, because the site may have no majority without that kiosk. There is no need to if the kiosk
+    // is still linked.
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
     this.updatePeersIf(this.addresses.learnFromCommand(command));
   }
@@ -218,8 +225,9 @@ export class Links {
   }
 
   /**
-   * A kiosk that is up to date has every enrolment of the log. It links with other keys only if the operator has added their kiosk, as
-   * after `site add`. One that is not may have missed the enrolment, and may need that kiosk for a majority.
+   * Reports whether a kiosk whose key is only `vouched` (see `Trust`) may link. Normally it must be a member or be in the process of being
+   * added, as after `site add`. But while this kiosk can't propose, any vouched kiosk may link: this kiosk may have missed the enrolment in
+   * the log, and may need that peer for a majority.
    */
   private acceptsVouched(kiosk: KioskId): boolean {
     const { engine, driver } = this.deps;

@@ -75,7 +75,7 @@ export class Mesh {
     return this.listener.port;
   }
 
-  /** The reason why a link is missing, if it is a port in use or an unknown host name. */
+  /** An error message if links are missing because the port is in use or a host name can't be resolved, and otherwise null. */
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {

@@ -15,8 +15,8 @@ export interface PeerAddress {
 }
 
 /**
- * Takes over a connection of a machine that wants to join. Nothing has been read from it. Until `onAuthenticated` is called, it counts
- * against the limits on strangers, and is closed after `CONNECT_TIMEOUT_MS`.
+ * Handles a connection from a machine that wants to join the site. Nothing has been read from the socket yet. Until the handler calls
+ * `onAuthenticated`, the connection counts against the limits on unauthenticated connections, and is closed after `CONNECT_TIMEOUT_MS`.
  */
 export type PairingHandler = (socket: TLSSocket, peer: PeerKey, onAuthenticated: () => void) => void;
 
@@ -25,7 +25,7 @@ export interface LinkRefusal {
   readonly message: string;
   /** The slot from which the refused kiosk is no longer a member. */
   readonly removedFrom?: Slot;
-  /** True if the refused kiosk was entered as stolen. */
+  /** True if the refused kiosk has been reported as stolen. */
   readonly isStolen?: boolean;
   /** True if another machine is already linked under the refused kiosk's id. */
   readonly isDouble?: boolean;
@@ -41,16 +41,16 @@ export interface MeshOptions {
   dynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   linkRefusal(hello: Hello): LinkRefusal | null;
-  /** Reports whether a kiosk whose key is vouched for, but not pinned, may link now. */
+  /** Reports whether a kiosk whose key is only `vouched` (see `Trust`) may link now. */
   acceptsVouched(kiosk: KioskId): boolean;
-  /** Called with the hello of a vouched kiosk that is not accepted, so that the operator can see and add it. */
+  /** Called when `acceptsVouched` has refused a kiosk, so that the operator can see that kiosk and add it. */
   onUnlisted(hello: Hello): void;
-  /** Called whenever a kiosk from before a restore proves its key. */
+  /** Called whenever a lost kiosk (one from before a restore) completes a TLS handshake with this kiosk. */
   onLostKey(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
   onRemoved(slot: Slot): void;
-  /** Called when a peer reports that this kiosk was entered as stolen. */
+  /** Called when a peer says that this kiosk has been reported as stolen. */
   onStolen(): void;
   /** Called when a peer reports that another machine is using this kiosk's id. */
   onDuplicateId(): void;
@@ -80,7 +80,7 @@ export interface LinkSocket {
 }
 
 export interface LinkCallbacks {
-  /** Whether this connection should become the link. Asked only on the side that decides. */
+  /** Whether this connection should become the link. Only the kiosk with the lower id decides that. */
   shouldAccept(hello: Hello): boolean;
   /** Called with each IP address that a peer's host name resolves to. */
   onFound(address: string): void;

@@ -1,4 +1,7 @@
-/** engine.io's heartbeat, which detects dead links and tolerates very slow networks. The replica detects a dead leader with its own. */
+/**
+ * The timing of engine.io's heartbeat, which detects dead links. It is generous enough for very slow networks. A dead leader is detected
+ * sooner, by the replica's own heartbeats.
+ */
 export const PING_INTERVAL_MS = 2_000;
 export const PING_TIMEOUT_MS = 6_000;
 /** The time limit for a TLS handshake, and for an incoming connection to authenticate. */
@@ -21,11 +24,17 @@ export const RECONNECT_MIN_MS = 200;
 export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
 export const REFUSED_RETRY_MS = 2_000;
-/** Hang-ups are logged only after this many in a row. One may be a crash, but a peer that rejects our key hangs up every time. */
+/**
+ * A peer that hangs up right after the TLS handshake is logged only after doing so this many times in a row. A single hang-up may be a
+ * crash, whereas a peer that rejects our key hangs up every time.
+ */
 export const HANG_UPS_BEFORE_LOG = 3;
 /** `close` waits at most this long for an unresponsive peer. The `ws` library alone would wait 30 s. */
 export const CLOSE_GRACE_MS = 500;
-/** The maximum message size. A larger message closes the link. It must exceed `PAGE_BYTES` characters of three bytes each. */
+/**
+ * The maximum message size. A larger message closes the link. The limit must exceed three times `PAGE_BYTES`, because pages are measured in
+ * characters, and a character may take three bytes.
+ */
 export const MESSAGE_BYTES_MAX = 1_000_000;
 /** A refusal is logged at most once per interval, and at most `REFUSALS_MAX` different ones are logged in it. */
 export const REFUSAL_LOG_INTERVAL_MS = 60_000;

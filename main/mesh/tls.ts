@@ -7,7 +7,7 @@ import { type PeerKey, readPeerKey } from '../site/peerKey';
 /** The ALPN protocol of a machine that wants to join the site. It uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
 
-/** What a machine shows in a TLS handshake: its link key, and that key's self-signed certificate in PEM. */
+/** A machine's TLS credentials: its private link key, and the self-signed certificate of that key in PEM. */
 export interface LinkKeys {
   readonly link: KeyObject;
   readonly certificate: string;
@@ -37,7 +37,7 @@ export function tlsOptions({ link, certificate }: LinkKeys) {
   return {
     key: link.export({ type: 'pkcs8', format: 'pem' }).toString(),
     cert: certificate,
-    // Without a list, Node would take the time to load its built-in authorities.
+    // Pass an empty list, or Node would spend time loading its built-in certificate authorities.
     ca: [] as string[],
     minVersion: 'TLSv1.3',
     rejectUnauthorized: false,

@@ -13,7 +13,10 @@ const OLD_KEYS_FILE = 'tickets.pub';
 const DROPPED_KEYS_FILE = 'tickets.old.pub';
 const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
 
-/** What is known of a site from outside a backup. Anybody can make keys and sign with them, so a backup alone proves nothing. */
+/**
+ * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
+ * make keys and sign a backup with them.
+ */
 export interface Anchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
@@ -21,13 +24,13 @@ export interface Anchor {
   readonly fingerprint: string | null;
   /** The public keys that signed the backups of version 0.1.0. */
   readonly oldKeys: readonly string[];
-  /** The code of the site's automatic backups, if a kiosk's keys are at hand. */
+  /** The code of the site's automatic backups, or null if no kiosk's key file could be read. */
   readonly backupCode: string | null;
 }
 
 export const NO_ANCHOR: Anchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, oldKeys: [], backupCode: null };
 
-/** Gathers what a site file and the kiosks beside it know about the site's keys. Files that can't be read are left out. */
+/** Builds an anchor from a site file and from the kiosks' key folders beside it. Files that can't be read are skipped. */
 export async function loadAnchor(siteFolder: string, site: SiteFile): Promise<Anchor> {
   const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
   const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
@@ -47,7 +50,7 @@ export async function loadAnchor(siteFolder: string, site: SiteFile): Promise<An
   };
 }
 
-/** Reads the keys whose tickets were valid from a site folder of version 0.1.0. The list is empty if they are not there. */
+/** Reads the public keys that verify tickets from a site folder of version 0.1.0. Returns an empty list if their file can't be read. */
 export function readOldTicketKeys(siteFolder: string): Promise<readonly string[]> {
   return readPublicKeys(path.join(siteFolder, OLD_KEYS_FILE));
 }
@@ -63,7 +66,7 @@ async function readPublicKeys(file: string): Promise<readonly string[]> {
 export interface Signer {
   /** The kiosk that signed, then the one that enrolled it, and so on. */
   readonly chain: readonly KioskId[];
-  /** Those of them that are known as stolen. */
+  /** The kiosks in `chain` that are known to be stolen. */
   readonly stolen: readonly KioskId[];
   /** The fingerprint of the chain's root, or null if the chain does not reach a root. */
   readonly fingerprint: string | null;
@@ -84,14 +87,14 @@ export function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
 export interface SignatureCheck {
   /** `checked_old`: signed with a key of version 0.1.0. `not_checked`: there is nothing to check against, or the check has failed. */
   readonly signature: 'checked' | 'checked_old' | 'not_checked';
-  /** It is null for a backup of version 0.1.0, and if the signature is not that of the kiosk that the backup names. */
+  /** Who signed the backup. It is null for a backup of version 0.1.0, and if the signature was not made by the kiosk in the header. */
   readonly signer: Signer | null;
   /** Why the backup must not be trusted, or null. */
   readonly problem: string | null;
 }
 
 const FORGED = 'it is not signed by this site: it was changed, or made elsewhere';
-/** The problems of a backup that may be genuine, but that nothing outside of it vouches for. */
+/** The error messages for a backup that may be genuine, but whose signature can't be checked because there is no anchor. */
 export const UNANCHORED = {
   new: "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet",
   old: `it is of version 0.1.0, and its signature is not checked: add --site FILE, with ${OLD_KEYS_FILE} of that version next to that file`,
@@ -106,7 +109,7 @@ export function checkSignature(head: BackupHeader, tail: BackupTrailer, anchor: 
     const isSigned = anchor.oldKeys.some((key) => isBackupSignedBy(head.uid, tail, key));
     return isSigned ? { signature: 'checked_old', signer: null, problem: null } : fail(FORGED);
   }
-  // The anchor's keys take the place of those that the backup gives for the same kiosks.
+  // If the anchor and the backup have different keys for a kiosk, the anchor's keys win.
   const stolen = [...anchor.keyring.stolen, ...head.keyring.stolen];
   const keyring = new Keyring(head.uid, head.keyring.enrolments, { ...anchor.keyring, stolen });
   const enrolment = keyring.get(head.kiosk);
@@ -114,7 +117,8 @@ export function checkSignature(head: BackupHeader, tail: BackupTrailer, anchor: 
   const signer = traceSigner(keyring, head.kiosk);
   const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
-  // A thief can sign with a stolen key, and enrol others with it. A kiosk that is pinned was enrolled before the theft was entered.
+  // A thief can sign with a stolen key, and can enrol more kiosks with it. So reject the backup if the signer's chain has a stolen kiosk at
+  // or before its first pinned kiosk. The rest of the chain does not matter: a pinned kiosk was enrolled before the theft was reported.
   const thief = (pinIndex < 0 ? [head.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (thief !== undefined)
     return fail(`kiosk ${thief} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);

@@ -15,7 +15,10 @@ export interface AuditResult {
   readonly finding: Finding | null;
   /** Errors other than `finding`. Any of them fails the audit. */
   readonly problems: readonly string[];
-  /** If this history is shorter than the longest one: that one's name and its lead in slots. A running kiosk may lag a little. */
+  /**
+   * The name of the longest history and how many slots it is ahead, or null if this history is not behind. A running kiosk may lag a
+   * little.
+   */
   readonly behind: { readonly source: string; readonly slots: number } | null;
   /** The result of the signature check, or `none` for a data folder, which is unsigned. */
   readonly signature: SignatureCheck['signature'] | 'none';
@@ -31,7 +34,7 @@ export function audit(sources: readonly HistorySource[], anchor: Anchor): Promis
   return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
-/** Verifies one history, and also returns what it says about its site. */
+/** Verifies one history, and also returns the facts about the site that it contains. */
 export async function auditOne(source: HistorySource, anchor: Anchor): Promise<{ result: AuditResult; facts: SiteFacts | null }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);

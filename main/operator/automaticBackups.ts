@@ -14,13 +14,16 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 /** After its start, a kiosk has this long to catch up with the others before it makes a backup that is due. */
 export const START_DELAY_MS = MINUTE_MS / 2;
-/** The time limit for writing and verifying a backup, and for any other job. */
+/** The time limit for writing and verifying a backup. All other jobs get `LOOK_LIMIT_MS`. */
 const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
 const LOOK_LIMIT_MS = 20_000;
-/** How long after a failure the next attempt is made. Looking for a missing stick is cheap, but other attempts read the whole history. */
+/**
+ * The delay before a failed backup is retried. It is long, because an attempt reads the whole history. A missing USB stick is retried
+ * sooner, because looking for it is cheap.
+ */
 const RETRY_MS = 15 * MINUTE_MS;
 const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_missing: MINUTE_MS, backup_target_silent: 60 * MINUTE_MS };
-/** The record forgets older backups than these many. They are on sticks that have not been seen for a long time. */
+/** The maximum number of backups in the record. Older ones are forgotten: they are on USB sticks that have long been unplugged. */
 const RECORDED_MAX = 2_000;
 
 type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
@@ -46,7 +49,10 @@ export interface AutomaticBackupsDeps {
   readonly log: (line: string) => void;
 }
 
-/** Decides when a kiosk makes a backup: after each closed shift, and daily. It never touches the target itself. */
+/**
+ * Decides when a kiosk makes a backup: after each closed shift, and daily. All access to the backup drive happens in child processes (see
+ * `BACKUP_JOBS`).
+ */
 export class AutomaticBackups {
   private readonly file: string;
   private record: BackupRecord;
@@ -70,7 +76,8 @@ export class AutomaticBackups {
   tick(): void {
     const closedShifts = this.deps.countClosedShifts();
     if (closedShifts === null || performance.now() < this.notBefore) return;
-    // A backup from the future means that the clock was set back, and says nothing about its age.
+    // If the last backup is dated in the future, the clock was set back and its age is unknown. A day's difference either way counts as
+    // old.
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
     if (isOld || this.error !== null || closedShifts !== this.record.closedShifts) void this.backUp();
   }
@@ -80,7 +87,10 @@ export class AutomaticBackups {
     return this.deps.runJob('drives', null, LOOK_LIMIT_MS);
   }
 
-  /** Makes `target` the place for all later backups, and begins the first. @throws AppError if it can't be used; the old one then stays */
+  /**
+   * Makes `target` the place for all later backups, and begins the first.
+   * @throws AppError if `target` can't be used. The previous target is then kept
+   */
   async choose(target: string): Promise<void> {
     await this.deps.runJob('prepare', target, LOOK_LIMIT_MS);
     await this.abort();
@@ -89,7 +99,10 @@ export class AutomaticBackups {
     void this.backUp();
   }
 
-  /** Makes a backup, unless one is being made or there is no target. It resolves when that one has ended, and `state` tells how. */
+  /**
+   * Starts a backup, unless one is already running or no target has been chosen. Resolves when the running backup has ended. The outcome is
+   * then in `state`.
+   */
   backUp(): Promise<void> {
     const { target } = this.record;
     if (this.running === null && target !== null) {
@@ -142,7 +155,9 @@ export class AutomaticBackups {
   }
 }
 
-/** Returns a `JobRunner` that starts a child process for each job. `tool` is the command line of this program's subcommands. */
+/**
+ * Returns a `JobRunner` that starts a child process for each job. The argument is the command line that runs this program's subcommands.
+ */
 export function createJobRunner([program, ...args]: readonly string[] = ownToolCommand()): JobRunner {
   return async (name, argument, limitMs, signal) => {
     const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], limitMs, signal).catch(
@@ -162,7 +177,8 @@ export function createJobRunner([program, ...args]: readonly string[] = ownToolC
 function ownToolCommand(): readonly string[] {
   const [, script = ''] = process.argv;
   if (process.versions.electron === undefined) return [process.execPath, script];
-  // In a checkout the script is out/main/worker.js. The tool opens no page, so it needs no sandbox, which a checkout may be unable to set up.
+  // In a source checkout, Electron needs the app's root folder, which is found from the script, out/main/worker.js. A checkout may be
+  // unable to set up Chromium's sandbox, so turn it off. That is safe, because the tool opens no page.
   const checkout = /^electron/i.test(path.basename(process.execPath)) ? [path.resolve(script, '../../..'), '--no-sandbox'] : [];
   return [process.execPath, ...checkout, '--ozone-platform=headless', '--disable-gpu', '--log-level=3', '--tool'];
 }

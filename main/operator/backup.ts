@@ -46,7 +46,7 @@ export async function writeBackup(
   if (!offlineSales.ok) return notWritten(offlineSales.message);
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
-  // A damaged keyring must not prevent a backup. The log in it has the same facts.
+  // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
   const keyring = new Keyring(uid, listPins(site), saved.ok ? saved.value : undefined).export();
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
@@ -62,7 +62,7 @@ export async function writeBackup(
   }
 }
 
-/** Explains an error of the system that occurred at the place to which a backup is written. */
+/** Returns a message for the user about a file system error on the drive or folder to which a backup is written. */
 export function describeTargetError(error: unknown): LocalizedMessage {
   const { code = 'EIO' } = error as NodeJS.ErrnoException;
   if (code === 'ENOSPC' || code === 'EDQUOT') return localized('backup_target_full');

@@ -15,8 +15,8 @@ import { type KioskLocation, locateKiosk } from './location';
 import { openSource } from './source';
 
 /**
- * Everything of the automatic backups that touches a drive. A kiosk runs these jobs in a child process: a drive that hangs would block
- * the I/O threads that the journal needs, and verifying a long history takes minutes.
+ * The steps of the automatic backups that access a drive. A kiosk runs these jobs in a child process: a drive that hangs would block the
+ * I/O threads that the journal needs, and verifying a long history takes minutes.
  */
 export const BACKUP_JOBS = {
   drives: async (_: null) => ({ ok: true, value: await listDrives() }) as const,
@@ -26,8 +26,8 @@ export const BACKUP_JOBS = {
 export type BackupJobs = typeof BACKUP_JOBS;
 
 /**
- * Makes the folder for the backups in a target, and checks that it can be written to. Nothing else ever makes that folder. So when a stick
- * is unplugged, the folder is gone with it, and no backup ends up at its mount point on the main disk.
+ * Creates the backups folder in `target`, and checks that it is writable. No other code creates that folder. So when a USB stick is
+ * unplugged, the folder is missing and backups fail, instead of being written to the empty mount point on the main disk.
  */
 async function prepareTarget(target: string): Promise<Result<null>> {
   if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return refused(localized('backup_folder_unknown', target));
@@ -60,7 +60,10 @@ export interface BackupOutcome {
   readonly removed: readonly string[];
 }
 
-/** Writes a backup, verifies it, and thins out the earlier ones. If the target is full, the oldest make room, but never the last. */
+/**
+ * Writes a backup, verifies it, and deletes earlier ones that are no longer needed. If the target is full, the oldest backups are deleted
+ * to make room, but the newest is always kept.
+ */
 async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
   const { kiosk, target, now } = order;
   const location = await locateKiosk(kiosk, order);
@@ -74,7 +77,8 @@ async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
     const names = await readdir(folder);
     for (const name of names.filter((other) => other.startsWith(prefix) && other.endsWith(suffix + TEMP_SUFFIX)))
       await rm(path.join(folder, name));
-    // The record may also list backups on another stick, which must not count as the last one on this.
+    // Consider only the recorded backups that are in this folder. Otherwise one on another USB stick could be taken for the newest, and the
+    // last backup on this stick could be deleted.
     const files = new Set(names.map((name) => path.join(folder, name)));
     const earlier = readRecord(recordFile(order.site, kiosk)).good.filter((backup) => files.has(backup.file));
     let problem = await writeAndVerify(location.value, file);
@@ -91,7 +95,7 @@ async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
   }
 }
 
-/** Writes an encrypted backup and audits the file, as a restore would. Returns why there is no such file, or null. */
+/** Writes an encrypted backup and audits the file, as a restore would. Returns an error message, or null on success. */
 async function writeAndVerify(location: KioskLocation, file: string): Promise<LocalizedMessage | null> {
   const siteFolder = path.dirname(location.siteFile);
   const keys = readKeys(siteFolder, location.spec.id);

@@ -6,7 +6,10 @@ import { tryParseJson } from '../json';
 import { keysFolder } from '../site/keyFiles';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
-/** All backups are kept for `KEEP_ALL_MS`, the last of each day for `KEEP_DAILY_MS`, and after that the last of each week. */
+/**
+ * The retention policy: keep every backup for `KEEP_ALL_MS`, then the last one of each day until it is `KEEP_DAILY_MS` old, and after that
+ * the last one of each week.
+ */
 const KEEP_ALL_MS = 2 * DAY_MS;
 const KEEP_DAILY_MS = 14 * DAY_MS;
 
@@ -16,7 +19,10 @@ export type GoodBackup = z.infer<typeof goodBackupSchema>;
 
 const recordSchema = z.object({
   target: z.string().nullable(),
-  /** In the order in which they were made, which is not that of `at` if the clock was set back. No other file is ever deleted. */
+  /**
+   * The verified backups, in the order in which they were made. That differs from the order of `at` if the clock was set back. Only backups
+   * in this list are ever deleted as surplus.
+   */
   good: z.array(goodBackupSchema),
   /** The number of closed shifts in the last good backup, or null if the target has no backup yet. */
   closedShifts: z.int().nullable(),
@@ -24,7 +30,7 @@ const recordSchema = z.object({
 /** What a kiosk remembers of its automatic backups. */
 export type BackupRecord = z.infer<typeof recordSchema>;
 
-/** Returns the file of a kiosk's record. It is beside the keys, so that it survives a rejoin. */
+/** Returns the path of a kiosk's `BackupRecord`. The file is beside the keys, outside the data folder, so that it survives a rejoin. */
 export function recordFile(siteFile: string, kiosk: KioskId): string {
   return path.join(keysFolder(path.dirname(siteFile), kiosk), 'backups.json');
 }
@@ -38,7 +44,7 @@ export function readRecord(file: string): BackupRecord {
   }
 }
 
-/** Returns the backups that are no longer worth keeping. `backups` is oldest first, and its last is never among them. */
+/** Returns the backups that are no longer worth keeping. `backups` must be ordered oldest first. The newest one is always kept. */
 export function selectSurplus(backups: readonly GoodBackup[], now: number): readonly GoodBackup[] {
   const periodOf = ({ file, at }: GoodBackup) => {
     if (now - at < KEEP_ALL_MS) return file;

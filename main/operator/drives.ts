@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Drive } from '../../shared/api/backups';
 import { withTimeout } from '../timeout';
 
-/** The time limit for one look at a drive. A network drive without its server never responds. */
+/** The time limit for one operation on a drive. A network drive without its server never responds. */
 const DRIVE_TIMEOUT_MS = 3_000;
 
 /** Returns the folders in which the system mounts drives. */
@@ -15,7 +15,10 @@ export function mediaFolders(): readonly string[] {
   return [`/media/${user}`, `/run/media/${user}`, '/media', '/mnt'];
 }
 
-/** Returns the media folders and what is in them, or the drive letters. Most of these are not mounted. */
+/**
+ * Returns the paths at which a drive may be mounted: `folders` and their entries or, on Windows, the drive letters. Most of these paths
+ * have no drive mounted.
+ */
 export async function listMountPoints(folders: readonly string[]): Promise<readonly string[]> {
   const children = await Promise.all(folders.map(async (folder) => (await listFolder(folder)).map((name) => path.join(folder, name))));
   const letters = process.platform === 'win32' ? [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`) : [];

@@ -40,9 +40,9 @@ const headSchema = z.object({
   version: z.string(),
   /** When the backup was written, in ms since 1970 by that kiosk's clock. */
   at: z.int(),
-  /** The keys that the kiosk knew. Formats 1 and 2, of version 0.1.0, have none: they are signed with a key that all kiosks shared. */
+  /** The kiosk's keyring. Backups of version 0.1.0 (formats 1 and 2) lack it, because they are signed with a key that all kiosks shared. */
   keyring: savedKeyringSchema.optional(),
-  /** As in the site file. */
+  /** The public keys that verify tickets printed by version 0.1.0, copied from the site file. */
   oldTicketKeys: z.array(publicKeySchema).optional(),
 });
 export type BackupHeader = z.infer<typeof headSchema>;

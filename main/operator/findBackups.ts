@@ -7,19 +7,24 @@ import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
 import { isSealed } from './sealedFile';
 import { isUnfinished, readOwner } from './source';
 
-/** The most backups that are listed of one folder. */
+/** The maximum number of backups that are listed per folder. */
 const FILES_MAX = 300;
 /** How deep below the home folder a data folder can be: `site/kiosk-1`, and one more for a site that was set aside. */
 const DATA_FOLDER_DEPTH = 3;
 
-/** Finds the backups on all drives and this machine's old data folders, newest first. What can't be read is left out. */
+/**
+ * Finds what a site can be restored from, newest first: backups on any drive, and old data folders on this machine. Anything unreadable is
+ * skipped.
+ */
 export async function findBackups(home: string = homeFolder(), media: readonly string[] = mediaFolders()): Promise<readonly FoundBackup[]> {
   const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, nameDrive(mountPoint)));
   const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH), ...onDrives])).flat();
   return found.sort((a, b) => b.at - a.at);
 }
 
-/** Finds the backups in a folder and in its folder of automatic backups, newest first. `place` may also be a backup or a data folder. */
+/**
+ * Finds the backups in the folder `place` and in its `BACKUPS_FOLDER`, newest first. `place` may itself be a backup file or a data folder.
+ */
 export async function findBackupsIn(place: string, drive: string = nameDrive(place)): Promise<readonly FoundBackup[]> {
   const listBackups = async (folder: string) =>
     (await listFolder(folder))

@@ -50,10 +50,10 @@ export interface Totals {
   readonly currency: string;
 }
 
-/** What a history says about its site. */
+/** The facts about a site that can be read from its log. */
 export interface SiteFacts {
   readonly bootstrap: Bootstrap;
-  /** All who have ever been members, in the order of the log and with repetitions. */
+  /** The members of every membership in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
   readonly enrolments: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
@@ -136,7 +136,7 @@ export class HistoryVerifier {
     return this.tickets.locality?.currency ?? NO_CURRENCY;
   }
 
-  /** It is null until the first entry is verified. */
+  /** The facts about the site, or null until the first entry has been verified. */
   get facts(): SiteFacts | null {
     const { bootstrap, tickets } = this;
     if (bootstrap === null) return null;

@@ -19,11 +19,11 @@ import { type Generation, writeDataFolder } from './restore';
 import { isUnfinished, openSource, UNFINISHED_FILE } from './source';
 
 /**
- * Restores a site on a machine that has none of its keys. The machine becomes a new root, and the keys of all earlier kiosks are lost:
- * their tickets stay valid, but they never link again.
+ * Restores a site on a machine that has none of the site's keys. The machine makes new keys, which become the root of the site's chain of
+ * trust. All earlier kiosks are marked as lost: their tickets stay valid, but they can never link again.
  */
 
-/** The name of a site whose data folder has lost both its site file and its place. */
+/** The site id to use if neither the backup, a site file, nor the name of the parent folder provides one. */
 const FALLBACK_SITE = 'restored';
 
 /** A backup or data folder whose history has passed the audit. */
@@ -38,10 +38,10 @@ export interface InspectedBackup {
 }
 
 /**
- * Verifies a backup or a data folder, and returns what a person needs to decide whether to restore it. Unless an anchor is given, it is
- * up to that person to compare the fingerprint. The site's files are used if they are beside it.
+ * Verifies a backup or a data folder, and returns what a person needs to decide whether to restore it. Without an `anchor`, that person
+ * must compare the fingerprint with the one on the recovery sheet.
  * @param code the backup code; null if none was asked for
- * @param oldSiteFolder where else to look for the ticket keys of version 0.1.0
+ * @param oldSiteFolder the folder in which to look for the site's old site file and keys, including the ticket keys of version 0.1.0
  */
 export async function inspectBackup(
   backup: string,
@@ -61,9 +61,10 @@ export async function inspectBackup(
   const known = head?.keyring ?? (oldSite === null ? anchor : await loadAnchor(oldSiteFolder, oldSite)).keyring;
   const keyring = new Keyring(uid, facts.enrolments, known);
   keyring.markStolen([...facts.stolen, ...anchor.keyring.stolen]);
-  // A backup of version 0.1.0 names a kiosk, but is signed with the key that all of them shared.
+  // A backup of version 0.1.0 has no signer to trace, because all kiosks shared one key. Use an empty keyring for it.
   const { chain, stolen, fingerprint } = traceSigner(head !== null && head.keyring === undefined ? new Keyring(uid, []) : keyring, kiosk);
-  // If the keys of version 0.1.0 are gone, the list is empty. Its tickets are then recognized by the sale's secret, which the log has.
+  // If the ticket keys of version 0.1.0 are gone, the list is empty. Tickets of that version are then checked against the sale's secret in
+  // the log, instead of by their signature.
   const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
   const oldTicketKeys = head?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
   // A data folder is not signed, so anybody could have written the keys in it.
@@ -86,19 +87,19 @@ export async function inspectBackup(
 }
 
 export interface NewSiteOptions {
-  /** This machine. Without `id`, it takes the next number that the site has never used, and without `name` it is named after that. */
+  /** The new kiosk. `id` defaults to the next number that the site has never used, and `name` to a name made from that number. */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
   /** For each event id, the last ticket number that anybody has seen since the backup. Leave out the events that sold nothing since. */
   readonly soldUpTo: ReadonlyMap<string, number>;
   /** The folder with the user's sites, in which the data folder is made. */
   readonly home?: string | undefined;
-  /** The data folder, if it is not to be there. It must be empty. */
+  /** The data folder to use instead of the default one in `home`. It must be empty. */
   readonly data?: string;
 }
 
 /**
- * Writes the data folder of a new root kiosk, and returns its files, which the caller must write next. Until then nothing refers to the
- * folder, so after a crash or an error the restore can simply be repeated. Old data are never changed.
+ * Writes the data folder of a new root kiosk, and returns its site file and keys, which the caller must save next. Until they are saved,
+ * nothing refers to the data folder, so the restore can simply be repeated after a crash or an error. Old data are never changed.
  */
 export async function restoreAsNewSite(
   { summary, path: backup, code, audit, facts, keyring, oldTicketKeys }: InspectedBackup,

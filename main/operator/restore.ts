@@ -32,7 +32,10 @@ export interface Generation extends Pick<AuditResult, 'offline' | 'notes'> {
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
-  /** The ticket numbers that are no longer for sale: those up to `upTo`, and the next `inReserves`, which lost kiosks may have sold. */
+  /**
+   * For each event, the ticket numbers that are withheld from sale because lost kiosks may have sold them: those up to `upTo`, and
+   * `inReserves` more to cover the most that offline reserves could have held.
+   */
   readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
 }
 
@@ -67,7 +70,7 @@ export async function restore(
   }
 }
 
-/** Returns a refusal if a folder has files that a restore must not mix with, or null. */
+/** Returns a refusal unless the folder is missing or empty, in which case it returns null. `IGNORED_FILES` don't count. */
 export async function checkEmpty(data: string): Promise<Result<never> | null> {
   if ((await readdir(data).catch(() => [])).every((name) => IGNORED_FILES.includes(name))) return null;
   return refused(`${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`);
@@ -87,7 +90,7 @@ For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')};
 
 interface Restoration {
   readonly data: string;
-  /** A history that has not been read yet, and the result of an earlier reading. */
+  /** The history to restore, freshly opened. `audit` is the result of verifying it in an earlier pass. */
   readonly source: HistorySource;
   readonly audit: AuditResult;
   readonly self: Omit<Member, 'incarnation'>;

@@ -9,7 +9,7 @@ import { fileSize } from '../storage/files';
 import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './exportFile';
 import { readOfflineSales } from './offlineSales';
 
-/** This file is in a data folder while a restore writes it. The history in such a folder may lack its end. */
+/** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
 export const UNFINISHED_FILE = 'journal.restoring';
 
 /** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */

@@ -24,7 +24,7 @@ export function createInviter({ files, engine, links, log }: HandlerDeps): Invit
   return inviter;
 }
 
-/** Opens or cancels an invitation. It refuses to show a code that could not work now. */
+/** Opens or cancels an invitation. It refuses to open one if no machine could join at the moment. */
 export async function handleInvite(
   request: InviteRequest,
   approver: string | undefined,
@@ -58,7 +58,8 @@ async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'a
   const { self, engine, driver, links } = deps;
   // Check for a majority first, because a failed enrolment uses the code up.
   if (!(await driver.confirm())) return 'no_majority';
-  // A joiner on this machine shares this kiosk's host, and must leave alone the ports of the kiosks here that are not running now.
+  // A joiner on this same machine gets this kiosk's host. Its port must differ from those of the machine's other kiosks, which look free to
+  // the joiner if those kiosks are not running.
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
@@ -68,7 +69,7 @@ async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'a
   return buildWelcome({ kiosk, name: engine.tickets.roster.get(kiosk)!.name, host, port }, deps);
 }
 
-/** Returns the welcome of a kiosk that was just enrolled. */
+/** Builds the welcome message for a kiosk that was just enrolled. */
 function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, files, links }: HandlerDeps): Welcome {
   const { site, keyring } = files;
   const { kiosk } = joiner;

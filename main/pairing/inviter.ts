@@ -21,10 +21,10 @@ export const INVITATION_MS = 10 * 60_000;
 
 type Reason = JoinRefusal['refusal'];
 
-/** A machine that has proved that it has the code. `address` is the IP address from which it has connected. */
+/** A machine that wants to join, and has proved that it knows the pairing code. `address` is the IP address from which it has connected. */
 export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string };
 
-/** Logs the enrolment of a joiner, and returns its welcome or the reason why it was not enrolled. */
+/** Enrols a joiner in the replicated log. Returns the welcome message to send to it, or the reason why it was not enrolled. */
 export type Enrol = (joiner: Joiner) => Promise<Welcome | Reason>;
 
 export interface InviterDeps {
@@ -38,14 +38,14 @@ export interface InviterDeps {
 interface Invitation {
   readonly code: Uint8Array;
   readonly enrol: Enrol;
-  /** The expiry by the monotonic clock, which can't be set back, but stops while the machine sleeps. */
+  /** When the invitation expires, by the monotonic clock. That clock can't be set back, but it stops while the machine sleeps. */
   readonly deadline: number;
   view: InvitationView;
   isEnrolling: boolean;
   hasLoggedWrongCode: boolean;
 }
 
-/** The side of pairing that a kiosk of the site plays. It has at most one invitation, which exists only in memory. */
+/** The side of pairing that runs on an existing kiosk and admits new machines. It holds at most one invitation, and only in memory. */
 export class Inviter {
   private invitation: Invitation | null = null;
 
@@ -80,7 +80,7 @@ export class Inviter {
   async serve(socket: TLSSocket, { link }: PeerKey, onProven: () => void): Promise<void> {
     const { invitation } = this;
     const address = peerAddress(socket);
-    // The log can't hold every address, for example a link-local one with its interface.
+    // Also refuse an address that the replicated log can't store as a host, such as a link-local one with an interface suffix.
     if (invitation === null || !this.isOpen(invitation) || !hostSchema.safeParse(address).success) return void socket.destroy();
     const channel = new Channel(socket);
     const request = await this.authenticate(channel, invitation, address, onProven);
@@ -97,7 +97,10 @@ export class Inviter {
     socket.destroySoon();
   }
 
-  /** Exchanges the proofs, and returns the request that follows them. It returns null if the peer lacks the code or sends no request. */
+  /**
+   * Exchanges proofs of the pairing code with the peer, and then reads its join request. Returns null if the peer does not know the code or
+   * sends no request.
+   */
   private async authenticate(channel: Channel, invitation: Invitation, address: string, onProven: () => void): Promise<JoinRequest | null> {
     const message = await channel.read(proofSchema);
     if (message === null || !this.isOpen(invitation)) return null;

@@ -27,9 +27,9 @@ import {
   wrongCodeSchema,
 } from './protocol';
 
-/** How long the joiner waits for its enrolment. The inviter gives up earlier, and says so. */
+/** How long the joiner waits for its enrolment. The inviter's own timeout is shorter, so it normally sends a refusal first. */
 const WELCOME_TIMEOUT_MS = 30_000;
-/** A kiosk that is flooded with connections resets new ones. The joiner then tries again, this often and with this pause. */
+/** A kiosk that is flooded with connections resets new ones. The joiner therefore dials up to `DIAL_ATTEMPTS` times, `REDIAL_MS` apart. */
 const DIAL_ATTEMPTS = 20;
 const REDIAL_MS = 100;
 
@@ -75,7 +75,7 @@ async function join({ code: typedCode, address: typedAddress, name: typedName, e
   if (!name.success) throw appError('join_name_invalid', KIOSK_NAME_LENGTH_MAX);
   const address = typedAddress === null ? null : parseAddress(typedAddress.trim());
   const keys = generateKeys();
-  // The certificate library is large, and a running kiosk does not need it.
+  // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('../site/certificate');
   const linkKeys = { link: keys.link, certificate: await createCertificate(keys.link, []) };
   const request: JoinRequest = {
@@ -105,7 +105,10 @@ function parseAddress(text: string): Address {
   return { host: host.data, port: port.data };
 }
 
-/** Tries the code at every kiosk that mDNS finds, and returns the first that has it too. @throws AppError */
+/**
+ * Tries the pairing code at every kiosk that mDNS finds, and returns the first kiosk that proves that it knows the code.
+ * @throws AppError
+ */
 async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
   const { searchKiosks } = await import('../mesh/discovery');
   const attempts: Promise<ProvenInviter>[] = [];
@@ -120,12 +123,15 @@ async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<ProvenInvi
     if (codes.includes('join_code_wrong')) throw appError('join_code_wrong');
     throw appError(codes.includes('join_not_invited') ? 'join_nobody_invites' : 'join_nobody_found');
   });
-  // A kiosk with several addresses may have answered more than once.
+  // Close all other connections that succeed. A kiosk with several addresses may answer more than once.
   for (const attempt of attempts) attempt.then((other) => other === inviter || other.channel.socket.destroy()).catch(() => undefined);
   return inviter;
 }
 
-/** Exchanges the proofs with the kiosk at an address. Nothing else is sent to a peer that lacks the code. @throws AppError */
+/**
+ * Exchanges proofs of the pairing code with the kiosk at an address. Nothing else is sent to a peer that lacks the code.
+ * @throws AppError
+ */
 async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
   const addressText = `${net.isIPv6(address.host) ? `[${address.host}]` : address.host}:${address.port}`;
   const channel = await dial(address, keys);
@@ -175,13 +181,18 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: s
   }
 }
 
-/** Checks that a welcome is for these keys, and stores the address at which the inviter has answered in its site file. @throws AppError */
+/**
+ * Builds the new kiosk's files from the welcome message, after checking that it pins `keys`. In the site file, the inviter's address is
+ * replaced with `reachedAt`, which is known to work.
+ * @throws AppError
+ */
 function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: PrivateKeys, reachedAt: Address): KioskFiles {
   const { link, signing } = derivePublicKeys(keys);
   const enrolment = listPins(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
-  // A loopback address is not stored, because `listenHost` would then hide this kiosk from other machines. Neither is another kiosk's.
+  // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `listenHost` could then hide this kiosk from
+  // other machines, and if another kiosk has that address, which the schema rejects.
   const corrected = isLoopback(reachedAt.host) ? undefined : siteSchema.safeParse({ ...site, kiosks }).data;
   return { site: corrected ?? site, kiosk, keys: { ...keys, backupCode }, keyring };
 }

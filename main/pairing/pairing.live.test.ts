@@ -12,7 +12,7 @@ import { Stranger } from './testing/stranger';
 const WRONG_CODE = '0000-0000-0000-0000';
 const GUESSERS = 20;
 
-/** A site in which the kiosks that `site create` has not made join with a code. Each of those has a home folder of its own. */
+/** A site that more kiosks can join with a pairing code. Each kiosk that joins has its own home folder. */
 class PairedSite extends LiveSite {
   private readonly joiners = new Set<number>();
 

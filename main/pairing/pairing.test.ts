@@ -108,7 +108,7 @@ describe('a machine with the code', () => {
 
   it('offers no port that is in use', async () => {
     const [port] = await findFreePorts(1);
-    // If this fails, another process has just taken the port, which serves as well.
+    // If this fails, another process has just taken the port, which is just as good for this test.
     const server = net.createServer().on('error', () => undefined);
     onTestFinished(() => void server.close());
     await new Promise((resolve) => server.listen(port).once('listening', resolve).once('error', resolve));

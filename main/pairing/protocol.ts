@@ -12,7 +12,7 @@ import { withTimeout } from '../timeout';
 
 /** The messages with which a new machine joins a site. See "Pairing" in docs/protocol.md. */
 
-/** 80 bits. Whoever receives a proof can test guesses offline, so a shorter code would not be safe. */
+/** The length of a pairing code: 80 bits. A shorter code would not be safe, because whoever receives a proof can test guesses offline. */
 const CODE_BYTES = 10;
 /** The label and length of the value that is unique to one TLS connection (RFC 9266). */
 const EXPORTER_LABEL = 'EXPORTER-Channel-Binding';
@@ -20,7 +20,7 @@ const EXPORTER_BYTES = 32;
 /** The size limit of every message except the welcome. */
 export const MESSAGE_BYTES_MAX = 2_048;
 export const WELCOME_BYTES_MAX = 1_000_000;
-/** How long each side waits for a message that the other can send at once. */
+/** How long each side waits for a message that the other side should send immediately. */
 export const STEP_TIMEOUT_MS = 5_000;
 export const PORTS_OFFERED = 32;
 const NEWLINE = 0x0a;
@@ -29,7 +29,10 @@ const NEWLINE = 0x0a;
 export const proofSchema = z.strictObject({ proof: z.string().regex(/^[\w-]{43}$/) });
 export const wrongCodeSchema = z.strictObject({ refusal: z.literal('wrong_code') });
 
-/** Step 3. Unknown fields are ignored, so that a newer joiner gets a clear refusal. Its link key is that of its TLS certificate. */
+/**
+ * Step 3: the joiner asks to be enrolled. Its link key is not included, because its TLS certificate has it. Unknown fields are ignored, so
+ * that a newer joiner gets a clear refusal.
+ */
 export const joinRequestSchema = z.object({
   name: joinerNameSchema.nullable(),
   signing: publicKeySchema,
@@ -43,7 +46,7 @@ export const joinRequestSchema = z.object({
 });
 export type JoinRequest = z.infer<typeof joinRequestSchema>;
 
-/** Step 4, if the joiner was not enrolled. After `unconfirmed` it may have been, so the code is used up. */
+/** Step 4, on failure: the inviter's refusal. With `unconfirmed`, the enrolment may still have succeeded, so the code is used up. */
 export const refusalSchema = z.object({
   refusal: z.enum(['used', 'other_site', 'other_version', 'no_majority', 'full', 'unconfirmed']),
   site: siteIdSchema,
@@ -52,10 +55,13 @@ export const refusalSchema = z.object({
 });
 export type JoinRefusal = z.infer<typeof refusalSchema>;
 
-/** Step 4, if the joiner was enrolled. */
+/** Step 4, on success: the welcome, which has everything that the new kiosk needs to start. */
 export const welcomeSchema = z.object({
   kiosk: kioskIdSchema,
-  /** It lists all kiosks at their current addresses. Its only member is the inviter, so that the joiner never founds the site. */
+  /**
+   * The joiner's site file, with all kiosks at their current addresses. Its `members` has only the inviter, so that the joiner never
+   * bootstraps the site.
+   */
   site: siteSchema,
   keyring: savedKeyringSchema,
   backupCode: z.string().min(1).max(200),

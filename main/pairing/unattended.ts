@@ -21,7 +21,10 @@ const UNATTENDED_FILE =
     ? path.join(process.env.PROGRAMDATA ?? 'C:\\ProgramData', 'quorum-kiosk', 'unattended.json')
     : '/etc/quorum-kiosk/unattended.json';
 
-/** A machine that has just booted may not have its network yet, so unattended.json is tried this often after one of these errors. */
+/**
+ * How many times a join from unattended.json is attempted while it fails with one of `PASSING_ERRORS`. A machine that has just booted may
+ * not have its network yet.
+ */
 const BOOT_ATTEMPTS = 5;
 const BOOT_RETRY_MS = 2_000;
 const PASSING_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
@@ -39,7 +42,7 @@ const unattendedSchema = z.strictObject({
 });
 
 export interface JoinArguments extends Pick<JoinOptions, 'address' | 'name'> {
-  /** The file whose first line is the code. Other users could read a code on the command line. */
+  /** The file whose first line is the code. The code is not passed on the command line, where other users could read it. */
   readonly codeFile: string;
 }
 
@@ -80,8 +83,8 @@ export async function joinFromUnattendedFile(
 }
 
 /**
- * Joins a site from a checkout, and returns the new kiosk's number. Unlike `install`, it never moves a folder, because in a checkout the
- * site's other kiosks may keep their files in the same one.
+ * Joins a site from a source checkout, and returns the new kiosk's number. Unlike `install`, it never moves an existing site folder aside,
+ * because other kiosks of the site may keep their files in that folder.
  */
 export async function joinCheckout(args: JoinArguments, home: string = homeFolder()): Promise<Result<KioskId>> {
   const otherHome = 'set QUORUM_HOME to another folder';

@@ -116,7 +116,7 @@ async function post(address: Address, path: string, body: Buffer, timeoutMs: num
   let wasSent = false;
   const headers = { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length };
   const request = http.request({ ...address, method: 'POST', path, headers, agent: false });
-  // An error after the response has begun also ends the response, which reports it.
+  // This handler can ignore errors. One that occurs after the response has begun is also reported by the response stream.
   request.on('error', () => {});
   request.on('socket', (socket) => {
     const onConnect = () => {

@@ -60,7 +60,7 @@ export class Jobs {
     this.append(savedJobs.map(failIfUnsent));
   }
 
-  /** Returns the group with this name, and creates it on first use. A name must always come with the same condition. */
+  /** Returns the group with this name, and creates it on first use. All calls with the same name must pass the same predicate. */
   group(name: string, predicate: (job: PrintJob) => boolean): JobGroup {
     let group = this.groups.get(name);
     if (group === undefined) {

@@ -97,8 +97,8 @@ export class PrintQueueStore {
 }
 
 /**
- * Reports whether this saved version of a job is unsafe to load when a newer version may have been lost. The queue would release the job's
- * claim, so if the page has been printed in the meantime, the next print would be a second original.
+ * Reports whether a saved job must be dropped when a later update of it may have been lost. That is the case if it holds a claim and looks
+ * unprinted: the queue would release the claim, and if the page was in fact printed, the next print would be a second original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);

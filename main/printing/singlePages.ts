@@ -8,7 +8,10 @@ import type { Spooler } from './spooler';
 import { box, drawQrCode, fitText, INK, line, text, wrapText } from './svg';
 import { TICKET_HEIGHT_MM, TICKET_WIDTH_MM } from './ticket';
 
-/** The pages that are no tickets: the recovery sheet and the test page. They have the size of a ticket, so that any printer takes them. */
+/**
+ * This module draws the pages that are not tickets: the recovery sheet and the test page. They have the size of a ticket, so that any
+ * printer takes them.
+ */
 
 const WIDTH = TICKET_WIDTH_MM * 10;
 const HEIGHT = TICKET_HEIGHT_MM * 10;

@@ -44,7 +44,10 @@ export function ticketSvg(drawing: TicketRenderOptions): string {
   return drawPage(drawing.sale, texts, ` role="img" aria-label="${label}"`, parts);
 }
 
-/** Draws the parts on a ticket-sized page, which is stamped if the sale was undone. `attributes` is appended to the `svg` tag. */
+/**
+ * Draws the parts on a ticket-sized page, which is stamped VOID if the sale was voided or cancelled. `attributes` is appended to the `svg`
+ * tag.
+ */
 export function drawPage({ status }: SaleView, texts: PrintTexts, attributes: string, parts: readonly string[]): string {
   const content = [box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`), ...parts, status === 'live' ? '' : drawVoidStamp(texts)];
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm"${attributes}>${content.join('')}</svg>`;

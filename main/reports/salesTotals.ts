@@ -21,7 +21,10 @@ interface Cell {
   readonly figures: Readonly<Record<Scope, MutableFigures>>;
 }
 
-/** The levels at which sales are counted. A sale with several lines counts once for the site, once per event and once per category. */
+/**
+ * The levels at which sales are counted. A sale with several lines counts once for the site, once for each of its events, and once for each
+ * of its categories.
+ */
 const SCOPES = ['site', 'event', 'category'] as const;
 type Scope = (typeof SCOPES)[number];
 

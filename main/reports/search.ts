@@ -12,7 +12,10 @@ const ROWS_PER_TURN = 5_000;
 const BLOCK_ROWS = 100;
 const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
 
-/** The ranges of rows in which the last search found nothing. Each maps the row after a range to the first row of that range. */
+/**
+ * The ranges of rows in which the last search found nothing. The map's keys are the ends of the ranges (exclusive), and its values are
+ * their starts.
+ */
 const lastGaps = new LastResultCache<Map<number, number>>();
 
 export interface SearchDeps {
@@ -42,7 +45,8 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     return toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
   const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
-  // These counters invalidate the cached gaps, because only a refund or a corrected payment can make an old row start to match.
+  // These counters are part of the cache key, so that a refund or a corrected payment discards the cached gaps. Nothing else can make an
+  // old row start to match.
   const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
   const gaps = lastGaps.get(tickets, [text, event, filters, changeCounters], () => new Map());
   const matches: SaleView[] = [];

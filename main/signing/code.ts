@@ -27,7 +27,10 @@ export type CodeVerification =
       readonly ok: false;
       /** The text is not a ticket code, belongs to another site, names a kiosk whose key is not known here, or has a bad signature. */
       readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
-      /** The contents of a code of version 0.1.0 whose key is gone. Only the secret of a sale in the log can prove it. */
+      /**
+       * The unverified contents of a code from version 0.1.0, if the key that signed it is gone. The caller can still verify the ticket by
+       * comparing its secret with that of the sale in the log.
+       */
       readonly unchecked?: SignedTicket;
     } & MessageFields);
 
@@ -37,7 +40,7 @@ const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /** How many bytes of the site's hash a code contains. They serve only to report "another site"; the signature is the actual proof. */
 const SITE_BYTES = 2;
 const SECRET_BYTES = 4;
-/** The site, the secret, and one byte for the signer's number. */
+/** The size of a code's header: the site's hash, the sale's secret, and one byte for the number of the signing kiosk. */
 const HEADER_BYTES = SITE_BYTES + SECRET_BYTES + 1;
 const SIGNATURE_BYTES = 64;
 /** No valid code is this long, so longer texts are refused without decoding. */
@@ -104,7 +107,8 @@ function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: 
 
 /**
  * Decodes a payload. Returns null for anything that `pack` can't have written.
- * @param isOld whether it is of version 0.1.0, which has the event's length in place of the signer, and the event before the varints
+ * @param isOld whether the code is from version 0.1.0. In that format, the signer's byte holds the length of the event id, and the event id
+ * comes before the varints
  */
 function unpack(payload: Buffer, isOld: boolean): SignedTicket | null {
   const secret = payload.readUInt32BE(SITE_BYTES);

@@ -7,8 +7,9 @@ import { encodeChain } from './peerKey';
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 
 /**
- * Returns a self-signed certificate in PEM. TLS needs one, but kiosks use only its key and the chain in it, and ignore its dates.
- * @param chain the kiosk's enrolment, its signer's, and so on; empty for a machine that has not joined yet
+ * Returns a self-signed certificate in PEM. TLS requires a certificate, but kiosks read only its public key and the chain of enrolments in
+ * it. They ignore its dates.
+ * @param chain the kiosk's enrolment, then that of the kiosk that signed it, and so on. It is empty for a machine that has not joined yet
  */
 export async function createCertificate(linkKey: KeyObject, chain: readonly Enrolment[]): Promise<string> {
   const { subtle } = webcrypto;

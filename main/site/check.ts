@@ -15,7 +15,10 @@ export interface SiteCheck {
   readonly kiosks: number;
 }
 
-/** Checks a site's folder: the site file, the signatures of its pins, and the keys that are there, of at least one kiosk. */
+/**
+ * Checks a site's folder: the site file, the signatures of the public keys that it pins, and all private keys in the folder. At least one
+ * kiosk must have its keys there.
+ */
 export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   const file = siteFileIn(folder);
   const loaded = await loadSite(file);
@@ -24,7 +27,7 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   const pins = listPins(site);
   const problems: string[] = [];
   for (const pin of pins) {
-    // A kiosk that has joined may have been enrolled by one that is only in its keyring.
+    // Check the signature only if the site file lists the signer. A kiosk that joined by pairing may have a signer that is not listed.
     const signer = pins.find(({ kiosk }) => kiosk === (pin.by ?? pin.kiosk));
     if (signer !== undefined && !verifyEnrolment(site.uid, pin, signer))
       problems.push(`the keys of kiosk ${pin.kiosk} in ${file} were not signed for this site: bring back the file's original uid and keys`);

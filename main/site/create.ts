@@ -81,7 +81,7 @@ async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: 
 
 /** What a machine needs to be a kiosk of a site that it has created, joined or restored. */
 export interface KioskFiles {
-  /** It lists this kiosk, with its keys pinned. */
+  /** The site file. It lists this kiosk and pins its keys. */
   readonly site: SiteFile;
   readonly kiosk: KioskId;
   readonly keys: Omit<KioskKeys, 'certificate'>;
@@ -105,7 +105,10 @@ export interface AddOptions {
   readonly port: number | null;
 }
 
-/** Adds a kiosk to the site file and makes its keys. They are enrolled by a kiosk whose keys are in the folder and are not stolen. */
+/**
+ * Adds a kiosk to the site file and makes its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is not
+ * stolen.
+ */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
   const file = siteFileIn(folder);

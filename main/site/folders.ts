@@ -19,14 +19,20 @@ export function homeFolder(environment: Environment = process.env): string {
   return path.join(environment.XDG_DATA_HOME || path.join(home, '.local', 'share'), 'quorum-kiosk');
 }
 
-/** Where kiosks record how far their journals have got. It is outside the data folders, so that restoring one does not roll this back. */
+/**
+ * Returns the folder in which kiosks record the number of their newest journal record. It is outside the data folders, so that restoring a
+ * data folder from a copy does not roll that number back.
+ */
 export function highWaterMarkFolder(environment: Environment = process.env): string {
   const home = os.homedir();
   if (process.platform === 'win32') return path.join(environment.LOCALAPPDATA ?? path.join(home, 'AppData', 'Local'), 'quorum-kiosk');
   return path.join(environment.XDG_STATE_HOME || path.join(home, '.local', 'state'), 'quorum-kiosk');
 }
 
-/** Resolves a path relative to the folder in which the user typed the command. npm changes directory, but keeps that one in INIT_CWD. */
+/**
+ * Resolves a path relative to the folder in which the user typed the command. npm changes directory, but saves the original one in
+ * INIT_CWD.
+ */
 export function resolveUserPath(file: string, environment: Environment = process.env): string {
   return path.resolve(environment.INIT_CWD ?? process.cwd(), file);
 }
@@ -45,8 +51,8 @@ export function installationFile(home: string = homeFolder()): string {
 }
 
 /**
- * Returns the path of the file that records which kiosk has joined from a checkout. It is not installed.json, so that the commands of a
- * checkout never take an installed kiosk for the demo's kiosk with the same number.
+ * Returns the path of the file that records which kiosk has joined from a checkout. The file is separate from installed.json. Otherwise,
+ * commands run in a checkout could mistake an installed kiosk for the demo kiosk with the same number.
  */
 export function joinedFile(home: string = homeFolder()): string {
   return path.join(home, 'joined.json');
@@ -62,7 +68,7 @@ export function readJoinedKiosk(home: string = homeFolder()): { readonly site: s
   }
 }
 
-/** Returns the site file of a kiosk for which `--site` is not given: that of the site it has joined, or else the demo's. */
+/** Returns the default for `--site`: the site that this kiosk has joined with `--join`, if any, and otherwise the demo site. */
 export function defaultSiteFile(kiosk: KioskId): string {
   const joined = readJoinedKiosk();
   return joined?.kiosk === kiosk ? installedSiteFile(joined.site) : demoSiteFile();
@@ -72,12 +78,15 @@ export function installedSiteFile(site: string, home: string = homeFolder()): st
   return path.join(home, site, 'site.json');
 }
 
-/** Returns the folder with the folders of the sites that this machine has left, or has set up again. No site can have this name. */
+/**
+ * Returns the folder to which a site's folder is moved when this machine leaves the site or is set up again. Its name is not a valid site
+ * id, so it can't clash with a site's folder.
+ */
 export function formerSitesFolder(home: string = homeFolder()): string {
   return path.join(home, '_former');
 }
 
-/** Returns the folder in which a restore writes its data, until the machine is set up with them. */
+/** Returns the temporary folder for restored data. They stay there until the setup makes it the kiosk's data folder. */
 export function restoredDataFolder(home: string = homeFolder()): string {
   return path.join(home, '_restored');
 }

@@ -25,14 +25,14 @@ const installationSchema = z.object({
   /** Whether tickets are printed without a preview. It has a default, because older versions did not write this field. */
   printsAtOnce: z.boolean().default(false),
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
-  /** Set once the kiosk has left its site. It says what the next start does with the site's folder. */
+  /** Set once the kiosk has left its site. It says whether the next start keeps the site's folder among the former sites, or erases it. */
   left: z.enum(['keep', 'erase']).optional(),
 });
 export type Installation = z.infer<typeof installationSchema>;
 
 export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'>;
 
-/** The folder in which a site's folder is put together. No site can have this name. */
+/** The folder in which `install` assembles a site's files before moving them into place. Its name is not a valid site id. */
 const STAGING_FOLDER = '_unfinished';
 
 /** Reads how this machine was set up. The value is null if it has not been set up, has left its site, or was set up by release 0.1.0. */
@@ -54,8 +54,8 @@ export interface InstallOptions {
 }
 
 /**
- * Makes this machine a kiosk of a site that it has created, joined or restored. An earlier folder of the site's name is set aside.
- * installed.json is written last, so a crash leaves either a machine that is not set up or a complete kiosk.
+ * Makes this machine a kiosk of a site that it has created, joined or restored. If the site already has a folder, that one is moved to the
+ * former sites. installed.json is written last, so a crash leaves either a machine that is not set up or a complete kiosk.
  * @throws the system's error
  */
 export async function install(
@@ -84,8 +84,8 @@ export async function writeInstallation(installation: Installation, home: string
 }
 
 /**
- * Ends this machine's life as a kiosk, and deletes its private keys. The kiosk may still be running, so its folder is only set aside or
- * erased by `finishLeaving`, at the next start. If installed.json is damaged, only that file is deleted.
+ * Records that this machine has left its site, and deletes its private keys. The kiosk may still be running, so the site's folder stays
+ * until `finishLeaving` moves or erases it at the next start. If installed.json is damaged, only that file is deleted.
  * @throws the system's error
  */
 export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = homeFolder()): Promise<void> {
@@ -96,8 +96,8 @@ export async function leaveSite({ erase }: { readonly erase: boolean }, home: st
 }
 
 /**
- * Clears away the site that this machine has left, and what an interrupted `install` has written. Call it while no kiosk is running.
- * After a crash it can be called again.
+ * Moves or erases the folder of a site that this machine has left, and deletes the leftovers of an interrupted `install`. Call it while no
+ * kiosk is running. It is safe to repeat after a crash.
  * @throws the system's error
  */
 export async function finishLeaving(home: string = homeFolder()): Promise<void> {

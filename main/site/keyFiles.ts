@@ -35,9 +35,12 @@ export function keysFile(siteFolder: string, kiosk: KioskId): string {
   return path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
 }
 
-/** Writes a kiosk's keys, with a new certificate that carries its chain from `keyring`. @throws the system's error */
+/**
+ * Writes a kiosk's keys, with a new certificate that contains the kiosk's chain of enrolments, taken from `keyring`.
+ * @throws the system's error
+ */
 export async function writeKeys(siteFolder: string, kiosk: KioskId, keys: Omit<KioskKeys, 'certificate'>, keyring: Keyring): Promise<void> {
-  // The certificate library is large, and a running kiosk does not need it.
+  // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('./certificate');
   const certificate = await createCertificate(keys.link, keyring.chain(kiosk));
   const folder = keysFolder(siteFolder, kiosk);
@@ -69,7 +72,10 @@ export function writeKeyring(siteFolder: string, kiosk: KioskId, keyring: SavedK
   return writeDurably(path.join(keysFolder(siteFolder, kiosk), KEYRING_FILE), JSON.stringify(keyring));
 }
 
-/** Reads a kiosk's saved keyring, which is empty if it has never saved one. A damaged one is an error: it may have listed a theft. */
+/**
+ * Reads a kiosk's saved keyring, which is empty if it has never saved one. A damaged file is an error, because ignoring it could make this
+ * kiosk trust a stolen one again.
+ */
 export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKeyring> {
   const file = path.join(keysFolder(siteFolder, kiosk), KEYRING_FILE);
   try {

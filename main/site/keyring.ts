@@ -16,8 +16,9 @@ export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
 
 /**
- * How far a kiosk's keys are trusted. `pinned` keys are in the site file or the log. `vouched` keys are not, but a chain of enrolments
- * leads from them to a pinned key, and none of its kiosks is stolen or lost.
+ * How far a kiosk's keys are trusted. `pinned` keys are in the site file or the log. `vouched` keys are in neither, but were enrolled,
+ * directly or through other kiosks, by a pinned kiosk, and no kiosk in that chain is stolen or lost. `lost` keys are from before the site
+ * was restored on a new machine.
  */
 export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 
@@ -25,7 +26,7 @@ export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
   private readonly logPins: Map<KioskId, Enrolment>;
-  /** The enrolments that peers have shown. They are not saved, because a peer shows them again whenever it connects. */
+  /** Enrolments from peers' TLS certificates. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
   private readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
@@ -56,7 +57,10 @@ export class Keyring {
     return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
   }
 
-  /** Returns a kiosk's enrolment, then its signer's, and so on up to a root. It ends early at an unknown signer or a bad signature. */
+  /**
+   * Returns a kiosk's enrolment, then that of the kiosk that signed it, and so on up to a root. The chain ends early at an unknown signer
+   * or a bad signature.
+   */
   chain(kiosk: KioskId): readonly Enrolment[] {
     const chain: Enrolment[] = [];
     for (let next = this.get(kiosk); next !== undefined && !chain.includes(next); next = this.findSigner(next)) chain.push(next);
@@ -64,9 +68,11 @@ export class Keyring {
   }
 
   /**
-   * Returns the kiosk that has a link key, or null if the key is not one of the site's. The caller must still check `trust`.
-   * A key that a lost kiosk has vouched for counts as that kiosk's, because its own number may have been given out again.
-   * @param chain the enrolments that the peer shows, its own first. Those that lead to a pinned key are remembered, but replace no pin
+   * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. The caller must still check `trust`.
+   * If an unpinned key was enrolled by a lost kiosk, the lost kiosk's number is returned, because the number in the enrolment may have been
+   * reassigned since the restore.
+   * @param chain the enrolments in the peer's certificate, starting with its own. If they lead to a pinned key, they are remembered as
+   * `vouched`. They never replace a pinned key
    */
   identify(link: string, chain: readonly Enrolment[]): KioskId | null {
     const pinned = this.pinned().find((enrolment) => enrolment.link === link);
@@ -94,8 +100,9 @@ export class Keyring {
   }
 
   /**
-   * Pins the log's enrolments, in the order of the log, and returns whether any was new. One that its signer did not sign is skipped.
-   * After a recovery the log may give a number to other keys than a lost part of it did. Then the log wins.
+   * Pins the enrolments from the log, which must be in log order, and returns whether any was new. An enrolment without a valid signature
+   * is skipped. A new enrolment replaces an earlier one with the same kiosk number, which can happen after a recovery has discarded part of
+   * the log.
    */
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
@@ -109,7 +116,7 @@ export class Keyring {
     return hasChanged;
   }
 
-  /** Refuses the keys of these kiosks from now on, and returns whether any of them was not known as stolen. */
+  /** Refuses the keys of these kiosks from now on, and returns whether any of them is newly marked. */
   markStolen(kiosks: readonly KioskId[]): boolean {
     const previousCount = this.stolen.size;
     for (const kiosk of kiosks) this.stolen.add(kiosk);
@@ -121,7 +128,7 @@ export class Keyring {
     return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
   }
 
-  /** Returns all that another machine needs to know: a joiner, or the reader of a backup. */
+  /** Like `save`, but includes the pins of the site file. The result is for another machine: a joiner, or the reader of a backup. */
   export(): SavedKeyring {
     return { ...this.save(), enrolments: [...this.pinned()] };
   }
@@ -130,7 +137,9 @@ export class Keyring {
     return kiosk === null ? undefined : (this.logPins.get(kiosk) ?? this.sitePins.get(kiosk));
   }
 
-  /** Reports whether other keys have an enrolment's number. Vouched keys keep it only as long as their chain is trusted. */
+  /**
+   * Reports whether an enrolment's kiosk number is already taken: by a pinned or lost kiosk, or by different keys that are still `vouched`.
+   */
   private isTakenByOthers({ kiosk, signature }: Enrolment): boolean {
     if (this.getPinned(kiosk) !== undefined || this.lost.has(kiosk)) return true;
     return this.trust(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;

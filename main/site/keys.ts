@@ -37,7 +37,7 @@ export function encodeSigningKey(publicKey: KeyObject): string {
   return publicKey.export({ format: 'jwk' }).x!;
 }
 
-/** Reports whether `signature` was made of `message` with the private half of `signing`. A malformed key verifies nothing. */
+/** Reports whether `signature` is a valid signature of `message` for the public key `signing`. Returns false if the key is malformed. */
 export function isSignedBy(signing: string, message: Uint8Array, signature: Uint8Array): boolean {
   try {
     return verify(null, message, createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x: signing }, format: 'jwk' }), signature);

@@ -5,14 +5,20 @@ import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
 import { tryParseJson } from '../json';
 import { hashLinkKey } from './keys';
 
-/** A certificate carries its kiosk's chain of enrolments as a URI among its alternative names, which Node reads without a library. */
+/**
+ * The URI scheme under which a certificate stores its kiosk's chain of enrolments, as a subject alternative name. That field is used
+ * because Node can read it without a library.
+ */
 const CHAIN_SCHEME = 'quorum-kiosk:';
 const CHAIN_PATTERN = new RegExp(`^URI:${CHAIN_SCHEME}([\\w-]*)$`);
-/** A longer chain is cut after its newest enrolments. That limits the signatures that a stranger can make a kiosk verify. */
+/**
+ * The maximum length of a chain of enrolments. It limits how many signatures a stranger can make a kiosk verify. A longer chain is
+ * truncated, keeping the newest enrolments.
+ */
 const CHAIN_LENGTH_MAX = 16;
 const chainSchema = z.array(enrolmentSchema).max(CHAIN_LENGTH_MAX);
 
-/** What a peer has shown in the TLS handshake. The handshake proves that it has the link key. The chain is not verified yet. */
+/** The contents of a peer's TLS certificate. The handshake proves that the peer owns the link key, but `chain` is not verified yet. */
 export interface PeerKey {
   readonly link: string;
   readonly chain: readonly Enrolment[];

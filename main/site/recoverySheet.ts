@@ -5,7 +5,7 @@ import type { SiteFile } from '../../shared/domain/site';
 import type { Keyring } from './keyring';
 import { formatFingerprint } from './keys';
 
-/** Returns today's recovery sheet of a kiosk's site. Its fingerprint is that of the root of the kiosk's chain. */
+/** Builds the site's recovery sheet, dated today. The fingerprint identifies the root of this kiosk's chain of enrolments. */
 export function buildRecoverySheet(
   { site, keyring, keys }: { readonly site: SiteFile; readonly keyring: Keyring; readonly keys: { readonly backupCode: string } },
   kiosk: KioskId,

@@ -65,7 +65,10 @@ export class SiteFiles {
     return this.files.keyring;
   }
 
-  /** Adds to the keyring at once, and resolves when it is saved. A failed write is only logged, because the log has the same facts. */
+  /**
+   * Adds enrolments and stolen kiosks to the keyring at once, and resolves when the keyring is saved. A failed write is reported but not
+   * thrown, because the same facts can be learned again from the replicated log.
+   */
   learnKeys(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
     const { keyring, self } = this.files;
     if (![keyring.learnFromLog(enrolments), keyring.markStolen(stolen)].includes(true)) return this.keyringWrite;

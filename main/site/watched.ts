@@ -19,7 +19,7 @@ export class FileWatcher {
     const fingerprint = fingerprints.join();
     const hasChanged = this.lastFingerprint !== null && this.lastFingerprint !== fingerprint;
     this.lastFingerprint = fingerprint;
-    // Callers read these files synchronously. Read them asynchronously first, so that a hung disk stalls only this call, not the kiosk.
+    // Read the changed files asynchronously here. A caller that then reads them synchronously is unlikely to block on a hung disk.
     if (hasChanged) for (const file of this.files) await readFile(file).catch(() => undefined);
     return hasChanged;
   }

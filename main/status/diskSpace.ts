@@ -3,16 +3,19 @@ import type { KioskReport } from '../../shared/api/kioskReport';
 
 const BYTES_PER_MB = 1_000_000;
 export const MEASURE_INTERVAL_MS = 60_000;
-/** A disk that takes this long to tell its free space counts as hanging. */
+/** The disk counts as hung if a query for its free space takes this long. */
 export const SILENT_MS = 5_000;
 
-/** Returns the free megabytes on a folder's disk, rounded to two digits so that the figure rarely changes. @throws the system's error */
+/**
+ * Returns the free megabytes on a folder's disk, rounded to two significant digits so that the figure rarely changes.
+ * @throws the system's error
+ */
 export async function readFreeSpace(folder: string): Promise<number> {
   const { bavail, bsize } = await statfs(folder);
   return Number(Math.floor((bavail * bsize) / BYTES_PER_MB).toPrecision(2));
 }
 
-/** The free space on a running kiosk's disk. It writes nothing, and nobody ever waits for it. */
+/** Measures the free space on a kiosk's disk in the background. It writes nothing, and `read` never waits for the disk. */
 export class DiskSpace {
   private latest: KioskReport['disk'] = null;
   private startedAt = Number.NEGATIVE_INFINITY;

@@ -10,7 +10,7 @@ export interface KioskReportsDeps {
   readonly onChange: () => void;
 }
 
-/** The latest report of each kiosk. Each sends its own when a link opens and when it changes, so an idle site sends none. */
+/** The latest report of each kiosk. A kiosk sends its report only when a link opens or the report changes, so an idle site sends none. */
 export class KioskReports {
   private readonly reports = new Map<KioskId, KioskReport>();
 

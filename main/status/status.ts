@@ -59,7 +59,10 @@ export class Status {
     this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTUP_GRACE_MS);
   }
 
-  /** Updates the view after an engine step, urgently if the mode has changed. Most elections are over too soon to be worth drawing. */
+  /**
+   * Updates the view after an engine step, urgently if the selling mode has changed. A change to `waiting` is shown with a short delay,
+   * because most elections are over too soon to be worth showing.
+   */
   onStep(): void {
     const { engine, feed } = this.deps;
     const { canPropose: selling } = engine;
@@ -173,7 +176,10 @@ export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | '
   return engine.tickets.locality ?? pickLocality(files.site);
 }
 
-/** Returns a warning about a wrong clock, or null if `offsetMs` is 0. That is how far this machine is ahead of the site's time. */
+/**
+ * Returns a warning about a wrong clock, or null if `offsetMs` is 0. `offsetMs` is how far this machine's clock is ahead of the site's
+ * time.
+ */
 function clockWarning(offsetMs: number): LocalizedMessage | null {
   if (offsetMs === 0) return null;
   const minutes = Math.round(Math.abs(offsetMs) / MINUTE_MS);

@@ -151,10 +151,13 @@ function listKiosks({ replica, addresses, keyring, roster, reports, awayMs, self
   });
 }
 
-/** Returns the kiosks that `signers` have enrolled, directly or through others, except `self` and those that can't link anyway. */
+/**
+ * Returns the kiosks that `signers` have enrolled, directly or through other kiosks. It leaves out `self`, the signers themselves, and
+ * kiosks whose keys are no longer trusted.
+ */
 export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, addresses: AddressBook, self: KioskId): readonly KioskId[] {
   const kiosks = addresses.all().map(({ kiosk }) => kiosk);
-  // A set's iterator also visits the elements that are added on the way.
+  // Iterating over a set also visits the elements that are added during the loop, so this finds indirect enrolments too.
   const found = new Set(signers);
   for (const signer of found) for (const kiosk of kiosks) if (keyring.get(kiosk)?.by === signer) found.add(kiosk);
   const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trust(kiosk));

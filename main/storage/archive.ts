@@ -66,7 +66,10 @@ class OpenFile {
     this.length = writeLine(this.bytes, this.length, payload, lineBytes(payload));
   }
 
-  /** Reads as many entries of slots [from, to] as fit into `maxBytes`, starting at the given end. It returns at least one. */
+  /**
+   * Reads as many entries of slots [from, to] as fit into `maxBytes`, but at least one. `end` says whether to keep the first or the last
+   * entries of the range.
+   */
   read(from: Slot, to: Slot, maxBytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
     const offsetAt = (slot: Slot) => this.lineOffsets[slot - this.first] ?? this.length;
     if (end === 'first') while (to > from && offsetAt(to + 1) - offsetAt(from) > maxBytes) to -= 1;
@@ -116,7 +119,7 @@ export class Archive {
     return this.openFile?.last ?? this.sealedFiles.at(-1)?.last ?? 0;
   }
 
-  /** The oldest slot from which the archive has no gaps. */
+  /** The first slot of the unbroken run of entries that ends at the newest one. */
   get firstSlot(): Slot {
     let first = this.openFile?.first ?? (this.sealedFiles.at(-1)?.last ?? 0) + 1;
     for (let index = this.sealedFiles.length - 1; index >= 0 && this.sealedFiles[index]!.last >= first - 1; index -= 1)
@@ -177,7 +180,7 @@ export class Archive {
     const last = entries.at(-1)!.slot;
     invariant(last - first + 1 === entries.length, 'inserted history must not have a gap');
     try {
-      // The new entries come after the open file, which therefore can't be appended to any more.
+      // If the new entries come after those in the open file, seal that file, because it can't be continued any more.
       if (this.openFile !== null && this.last < first) await this.seal();
       await writeDurably(path.join(this.folder, sealedName({ first, last })), encodeLines(entries.map(encodeEntry)));
     } catch (error) {
@@ -270,7 +273,7 @@ function decodeEntries(bytes: Buffer, first: Slot): AppliedEntry[] {
   return entries;
 }
 
-/** A `catch` handler that takes a file for empty if it is missing or the disk reports an I/O error, and rethrows any other error. */
+/** A `catch` handler that treats a file as empty if it is missing or the disk reports an I/O error, and rethrows any other error. */
 function emptyIfLost(error: NodeJS.ErrnoException): Buffer {
   if (!DATA_LOSS_CODES.has(error.code ?? '')) throw error;
   return Buffer.alloc(0);

@@ -15,7 +15,10 @@ export interface CollectionOptions<T> {
   readonly schema: z.ZodType<T>;
   /** Matches the JSON files in the same folder in which older versions kept one value each. Its first group is the id. */
   readonly oldFiles: RegExp;
-  /** Reports whether a value is unsafe when out of date. Such a value is dropped if a later line, which may have replaced it, is lost. */
+  /**
+   * Reports whether a value is unsafe when out of date. Such a value is dropped if any later line of the file is lost, because that line
+   * may have replaced it.
+   */
   readonly isUnsafeIfStale?: (value: T) => boolean;
   readonly log: (line: string) => void;
 }
@@ -123,7 +126,7 @@ export class Collection<T> {
     await writeDurably(file, encodeLines(this.findUsableLines(bytes)));
   }
 
-  /** Returns the payloads of the intact lines, without those that are unsafe because a later line is lost. */
+  /** Returns the payloads of the intact lines, except for values that are `isUnsafeIfStale` and come before a lost line. */
   private findUsableLines(bytes: Buffer): readonly string[] {
     const { schema, isUnsafeIfStale } = this.options;
     const { tail, payloads } = scan(bytes);

@@ -45,8 +45,8 @@ export class DataFile {
   private constructor(readonly file: string) {}
 
   /**
-   * Loads or creates a file. NeDB rewrites it, so only the owner of the data folder may call this, after it has checked the file with
-   * `scan`. The rewrite makes all that was read durable, even if an earlier fsync has failed.
+   * Loads or creates a file. NeDB rewrites the file when loading it, so the caller must hold the lock on the data folder, and must have
+   * checked the file with `scan`. The rewrite makes all that was read durable, even if an earlier fsync has failed.
    * @throws the system's error
    */
   static async open(file: string): Promise<DataFile> {

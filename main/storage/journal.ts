@@ -97,7 +97,7 @@ export class JournalReader {
 
   /**
    * Loads one segment, and truncates a torn write at the end of the last one.
-   * @param hasMarker whether the data folder has a marker, which proves that it had a journal
+   * @param hasMarker whether the data folder has the marker file `journal.exists`, which proves that the folder once had a journal
    * @throws StorageError if the segment is damaged, has a newer format, or belongs to another kiosk or site
    */
   async read(number: number, isLast: boolean, hasMarker: boolean): Promise<void> {

@@ -42,8 +42,9 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
 }
 
 /**
- * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. The counter reveals
- * that the folder was restored from a copy, which an offline kiosk has no peer to notice. Both files are created with the first record.
+ * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. The counter detects a
+ * folder that was restored from an old copy. An offline kiosk needs it, because no peer could tell it so. Both files are created with the
+ * first record.
  */
 export class LedgerFile {
   private readonly file: string;
@@ -59,7 +60,7 @@ export class LedgerFile {
   }
 
   /**
-   * Reads the records of earlier runs, and makes sure that all of them are durable and counted.
+   * Reads the records of earlier runs, and makes sure that all of them are durable and included in the counter.
    * @param notes receives a message if the reserve is lost
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */

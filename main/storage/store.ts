@@ -122,7 +122,10 @@ export class Store {
     }
   }
 
-  /** Appends to the ledger, and resolves once the records are durable and counted. Calls must not overlap. @throws StorageError */
+  /**
+   * Appends to the ledger, and resolves once the records and the ledger's counter are durable. Calls must not overlap.
+   * @throws StorageError
+   */
   async record(records: readonly LedgerRecord[]): Promise<void> {
     if (this.firstError !== null) throw this.firstError;
     try {
@@ -250,7 +253,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const notes: string[] = [];
   let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
-    // If the site is not bootstrapped yet, this kiosk must still be able to take part, or the site would never open.
+    // A kiosk that rejoins normally must not bootstrap a site. Allow it if nothing was ever chosen, or the site could never open.
     mayBootstrap = !(await hasChosenEntries(options));
     await retire(folder, 'the operator asked for it');
   }

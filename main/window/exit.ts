@@ -10,8 +10,8 @@ export function stopThreadBeforeExit(worker: Worker): void {
 }
 
 /**
- * Ends the kiosk's thread and then the process. Use it instead of `app.exit` and `process.exit`, which are the same in Electron. During
- * startup they call C's `exit` at once, and a thread that is still running then crashes the process.
+ * Ends the kiosk's thread and then the process. Use this function instead of `app.exit` or `process.exit`. During startup, both of those
+ * call C's `exit` at once, which crashes the process if the kiosk's thread is still running.
  */
 export function exitApp(status: number): void {
   flushLog();

@@ -31,7 +31,7 @@ import type { KioskThread, MainThread } from './worker';
 
 export interface KioskSetup {
   readonly args: KioskArguments;
-  /** Null if the command line names the kiosk. */
+  /** This machine's installation, or null if the command line names the kiosk. */
   readonly installation: Installation | null;
 }
 
@@ -91,7 +91,7 @@ export async function startKioskInWorker(
       await functions.restart();
     },
     async restart() {
-      // In the demo, `npm start` has to start the kiosk, or it could not end it later.
+      // In the demo, stop without relaunching. `npm start` must be the one to start a kiosk, or it could not stop that kiosk later.
       restartsAfterStop = mode !== 'demo';
       stop();
     },
@@ -108,7 +108,7 @@ export async function startKioskInWorker(
       void updatePicture?.();
     },
     onMenuTexts(texts) {
-      // A window that is locked to the counter has no menu.
+      // A window in kiosk mode has no menu.
       if (mode !== 'counter') setupMenu(texts, stop);
     },
     onStopping: armShutdownWatchdog,

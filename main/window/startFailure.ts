@@ -38,7 +38,7 @@ export function clearStartFailure(kioskWindow: KioskWindow): void {
 
 /** Restarts the program from a window that shows an error. */
 export function relaunchAfterFailure(kioskWindow: KioskWindow): void {
-  // Otherwise the closing window would change the exit status to 0, and systemd would not restart the program.
+  // Clear the failure first. While it is set, closing the window exits with status 0, and systemd would not restart the program.
   kioskWindow.failure = null;
   relaunch();
 }

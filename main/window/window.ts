@@ -56,7 +56,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
     log(`this kiosk will not restart after a crash: ${handOverError}`);
     app.requestSingleInstanceLock();
   }
-  // Prevents Electron's default menu. A window that is locked to the counter gets no menu at all.
+  // Prevents Electron's default menu. A window in kiosk mode gets no menu at all.
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();

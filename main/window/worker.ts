@@ -81,7 +81,8 @@ const functions: KioskThread = {
     runningKiosk?.onActivity();
     // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
     publisher.reset(route);
-    // This call may return a short-lived state that the view feed never notices, so no update would replace it. Publish again shortly.
+    // Publish the view again shortly. This call may return a short-lived state that the view feed never sees, and the page would otherwise
+    // keep showing that state.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
     return router(route, argument);
   },

@@ -65,7 +65,10 @@ export async function saveRelease(site: Site, program: string, responses: Record
   await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(release)));
 }
 
-/** Returns a folder with the last release's program. Nothing links with 0.1.0, so until the next release the current build stands in. */
+/**
+ * Returns a folder with the last release's program. Version 0.1.0 can't link with current kiosks, so its program is not kept. Until there
+ * is a newer release, this returns the current build.
+ */
 export async function unpackReleaseProgram(folder: string): Promise<string> {
   if (!existsSync(PROGRAM)) return BUILD_FOLDER;
   await mkdir(folder, { recursive: true });

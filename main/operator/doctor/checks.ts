@@ -40,7 +40,7 @@ export function checkRuntime(version: string): Check {
     : badCheck('runtime', `Node ${version} is too old`, `install Node ${NODE_MINIMUM.join('.')} or later`);
 }
 
-/** Checks keys that could be loaded: that the site still trusts them, and that nobody else on this machine can read them. */
+/** Checks that a kiosk's keys are still trusted by the site, and that no other user of this machine can read them. */
 export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyring): Promise<Check> {
   const trust = keyring.trust(kiosk);
   if (trust === 'stolen' || trust === 'lost')

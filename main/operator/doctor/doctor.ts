@@ -39,7 +39,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
     }
   }
   checks.push(...(await checkPrinters()), ...(await checkFonts(site.value)));
-  // A running kiosk adds the checks that only it can answer. Clocks, disk and sales were measured above, and more exactly.
+  // Add the checks that the running kiosk reports about itself. Skip clock, disk and sales, which were checked more precisely above.
   for (const check of status?.checks ?? [])
     if (!['clock', 'disk', 'sales'].includes(check.name))
       checks.push(check.name === 'printer' ? { ...check, name: 'chosen printer' } : check);

@@ -83,7 +83,10 @@ export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | nu
   return badCheck(name, `${port} can't be listened on (${errorCode})`, 'choose a port from 1024 on in the site file');
 }
 
-/** Checks that the kiosk's host in the site file resolves to this machine. Only peers depend on it: the kiosk listens on all addresses. */
+/**
+ * Checks that the kiosk's host in the site file resolves to this machine. Only its peers use that host, because the kiosk itself listens on
+ * all addresses.
+ */
 export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Check> {
   const name = 'address';
   const { host } = self;
@@ -166,7 +169,7 @@ type ProbeResult =
   | { readonly kind: 'stranger'; readonly why: string }
   | { readonly kind: 'error'; readonly code: string };
 
-/** Dials a kiosk as the mesh does. If it proves the right key, asks it for its time, in ms since 1970. Nothing is sent to anybody else. */
+/** Connects to a kiosk as the mesh does, and asks for its time, in ms since 1970. Nothing is sent unless the peer has that kiosk's key. */
 async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Promise<ProbeResult> {
   const controller = new AbortController();
   const { signal } = controller;

@@ -31,7 +31,7 @@ export const makeItem = (tickets: number[]): SaleView['items'][number] => ({
   states: tickets.map(() => 'good'),
 });
 
-/** Returns sale 7.1, which consists of one such item and was paid by card. */
+/** Returns sale 7.1, which consists of one item from `makeItem` and was paid by card. */
 export const makeSale = (tickets: number[]): SaleView => ({
   sale: '7.1',
   requestId: 'r1',

@@ -81,8 +81,8 @@ interface OpenFile {
 export type Fault = 'kill' | 'EIO' | 'ENOSPC';
 
 /**
- * An in-memory disk behind `node:fs`, for the paths below MOUNT. A power cut keeps everything that was synced, and a random part of the
- * rest. As in POSIX, syncing a file makes its contents durable, but only syncing its folder makes its name durable.
+ * An in-memory disk behind `node:fs`, for the paths below `MOUNT_POINT`. A power cut keeps everything that was synced, and a random part of
+ * the rest. As in POSIX, syncing a file makes its contents durable, but only syncing its folder makes its name durable.
  */
 export class Disk {
   private readonly root = new Folder(1);

@@ -13,9 +13,9 @@ export class HiddenPage {
   private lastTask: Promise<unknown> = Promise.resolve();
 
   /**
-   * @param offscreen whether to render offscreen, which is only for a page that never prints through the system. It saves CPU time: the
-   * compositor of an ordinary hidden window keeps running 60 times a second long after each document. `hide()` would stop the compositor
-   * too, but it lowers the priority of the page's process.
+   * @param offscreen whether to render offscreen. Set it only for a page that never prints to a system printer. It saves CPU time, because
+   * the compositor of an ordinary hidden window keeps running 60 times a second long after each document. `hide()` would stop the
+   * compositor too, but it lowers the priority of the page's process.
    */
   constructor(private readonly offscreen = false) {}
 

@@ -16,7 +16,7 @@ const WINDOW_PDF_TIMEOUT_MS = 15_000;
 /**
  * Returns a function that prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, the function retries once in a
  * new page, and throws an AppError if that fails too. A retry can't print a ticket twice, because only the returned PDF goes to a printer.
- * @param page the page to print in. Pass one in order to call its `warm` method when a print is likely.
+ * @param page the page to print in. Pass one in order to call its `warmUp` method when a print is likely.
  */
 export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentPrinter {
   return (pages, size) => {
