@@ -11,12 +11,12 @@ import type { LedgerWriter } from './ledgerWriter';
 type Shares = ReadonlyMap<string, number>;
 
 /**
- * Reports this kiosk's ledger to the log, and keeps its reserve at the fair share. If the reserve is too small or too large, it borrows a
- * new one, and only then closes and settles the old one. Each step follows from the applied log and the ledger, so the work resumes after a
- * restart.
+ * Reports this kiosk's offline work from its ledger to the log, and keeps its reserve close to its fair share of the remaining tickets. To
+ * replace a reserve that is too small or too large, the kiosk first borrows a new one, and then closes and settles the old one. Each step
+ * is derived from the applied log and the ledger alone, so the work resumes after a restart.
  */
 export class Borrower {
-  /** What has been reported of the most recently settled reserve in this run; null if nothing has. */
+  /** The number of sales reported from the reserve that was settled last in this run, and the notes on them; null if there are none. */
   reported: LocalReserveView['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
@@ -47,7 +47,8 @@ export class Borrower {
     this.inFlight = null;
     if (result.ok && result.op === 'lend') {
       this.lastLoan = { reserve: result.reserve, shares };
-      // Resume the ledger from this slot: the command was proposed in this run, so no lost record can refer to that slot or a later one.
+      // If the ledger has lost records, mark it as complete again from this slot on. The lost records are from earlier runs, and this
+      // `lend` was proposed in the current run, so none of them can refer to this slot or a later one.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
@@ -147,8 +148,9 @@ export class Borrower {
   }
 
   /**
-   * Classifies a reserve by its unsold tickets. It is large if, for some event, they exceed `keep` or twice the fair share. It is small if
-   * they are below half the fair share, or below `keep` although there are enough for all kiosks. See "An idle site writes nothing" in
+   * Compares the unsold tickets of a reserve with the kiosk's fair share, event by event. The reserve is too large if it has more than
+   * `keep` (the event's maximum reserve size) or more than twice the share. It is too small if it has less than half the share, or less
+   * than `keep` when the share is the full `keep`, provided that the pool can lend more. See "An idle site writes nothing" in
    * docs/reserves.md.
    */
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
@@ -156,7 +158,8 @@ export class Borrower {
     const countUnsold = (event: string) => ledger.unsoldNumbers(reserve, event).length;
     const keepOf = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
     if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(keepOf(event), 2 * (shares.get(event) ?? 0)))) return 'large';
-    // Borrowing again would not help: the pool lent all it could, and there has been no sale from this reserve or change of shares since.
+    // Keep a reserve that this run has borrowed if nothing has been sold from it and the shares have not changed. The pool has already lent
+    // all that it could, so borrowing again would not help.
     if (lastLoan?.reserve === reserve.id && lastLoan.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
     return [...shares].some(([event, n]) => countUnsold(event) < this.countLendable(event, n === keepOf(event) ? n : n / 2))
       ? 'small'
@@ -181,7 +184,10 @@ export class Borrower {
     return this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
   }
 
-  /** Whether all members understand the current form of `lend` and reports of offline commands. Until they do, the kiosk only settles. */
+  /**
+   * Whether all members support OFFLINE_VERSION. Until they do, this kiosk only settles reserves: it does not borrow new ones, and does not
+   * report offline commands other than sales.
+   */
   private get isUpgraded(): boolean {
     return this.deps.tickets().commandsVersion >= OFFLINE_VERSION;
   }

@@ -13,7 +13,8 @@ import { cancelTarget } from '../tickets';
 /** The callbacks in the replica's configuration that need only the command, and no application state. */
 export const COMMAND_TRAITS = {
   cancels: cancelTarget,
-  // Only a buy's own kiosk is notified at once. All kiosks must learn of a cancel or void promptly, as a client may retry at any of them.
+  // When a buy is committed, only the kiosk that submitted it is notified at once. Other commands are announced to all kiosks, because a
+  // client may retry at any of them and must then see a cancel or a void.
   notifiesOriginOnly: ({ op }) => op === 'buy',
   // A recovery discards pending buys and holds, because the old majority may still be running and may have sold the same tickets.
   discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',

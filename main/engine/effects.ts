@@ -68,7 +68,7 @@ export type Event =
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
   /** This kiosk has learned that it was removed or entered as stolen. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
-  /** A reason not to sell has appeared outside the engine or, if `reason` is null, has gone. Unlike a fence, it is not saved. */
+  /** Code outside the engine has found a reason not to sell, or has cleared it if `reason` is null. Unlike a fence, it is not saved. */
   | { readonly type: 'obstacle'; readonly reason: LocalizedMessage | null }
   /** A peer has described its log in a handshake. The two kiosks do not link if their logs have diverged through a recovery. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }

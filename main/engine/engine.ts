@@ -296,8 +296,9 @@ export class Engine {
   }
 
   /**
-   * Makes the decisions that depend on the outcome of a step. Timeouts are checked last, when every command that has been sent is marked as
-   * in flight. The replica then drops any command that was refused, before it has another chance to send it.
+   * Makes the decisions that depend on the outcome of a step. Requests are timed out here, after the replica has run, so that every command
+   * that it has sent is already marked as in flight and can't be refused by mistake. A refused command is withdrawn from the replica within
+   * the same step, so it is never sent afterwards.
    */
   private afterStep(isTick: boolean): void {
     const { replica, guard, requests } = this;

@@ -15,7 +15,10 @@ import { Recalls } from './recalls';
 import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
-/** The commands whose effects a kiosk needs for offline sales. Their commit index is journaled, so that they survive a power cut. */
+/**
+ * The commands whose effects a kiosk must know in order to work offline. After applying one, the kiosk journals its commit index, so that
+ * it applies the command again after a power cut even if it reaches no peer.
+ */
 const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
   'lend',
   'write-off',
@@ -60,7 +63,7 @@ export class Escrow {
     return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
 
-  /** The reserve of this kiosk that waits for a write-off, because the ledger may lack some of its sales; null for none. */
+  /** This kiosk's open reserve whose sales may be missing from the ledger, or null. The operator has to write such a reserve off. */
   get lostReserve(): Reserve | null {
     const reserves = this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
     return reserves.find(({ id, state }) => state === 'open' && this.ledger.isLost(id)) ?? null;

@@ -4,7 +4,10 @@ import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 
-/** A fence stays for at least this long after its cause was last seen. A peer that refuses to link does so again every two seconds. */
+/**
+ * A fence is kept for at least this long after its cause was last seen. This is longer than the two seconds after which a peer repeats its
+ * refusal to link, so the fence stays up while the refusals continue.
+ */
 export const FENCE_MS = 5_000;
 
 /**

@@ -5,7 +5,10 @@ import type { Millis } from '../paxos';
 
 /** A kiosk with a diverged log is assumed to be running for this long after it was last heard from. */
 export const OTHER_LOG_TTL_MS = 15_000;
-/** Kiosks that have been selling for this long keep selling when they meet a kiosk that was recovered while they were down. */
+/**
+ * A kiosk that finds that a peer was recovered while it was down normally stops selling. It continues if its own side of the site has
+ * already been selling for this long.
+ */
 export const MIN_ESTABLISHED_MS = 10_000;
 
 /** When a log was in use, by the monotonic clock. */
@@ -34,8 +37,11 @@ interface OtherLog extends LogUsage {
 
 /**
  * Detects a split brain after a forced recovery. If the majority was not lost after all, the site has two logs. Kiosks with different logs
- * refuse to link, but learn of each other in the handshake, and one side stops selling until the other is gone. Which side stops depends on
- * the first recovery that they do not share: the old majority continues if it has sold since then, but stops if it has only just returned.
+ * refuse to link, but learn of each other in the handshake, and one side stops selling until the other is gone.
+ *
+ * The first recovery that the two logs do not share decides which side stops. If the old majority has kept selling since that recovery, the
+ * recovered kiosk stops. If the old majority has only just come back, it stops instead. If both sides were recovered, the one that was
+ * recovered later stops.
  */
 export class OtherLogs {
   private readonly peerLogs = new Map<KioskId, OtherLog>();

@@ -54,7 +54,7 @@ export class PendingRequests {
     for (const command of commands) this.inFlight.set(command.requestId, command);
   }
 
-  /** Returns the `findIssuedSlot` slot of an in-flight command, which its retries must reuse; null if the command is not in flight. */
+  /** Returns the `issued` slot of an in-flight command, which its retries must reuse; null if the command is not in flight. */
   findIssuedSlot(id: RequestId): Slot | null {
     return this.inFlight.get(id)?.issued ?? null;
   }
@@ -122,7 +122,7 @@ export class PendingRequests {
     const areResultsFinal = commands.every(({ op }) => op === 'buy');
     for (const [index, command] of commands.entries()) {
       const result = results[index];
-      // The result `lent` is not final: `Recalls` proposes the command again.
+      // A refusal with the reason `lent` is not final: the tickets are in reserves, and `Recalls` will propose the command again.
       if (result?.ok !== false || result.reason !== 'lent') this.onApplied(command, slot, false, areResultsFinal ? result : undefined);
     }
   }
@@ -172,7 +172,8 @@ export class PendingRequests {
       // A request to add a kiosk may be waiting at the leader until the new kiosk has caught up, so it must not be refused.
       const isWaitingAddition = expectsLeader && isAddition(command);
       if (this.mayRefuse(command) && !isWaitingAddition) this.giveUp(request, { kind: 'no_majority' });
-      // While offline, most commands time out early, because the printer and the clerk have customers to serve and can't wait for the log.
+      // While the kiosk is offline, commands other than buys and membership changes time out before their deadline, so that the printer and
+      // the clerk can go on to the next customer.
       else if (isLate || (offline && command.op !== 'buy' && command.op !== 'change')) this.giveUp(request, { kind: 'timeout' });
     }
   }

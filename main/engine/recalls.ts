@@ -110,7 +110,8 @@ export class Recalls {
     const command = this.tracked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // The `lent` result may be for another kiosk's attempt. Ours will be retried either way, so it now counts as in flight.
+    // Mark the command as in flight even if this kiosk has not sent it yet, as the `lent` result may be for another kiosk's attempt with
+    // the same id. This kiosk will retry the command in either case, so it may take effect.
     this.onInFlight(id);
     this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });

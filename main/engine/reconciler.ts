@@ -9,15 +9,16 @@ import type { EngineDeps } from './effects';
 const RETRY_MS = { first: 2_000, max: 60_000 };
 
 interface Attempt {
-  /** Null while a theft is left to the clerk's own command. */
+  /** The command that was last proposed, or null before the first. A theft is not proposed at once; see `tick`. */
   readonly command: Command | null;
   readonly dueAt: Millis;
   readonly retryMs: Millis;
 }
 
 /**
- * Completes enrolments and thefts. It enters the thefts that only this kiosk knows of, removes stolen members, and adds this kiosk while it
- * is joining. Each step follows from the applied log and the keyring alone, so no crash leaves one undone, and none waits for another.
+ * Finishes enrolments and the handling of stolen kiosks in the background. It has three kinds of steps: logging a theft that is only in
+ * this kiosk's keyring, removing a stolen member, and adding this kiosk to the members after its enrolment. The steps are derived from the
+ * applied log and the keyring alone, so they resume after a crash. No step waits for another.
  */
 export class Reconciler {
   /** The latest attempt at each step that is needed, by the step's JSON. */
@@ -35,7 +36,8 @@ export class Reconciler {
       this.attempts.delete(key);
     }
     for (const [key, body] of steps) {
-      // A theft is marked in the keyring just before the clerk's command is sent. Let that go first, so that the log names the clerk.
+      // When a clerk reports a theft, the keyring is updated just before the clerk's `stolen` command is sent. Delay the automatic command,
+      // so that the clerk's gets into the log first and the log shows who reported the theft.
       const dueAt = body.op === 'stolen' ? now + RETRY_MS.first : now;
       const attempt = this.attempts.get(key) ?? { command: null, dueAt, retryMs: RETRY_MS.first };
       this.attempts.set(key, now < attempt.dueAt ? attempt : this.propose(body, attempt));
@@ -55,7 +57,7 @@ export class Reconciler {
       steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });
     const stolenMember = members.find(({ kiosk }) => roster.isStolen(kiosk));
     if (stolenMember !== undefined) {
-      // Only the leader asks, so that the log gets one command and not one from each member.
+      // Only the leader proposes the removal, so that the log gets one command and not one from each member.
       const { role, inForce } = replica.view(now());
       if (role === 'leader' && inForce) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.kiosk } });
     }
@@ -66,7 +68,8 @@ export class Reconciler {
     const { replica, enqueueInput, now } = this.deps;
     this.commandCount += 1;
     const fresh = createAutomatic(this.deps, body, `r${this.commandCount}`);
-    // Keep the id of a command that has no result yet. It may be waiting at the leader, which would otherwise queue every attempt.
+    // If the previous attempt is still being sent, reuse its request id. That attempt may be queued at the leader, and with a new id each
+    // time the leader would queue every retry as well.
     const command = previous !== null && replica.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
     this.withdraw(previous);
     enqueueInput({ type: 'propose', command });

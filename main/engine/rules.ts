@@ -12,7 +12,7 @@ export interface EngineRules extends Rules {
   mayAnswer(after: number, durable: number): boolean;
   /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
-  /** Whether a kiosk may settle a reserve although its ledger may have lost sales: only if that frees no numbers. */
+  /** Whether a kiosk may end a reserve whose sales may be missing from its ledger: only if the reserve has no numbers left to free. */
   mayEndLost(isEmpty: boolean): boolean;
   /** Whether a kiosk may claim the tickets of a sale in its ledger: only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
@@ -20,7 +20,7 @@ export interface EngineRules extends Rules {
   actsAsOwner(isComplete: boolean): boolean;
   /** Whether the owner of a sale may propose to cancel it: only if its ledger has no print claim for that sale. */
   mayCancel(isClaimed: boolean): boolean;
-  /** Selects the in-flight commands that an offline decision must assume have taken effect: all of them. */
+  /** Selects the in-flight commands that the kiosk must treat as applied when it decides a command offline: all of them. */
   countsInFlight(commands: readonly Command[]): readonly Command[];
   /** Whether a scan may leave: only if no other scan of its ticket at this kiosk is waiting for its result. */
   maySendScan(isOtherWaiting: boolean): boolean;

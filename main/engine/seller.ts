@@ -39,7 +39,7 @@ export class Seller {
   private deferred: TimedCommand[] = [];
   /** When a leader was last reached, or else when this run began. */
   private leaderSeenAt: Millis | null = null;
-  /** The site's time minus the monotonic clock at `leaderSeenAt`, or null if the local wall clock was correct. */
+  /** The site's time minus the monotonic clock, as measured at `leaderSeenAt`. It is null if the local wall clock was correct then. */
   private clockOffsetMs: number | null = null;
   private readonly ledger: Ledger;
   /** Requests that were already pending at startup. An earlier run may have responded to them, so they are never sold offline. */
@@ -92,7 +92,8 @@ export class Seller {
     const { tickets, config } = this.deps;
     if (this.ledger.unreportedSale(id) !== null) return true;
     const sale = tickets().sales.find(id);
-    // If this kiosk has also sold the same request offline, reporting the offline sale will cancel the sale that is in the log.
+    // A request may have been sold both in the log and offline. The sale in the log will then be cancelled when the offline one is
+    // reported, so this kiosk must not print it.
     const isReplaced = sale !== null && (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id;
     return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
   }
@@ -153,7 +154,8 @@ export class Seller {
       this.leaderSeenAt = now();
       this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_SKEW_MAX_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
-      // Close the reserve in the ledger too. A lost fence file would go unnoticed, but lost ledger records are detected by their counter.
+      // A fenced kiosk also closes its reserve in the ledger, in case the fence file is lost. That loss would go unnoticed, whereas the
+      // loss of ledger records is detected with the ledger's counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     for (const timedCommand of this.deferred.splice(0)) if (!this.handle(timedCommand)) this.deferred.push(timedCommand);
@@ -232,7 +234,8 @@ export class Seller {
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
-    // Don't wait if the ledger has an unreported command on the same subject, or a returning leader could apply the two out of order.
+    // Serve the command at once if the ledger has an unreported command for the same ticket, sale or drawer. If it waited and a leader came
+    // back, the log could apply the two in the wrong order.
     const isDue =
       Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustDecide(command));
     if (!isDue || !this.isCutOff) return false;
@@ -259,7 +262,8 @@ export class Seller {
     const tickets = this.deps.tickets();
     if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.owns(command.sale));
     if (tickets.commandsVersion < OFFLINE_VERSION) return false;
-    // A scan needs its event to be known, to check the date. Opening a shift needs a reserve, as there is nothing to sell otherwise.
+    // A scan can be decided only if its event is known, because the date has to be checked. A shift is opened only if the kiosk has a
+    // reserve, because there is nothing to sell otherwise.
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
   }
 
@@ -290,7 +294,8 @@ export class Seller {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);
     const loggedSale = offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(offlineSale);
-    // A cancel finds its sale by request id, which fails if the offline sale can't be reported now or was logged under another id.
+    // The log finds the sale to cancel by its request id. Refuse the cancel if that lookup would fail: either the offline sale is not in
+    // the log and no leader is reachable, or the sale was logged under another request id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return createRefusal('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : saleId(loggedSale));

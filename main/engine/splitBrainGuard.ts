@@ -15,8 +15,9 @@ export const DISK_STALL_MS = 800;
 const DECISION_INTERVAL_MS = 100;
 
 /**
- * Decides whether this kiosk may sell. It may not while the site sells from another log, while the members' states differ, while
- * its disk does not respond, or while there is an obstacle. All times are by the monotonic clock, except `soldAt`.
+ * Decides whether this kiosk may sell. It must not sell while the site uses another log (see `OtherLogs`), while the members' states
+ * differ, while its disk does not respond, or while an `obstacle` event has given a reason not to. All times are by the monotonic clock,
+ * except `soldAt`.
  */
 export class SplitBrainGuard {
   /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
@@ -26,7 +27,10 @@ export class SplitBrainGuard {
   private readonly otherLogs = new OtherLogs();
   /** Whether the replica is suspended, because the site sells from another log. */
   private isSuspended = false;
-  /** If the previous run ended while suspended, this run stays suspended until this time, as if it had just heard of the other log. */
+  /**
+   * If the previous run ended while suspended, this run stays suspended until this time. That gives the kiosks with the other log time to
+   * make contact again.
+   */
   private suspendedUntil: Millis = 0;
   private leaderReachedAt: Millis = 0;
   private decidedAt: Millis = 0;
@@ -75,7 +79,10 @@ export class SplitBrainGuard {
     this.openSince ??= this.deps.now();
   }
 
-  /** Forgets that the site was selling. After a system sleep or a recovery, this kiosk can't know that until it reaches a leader again. */
+  /**
+   * Forgets since when the site has been selling. After a system sleep or a recovery, this kiosk does not know whether the site is selling
+   * until it reaches a leader again.
+   */
   onInterrupted(): void {
     this.openSince = null;
   }
@@ -99,7 +106,10 @@ export class SplitBrainGuard {
     if (soldMs !== null) this.soldAt = Math.max(this.soldAt ?? 0, config.clock() - soldMs);
   }
 
-  /** Records the log status from a handshake that did not lead to a link. A removed kiosk is ignored, unless a recovery dropped it. */
+  /**
+   * Records a peer's log status from a handshake that did not lead to a link. A peer that was removed from the site is ignored, unless it
+   * lost its membership through a recovery.
+   */
   onStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
     const wasDropped = this.ownLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
@@ -148,8 +158,9 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Returns why this kiosk stays suspended even while it hears from no kiosk with the other log, or null. A kiosk that was recovered by
-   * mistake, and is a majority by itself, would otherwise sell again whenever its network fails, so it stays suspended until it rejoins.
+   * Returns the saved reason for a suspension if it still applies, even though no kiosk with the other log is being heard from. Otherwise
+   * it returns null. The reason applies until `suspendedUntil`, or, for a recovered kiosk that is the only member of its log, until it
+   * rejoins the site. Such a kiosk is a majority by itself, and would otherwise sell again whenever its network failed.
    */
   private rememberedOtherLog(memberCount: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
@@ -180,7 +191,10 @@ export class SplitBrainGuard {
   }
 }
 
-/** Returns the time to record for a recovery. It is later than the last known sale even if the wall clock is slow. All are ms since 1970. */
+/**
+ * Returns the time to record for a recovery. This is `now`, unless a slow wall clock would put the recovery before the last known sale
+ * (`soldAt`). All times are in ms since 1970.
+ */
 export function recoveryTime(soldAt: number | null, now: number): number {
   return soldAt === null || soldAt < now ? now : soldAt + MIN_ESTABLISHED_MS;
 }

@@ -31,9 +31,12 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   }),
   /** Nothing more is sold from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
-  /** Records may be missing before this one. Every reserve that is not closed is lost: the kiosk neither sells nor frees its numbers. */
+  /**
+   * Records may be missing before this one. Every earlier reserve that is not closed now counts as lost, which means that the kiosk neither
+   * sells its numbers nor returns them to the pool.
+   */
   z.strictObject({ t: z.literal('lost') }),
-  /** The `lend` that granted this reserve was proposed after the last `lost` record, so the ledger is complete from that slot on. */
+  /** The ledger is complete again from the slot in which this reserve was lent. That `lend` was proposed after the last `lost` record. */
   z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
 ]);
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
@@ -53,13 +56,14 @@ export interface LedgerOnDisk {
 export interface LedgerFault {
   /** A phrase that completes the sentence "the ledger ...". */
   readonly reason: string;
-  /** With `reserve`, the kiosk appends a `lost` record and keeps its vote. With `folder`, it quarantines all of its data. */
+  /** What is discarded. `reserve`: the kiosk appends a `lost` record, but remains a voter. `folder`: it quarantines all of its data. */
   readonly loses: 'reserve' | 'folder';
 }
 
 /** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
 export function findLedgerFault({ records, counted, original, journalIsCurrent }: LedgerOnDisk): LedgerFault | null {
-  // Missing records prove that the folder has lost data, even if the journal's high-water mark, which is not synced, says otherwise.
+  // If the ledger has fewer records than were counted, the whole folder has lost data. Ignore `journalIsCurrent` in this case, because it
+  // relies on a high-water mark that is not synced and may be out of date.
   if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
   if (records.length === 0) return null;
   const loses = journalIsCurrent ? 'reserve' : 'folder';

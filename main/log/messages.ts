@@ -63,7 +63,10 @@ export const helloSchema = logStatusSchema.extend({
   version: z.string().max(40),
   /** The newest version of the command set that the kiosk supports. */
   supports: z.int().min(1),
-  /** The highest ballot and slot in which the sender has seen each incarnation of the receiver vote. They reveal a disk that lost votes. */
+  /**
+   * For each incarnation of the receiver, the highest ballot and slot in which the sender has seen it vote. The receiver compares them with
+   * its disk to detect lost votes.
+   */
   remembers: z
     .array(z.object({ kiosk: kioskIdSchema, incarnation: z.string().max(32), ballot: ballotSchema, slot: slotSchema }))
     .max(INCARNATIONS_MAX),

@@ -62,7 +62,7 @@ const poolSchema = z.strictObject({
 });
 export type PoolState = z.infer<typeof poolSchema>;
 
-/** A kiosk that was enrolled through the log, with the clerk who allowed that, and the log's time then in ms since 1970. */
+/** A kiosk that was enrolled through the log. `clerk` approved the enrolment, and `at` is the log's time of it, in ms since 1970. */
 const enrolledKioskSchema = z.strictObject({ ...newcomerFields, clerk: clerkSchema, at: z.int().min(0) });
 export type EnrolledKiosk = Readonly<z.infer<typeof enrolledKioskSchema>>;
 

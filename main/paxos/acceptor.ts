@@ -56,8 +56,8 @@ export class Acceptor {
       slots.push(slot);
       const stored = core.log.get(slot);
       if (slot <= core.log.commitIndex) {
-        // This is a late Accept from a deposed leader. It passed the check above because this node learned the slot from a log page,
-        // which raises no promise. Its value may differ from the chosen one, so it gets no vote.
+        // This node has learned the slot from a log page, in a higher ballot than this Accept's. Learning raises no promise, so a late
+        // Accept from a deposed leader can pass the check above. Its value may differ from the chosen one, so do not vote for it.
         if (stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) {
           slots.pop();
           continue;
@@ -90,8 +90,8 @@ export class Acceptor {
   }
 
   /**
-   * Acknowledges a barrier once a commit index of at least its slot is on disk. A node that is behind stays silent, and the leader asks
-   * again.
+   * Acknowledges a barrier (see `Leadership.mayPropose`) once this node has journaled a commit index of at least the barrier's slot. A node
+   * that has not committed that slot yet stays silent, and the leader asks again.
    */
   onBarrier(from: Identity, message: MessageOf<'hold'>): void {
     const { core } = this;
@@ -113,7 +113,10 @@ export class Acceptor {
   }
 }
 
-/** Reports whether the sender is the incarnation named in the ballot. Nobody else may use it, so two proposers never share a ballot. */
+/**
+ * Reports whether the sender is the incarnation named in the ballot. Only that incarnation may use the ballot, which guarantees that two
+ * proposers never share one.
+ */
 function ownsBallot(from: Identity, ballot: Ballot): boolean {
   return ballot.kiosk === from.kiosk && ballot.incarnation === from.incarnation;
 }

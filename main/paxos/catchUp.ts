@@ -26,8 +26,9 @@ export class CatchUp {
   }
 
   /**
-   * Advances the commit index towards that of the leader of `ballot`. It stops at the first entry that is missing or was accepted in
-   * another ballot, because a different value may have been chosen there, and requests the rest.
+   * Handles the news that the leader of `ballot` has committed the log up to `commitIndex`. This node commits its own entries up to there,
+   * but stops at the first one that is missing or was accepted in another ballot, because a different value may have been chosen in that
+   * slot. It requests the remaining entries from the sender.
    */
   onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
     const { log } = this.core;

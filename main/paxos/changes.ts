@@ -36,7 +36,7 @@ export function planChange(
   const { members } = newest;
   const isChangePending = !core.rules.mayChange(leadership.isChangePending);
   const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
-  // The application will repeat its first result for this id, so the members must not change a second time.
+  // This request has already been applied, and the application will respond with the stored result. Do not change the members again.
   if (core.config.hasResult(command)) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ kiosk }) => kiosk === change.kiosk);
@@ -111,7 +111,10 @@ function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member
   return { kiosk, incarnation, name, host, port, priority };
 }
 
-/** Reports whether a majority of the remaining members has archived the whole history. Until then a removal could lose it. */
+/**
+ * Reports whether a majority of the remaining members has archived the log from slot 1 on. A removal must wait for this, because the
+ * removed member might otherwise take the only copy of the oldest entries with it.
+ */
 function keepsHistory(core: Core, election: Election, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
     if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;

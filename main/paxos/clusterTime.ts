@@ -17,7 +17,7 @@ interface PeerClock {
  * clock jumps.
  */
 export class ClusterTime {
-  /** The `epoch` of each other member that is connected. */
+  /** For each other connected member, its wall clock minus this node's monotonic clock. */
   private peerEpochs: readonly number[] = [];
 
   constructor(private readonly core: Core) {}

@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { ALPHA } from './timing';
 import type { App, Bootstrap, ConfigurationEntry, Member, RequestId } from './values';
 
-/** The parameters of a replica. Its callbacks are called synchronously from `step` and `take`, and must not call the replica. */
+/** The parameters of a replica. Its callbacks are called synchronously from `step` and `takeReady`, and must not call the replica. */
 export interface ReplicaConfig<A extends App = App> {
   /** This node, as it would appear in a configuration. */
   readonly self: Member;
@@ -49,7 +49,10 @@ export interface ReplicaConfig<A extends App = App> {
   readonly deadline?: () => number | null;
   /** Reports whether the application already has a result for a command, in which case it is no longer pending. The default is false. */
   readonly hasResult?: (command: A['command']) => boolean;
-  /** Reports whether the application proposes a command again by itself, so that it need not stay pending. The default is false. */
+  /**
+   * Reports whether the application itself proposes this command again when necessary. The replica then does not have to remember the
+   * command as pending. The default is false.
+   */
   readonly isAutomatic?: (command: A['command']) => boolean;
   /**
    * Returns the id of the request that a command cancels, or null, which is the default. A cancelling command is journaled as soon as
@@ -63,9 +66,12 @@ export interface ReplicaConfig<A extends App = App> {
   readonly journalsFirst?: (command: A['command']) => boolean;
   /** Lets the application refuse the removal of a member. Returns the command's `outcome`, or null to allow it (the default). */
   readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
-  /** Reports whether a node will never be linked again. Its removal then does not wait for its history. The default is false. */
+  /**
+   * Reports whether a node is permanently barred from connecting. Such a node can't pass on its archived entries, so its removal does not
+   * wait until the remaining members have the whole history. The default is false.
+   */
   readonly isLockedOut?: (kiosk: KioskId) => boolean;
-  /** Like `vetoRemoval`, for an `add` of a node that is not a member, and for a `readmit`. It is asked again while the command waits. */
+  /** Like `vetoRemoval`, but for a `readmit`, or an `add` of a non-member. It is called repeatedly while the command is queued. */
   readonly vetoAddition?: (addition: ConfigurationEntry<A>['command']) => string | null;
   /**
    * Reports whether only the node that submitted a command has to learn at once that it is committed. The others then learn it with

@@ -43,8 +43,8 @@ export interface MembershipEntry {
 }
 
 /**
- * Returns the first slot that the members of this entry decide. The delay of ALPHA slots lets a leader have that many in flight and
- * still know who decides each (Lamport, "Paxos Made Simple", section 3).
+ * Returns the first slot that the members of this entry decide. The delay of ALPHA slots lets a leader have ALPHA slots in flight and still
+ * know which members decide each of them (Lamport, "Paxos Made Simple", section 3).
  */
 export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
   return kind === 'founding' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
@@ -79,8 +79,8 @@ export function toMembershipEntry(
 }
 
 /**
- * Identifies a log. A forced recovery forks the log, and two nodes may each start the same generation, so that number is not unique.
- * `recovery` names the recovery by its slot and its node, and is empty in generation 1.
+ * Identifies a log. The generation alone is not enough: a forced recovery forks the log, and two nodes that are recovered separately get
+ * the same generation number. `recovery` tells them apart by the slot and the node of the recovery. It is empty in generation 1.
  */
 export interface LogId {
   readonly generation: number;
@@ -157,8 +157,8 @@ export class Configurations {
   }
 
   /**
-   * Returns the slot from which no incarnation of this former member is a member, or null if one still is or none ever was. The
-   * transport can use it to refuse a removed node, which keeps its credentials even if its disk is wiped.
+   * Returns the first slot from which the members include no incarnation of this node. Returns null if the node is still a member or never
+   * was one. The transport can use this to refuse a removed node, which keeps its credentials even if its disk is wiped.
    */
   fencedFrom(kiosk: KioskId): Slot | null {
     const includesKiosk = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);

@@ -42,7 +42,7 @@ export class Core {
   firstSlot: Slot = 1;
   /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
   installing = false;
-  /** The log that this node has committed itself to learning; see `follow`. */
+  /** The log that this node has started to learn. It must not switch to another one; see `follow`. */
   private followedLog: LogId | null;
   /** The promise and the last slot that were on disk when this run started. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
@@ -115,7 +115,7 @@ export class Core {
     return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
   }
 
-  /** Commits this node to learning only from this log, even after a restart. */
+  /** Records in the journal which log this node is learning, so that it accepts entries only from that log, even after a restart. */
   follow({ generation, recovery }: LogId): void {
     if (this.followedLog?.generation === generation && this.followedLog.recovery === recovery) return;
     this.followedLog = { generation, recovery };
@@ -141,7 +141,7 @@ export class Core {
     return isMember(this.voters, this.config.self);
   }
 
-  /** Reports whether a command can be dropped from `pending`, because nobody is left in doubt about its outcome. */
+  /** Reports whether a command can be dropped from `pending`: either the application has its result, or will propose it again by itself. */
   isSettled(command: Command): boolean {
     return this.config.isAutomatic(command) || this.config.hasResult(command);
   }
@@ -179,8 +179,8 @@ export class Output {
   private amnesia: Amnesia | null = null;
   private divergence: StateHash | null = null;
   /**
-   * The times of the writes that are not yet on disk, oldest first. Writes made at the same time share one item, which has the last
-   * LSN.
+   * When the writes that are not yet on disk were made, oldest first. Writes that were made at the same time share one item, which holds
+   * the LSN of the last of them.
    */
   private readonly unsyncedWrites: { lsn: Lsn; readonly at: Millis }[] = [];
   private newestLsn: Lsn = 0;
@@ -262,7 +262,7 @@ export class Output {
     this.divergence ??= localHash;
   }
 
-  /** Returns the collected output and clears it. Faults are not cleared, so that a driver cannot miss one. */
+  /** Returns the collected output and clears it. `amnesia` and `divergence` stay set, so that a driver cannot miss them. */
   take(committed: Ready['committed']): Ready {
     const ready: Ready = {
       writes: this.writes,

@@ -74,7 +74,7 @@ export class DivergenceCheck {
     const { voters, rules, config, now } = this.core;
     const agreeingVoters = new Set<VoterKey>([voterKey(config.self)]);
     const votersByState = new Map<string, Set<VoterKey>>();
-    // A peer's matching hash proves nothing if it is from before the first slot that differs.
+    // Count a peer as agreeing only if its matching hash is for this slot or a later one. Before this slot, all states may have been equal.
     const firstMismatchSlot = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
     for (const [voter, { slot, hash, agrees }] of this.peerHashes) {
       const state = `${slot} ${hash}`;

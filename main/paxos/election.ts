@@ -33,7 +33,7 @@ export interface Neighbour {
   status: PeerStatus | null;
   /** The start time of the newest heartbeat round that the peer answered. The link has worked in both directions since then. */
   reachedAt: Millis;
-  /** How many times the peer's timeout has been extended since its last response because this node itself had stalled. */
+  /** How often the peer's timeout has been extended since it last responded. See `allowForStall`, which grants the extensions. */
   extensions: number;
   pingedAt: Millis;
   /** The newest heartbeat round that the peer responded to. */
@@ -176,8 +176,8 @@ export class Election {
   }
 
   /**
-   * Records activity at the given time. If that ends an idle period, heartbeats return to their normal rate. The peers that were
-   * reachable get one normal timeout to respond, instead of failing the shorter timeout at once.
+   * Records activity at the given time. If that ends an idle period, heartbeats return to their normal rate and timeouts become shorter.
+   * The peers that were reachable have their timeouts restarted, so that the change does not make them look unreachable.
    */
   onActivity(at: Millis = this.core.now): void {
     const { isIdle: wasIdle } = this;
@@ -190,7 +190,7 @@ export class Election {
     this.startRound();
   }
 
-  /** Reports whether the peer has been silent for too long to be trusted as leader. This happens shortly before it is unreachable. */
+  /** Reports whether the peer has been silent for too long to be trusted as leader. This timeout is a little shorter than in `reaches`. */
   private isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.suspectMs(neighbour);
   }
@@ -399,7 +399,8 @@ export class Election {
       if (neighbour.lastRound >= this.leaderlessRound) responders.push(neighbour);
       else if (!this.isSuspected(neighbour)) awaitedCount += 1;
     }
-    // Earlier responses may predate the loss of the leader. Wait for this round, but not for suspected peers.
+    // A peer's earlier responses may date from before the leader was lost. So wait briefly until every peer that is not suspected has
+    // responded to `leaderlessRound`.
     if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
     const reachableResponders = responders.filter((neighbour) => this.reaches(neighbour));
     if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;

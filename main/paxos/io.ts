@@ -1,4 +1,4 @@
-/** What goes into a replica through `step`, and what comes out of it through `take`. */
+/** What goes into a replica through `step`, and what comes out of it through `takeReady`. */
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { LogStart } from './log';
@@ -12,7 +12,7 @@ export type Lsn = number;
 export interface Peer extends Member {
   /** The newest version of the command set that the peer can apply. */
   readonly supports: number;
-  /** What the peer's `Replica.observedVotes` returned for this incarnation of the local node, or null if there was nothing. */
+  /** The highest vote that the peer has seen from this incarnation of the local node, or null. See `Replica.observedVotes`. */
   readonly remembers: ObservedVote | null;
 }
 
@@ -80,7 +80,7 @@ export interface Ready<A extends App = App> {
   readonly install: Snapshot<A> | null;
   /** If this is set, the disk has lost votes. The node must stop, and may return only as a new incarnation. */
   readonly amnesia: Amnesia | null;
-  /** If set, this node's latest state hash, which differs from the majority's. The node must stop and discard its data. */
+  /** Set if this node's state differs from the majority's, to this node's latest state hash. The node must stop and discard its data. */
   readonly divergence: StateHash | null;
 }
 

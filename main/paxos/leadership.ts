@@ -46,7 +46,7 @@ interface InFlight {
  */
 export class Leadership {
   readonly startedAt: Millis;
-  /** The last slot in which phase 1 found a value. Gaps below it are filled with no-ops, and new commands go above it. */
+  /** The last slot in which phase 1 found a value. Gaps below this slot are filled with no-ops, and new commands go above it. */
   private lastAdoptedSlot: Slot;
   private serving = false;
   /** The first slot that was not committed when the campaign started. */
@@ -196,7 +196,10 @@ export class Leadership {
     if (this.barrierLsn !== null && this.core.out.isDurable(this.barrierLsn)) this.barrierAcks.add(self);
   }
 
-  /** Discards the peer's promise if it does not count yet, because the peer can no longer send the missing entries. */
+  /**
+   * Discards the peer's promise unless it already counts towards a majority. A promise that does not count yet is waiting for further pages
+   * or committed entries, which the disconnected peer can no longer send.
+   */
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
       if (promise.identity.kiosk !== kiosk || voter === voterKey(this.core.config.self)) continue;
@@ -216,7 +219,8 @@ export class Leadership {
     const { now } = this.core;
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
-    // Announce what was already committed at the previous tick. Under load, an Accept has carried that news by now.
+    // Schedule a Commit for each peer that has not been sent the commit index of the previous tick. Under load there is rarely such a peer,
+    // because every Accept carries the commit index.
     for (const { peer } of this.election.allNeighbours())
       if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
@@ -375,8 +379,9 @@ export class Leadership {
   }
 
   /**
-   * Reports whether slots of this configuration may be proposed. Its first slot waits at a barrier until a majority of the new members
-   * has all earlier slots on disk as committed. From then on, the old members can be switched off without losing anything.
+   * Reports whether slots of this configuration may be proposed. Before the first such slot, the leader waits until a majority of the new
+   * members has journaled that all earlier slots are committed. This wait is called the barrier. Once it has been passed, the old members
+   * can be switched off without losing anything.
    */
   private mayPropose(configuration: Configuration): boolean {
     if (configuration.slot === 1 || this.core.log.commitIndex >= configuration.from) return true;
@@ -449,8 +454,8 @@ export class Leadership {
   }
 
   private sendPrepare(kiosk: KioskId, from: Slot): void {
-    // Prepare waits until this node's own promise is on disk. Otherwise it could crash, reuse the ballot, and propose a second value in
-    // it.
+    // Send the Prepare only once this node's own promise is on disk. Otherwise the node could crash, use the same ballot again, and propose
+    // two different values for one slot in that ballot.
     this.core.out.sendAfter(this.promiseLsn, kiosk, { t: 'prepare', ballot: this.ballot, from });
   }
 
@@ -484,9 +489,9 @@ export class Leadership {
   }
 
   /**
-   * Sends the new commit index to the nodes that need it at once, whether or not they are members. For the application's most common
-   * commands, those are only the nodes that submitted them. The others get it with the next Accept or from `tick`. A Commit to every
-   * node for every slot would double the traffic of a lightly loaded cluster.
+   * Sends the new commit index at once to the nodes that need it, whether or not they are members. If `notifiesOriginOnly` is true of all
+   * commands in a batch, only the nodes that submitted them are notified. The others get the commit index with the next Accept or from
+   * `tick`. Sending a Commit to every node for every slot would double the traffic of a lightly loaded cluster.
    */
   private announceCommits(): void {
     const { log } = this.core;

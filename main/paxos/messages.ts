@@ -27,7 +27,7 @@ const statusSchema = z.object({
   connected: z.boolean(),
   /** Whether the node has a healthy leader and therefore wants no election. */
   content: z.boolean(),
-  /** How long the cluster has been idle, as far as this node knows. */
+  /** The time since the last activity in the cluster, as far as this node knows. */
   quietMs: z.int().min(0),
   /** The node's commit index. */
   chosen: slotSchema,

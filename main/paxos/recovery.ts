@@ -31,8 +31,9 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
 }
 
 /**
- * Returns what to keep of an uncommitted slot, which may or may not have been chosen. It drops a configuration, and the unacknowledged
- * commands of this node's own ballots for which `discardsOnRecovery` is true.
+ * Returns the value that a recovery commits in an uncommitted slot. This is normally the stored value, because it may have been chosen. A
+ * gap or a configuration becomes a no-op. From a batch that this node proposed as leader, a command is removed if it is in
+ * `core.unacknowledged` and `discardsOnRecovery` is true of it.
  */
 function salvage(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);
@@ -45,8 +46,8 @@ function salvage(core: Core, slot: Slot): Value {
 }
 
 /**
- * Notes the commands that a leader leaves uncommitted when it loses its majority. Those of local clients are journaled as pending, so
- * that the note survives a restart.
+ * Adds to `core.unacknowledged` the commands that this node has proposed as leader but not committed. It is called when the leader loses
+ * its majority. The commands of local clients are also journaled as pending, so that they are still known after a restart.
  */
 export function noteUnacknowledged(core: Core): void {
   const { log, config, pending, unacknowledged } = core;

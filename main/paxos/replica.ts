@@ -273,8 +273,9 @@ export class Replica<A extends App = App> {
         if (this.canPropose || this.isVotingMember(from)) this.catchUp.onRequest(from, message);
         return;
       case 'log-page':
-        // A leader that learns of a value chosen in a higher ballot must step down. Its followers may have accepted another value for
-        // that slot in its own ballot, and would commit that value when they saw its commit index.
+        // A leader must step down when it learns of a value that was chosen in a higher ballot. It may have proposed a different value for
+        // the same slot. If it stayed leader and announced its new commit index, the followers that accepted that proposal would commit the
+        // wrong value.
         if (this.leadership?.isServing && message.entries.some(({ ballot }) => this.leadership?.hasBallotBelow(ballot))) this.stepDown();
         this.catchUp.onPage(from, message);
         return;
@@ -441,9 +442,10 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * Reports whether this leader has a slow disk or a wrong clock, and reaches a member that does not. That member's own report is used,
-   * so that leadership does not bounce between nodes that disagree about whose clock is wrong. The member must reach a majority: otherwise
-   * it cannot take over, and this node would win and yield again without end.
+   * Reports whether this leader should hand over because it has a slow disk or a wrong clock. It does so only if it reaches a member that
+   * reports no such problem. Relying on the member's own report keeps leadership from bouncing between nodes that disagree about whose
+   * clock is wrong. The member must also reach a majority, or it could not take over, and this node would be elected and yield again
+   * without end.
    */
   private shouldYield(): boolean {
     const { core, election } = this;
@@ -463,8 +465,8 @@ export class Replica<A extends App = App> {
   private onConnected(peer: Peer): void {
     const { core, election } = this;
     const { remembers } = peer;
-    // At its first connection in this run, a peer can only have seen votes of earlier runs. Compare them with what was on disk at
-    // startup, because newer votes could hide a loss.
+    // Check that this node has not forgotten a vote that the peer remembers. A peer that connects for the first time in this run can only
+    // have seen votes of earlier runs. In that case compare with what was on disk at startup, because newer votes could hide a loss.
     const stored = this.seenPeers.has(peer.kiosk)
       ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVoted) }
       : core.atStartup;

@@ -57,7 +57,7 @@ export class Routing {
     private readonly work: WorkQueue,
   ) {
     this.findPending();
-    // Other pending commands are not resent after a restart until their client proposes them again.
+    // Resend only cancellations and additions of members. Any other pending command waits until its client proposes it again.
     for (const command of core.pending.values()) if (this.resumesAfterRestart(command)) this.add(command, true);
   }
 
@@ -121,8 +121,8 @@ export class Routing {
   /**
    * Journals a command as pending, so that its client can be told after a restart that it may have taken effect.
    *
-   * A command that is resent after a restart is written at once. Any other is synced together with the resulting Accept, or at the
-   * next tick. A crash before then loses only this record: if the command was chosen, the log has it under its id.
+   * The record is written at once if `resumesAfterRestart` is true of the command. Otherwise it is deferred until the next write or tick,
+   * to save a sync. A crash may lose a deferred record, but if the command was chosen, its result can still be found in the log by its id.
    */
   private journalPending(command: Command): void {
     const { pending, out, now } = this.core;
@@ -198,8 +198,8 @@ export class Routing {
   /** Returns the commands that are new or whose retry is due, and marks them as sent. */
   private takeDueCommands(): readonly QueuedCommand[] {
     const { now } = this.core;
-    // A node that is far behind would not see a result for a long time. It keeps new commands here, where they can still be withdrawn
-    // without effect.
+    // A node that is far behind holds new commands back, because it would not see their results for a long time. A command that has not
+    // been sent can still be withdrawn with the certainty that it had no effect.
     const isBehind = this.catchUp.lag > 0;
     const mayLeave = (queued: QueuedCommand) =>
       (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
@@ -289,7 +289,10 @@ interface WaitingRead {
 export class WorkQueue implements WorkSource, ChangeQueue {
   private readonly commands = new Map<RequestId, Command>();
   private readonly changes = new Map<RequestId, ChangeCommand>();
-  /** Recently committed requests. A full `recent` replaces `older`, which is faster than deleting the oldest entries of one large Map. */
+  /**
+   * The recently committed requests, in two maps. When `recent` is full, it becomes `older` and a new map is started. This is faster than
+   * deleting the oldest entries of one large Map.
+   */
   private recent = new Map<RequestId, Attempt>();
   private older = new Map<RequestId, Attempt>();
   private reads: WaitingRead[] = [];
@@ -370,8 +373,8 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     if (leadership === null || this.reads.length === 0) return [];
     const newReads = leadership.isUpToDate ? this.reads.filter(({ confirmation }) => confirmation === null) : [];
     if (newReads.length > 0) {
-      // The index is taken before the round starts. If a majority then still has no higher promise, no other leader can have committed
-      // anything when the read arrived.
+      // Take the commit index first, and then start the round. If a majority responds to that round without a higher promise, then no newer
+      // leader had committed anything when the read arrived, so this index is up to date.
       const confirmation = { index: core.log.commitIndex, round: election.startRound() };
       for (const queued of newReads) queued.confirmation = confirmation;
     }

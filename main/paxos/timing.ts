@@ -29,13 +29,16 @@ export const ROUNDS_IN_FLIGHT = 8;
  */
 export const REACH_ROUNDS = 2.75;
 /**
- * The election timeout: a leader is suspected after this many heartbeat intervals plus twice its response time without a response.
- * A lower value shortens a failover but risks needless elections.
+ * The election timeout, in heartbeat intervals. A leader is suspected if it has not responded for this many intervals plus twice its usual
+ * response time. A lower value shortens a failover but risks needless elections.
  */
 export const SUSPECT_ROUNDS = 2;
 /** A response to a round that is older than this is ignored. */
 export const ROUND_TRIP_MAX_MS: Millis = 5_000;
-/** Late responses enter the round-trip estimate only after this many silent periods in a row, because fewer may just be outages. */
+/**
+ * After this many gaps in a row in a peer's responses, its link counts as slow, and late responses enter the round-trip estimate. Fewer
+ * gaps may just be outages; see `RoundTrip`.
+ */
 export const SLOW_LINK_GAP_COUNT = 3;
 /** If two ticks are more than this many intervals apart, the node itself has stalled, and its peers' silence proves nothing. */
 export const STALL_TICKS = 2;

@@ -46,8 +46,8 @@ export interface Command {
   /** The node at which the client submitted the command. */
   readonly kiosk: KioskId;
   /**
-   * The leader drops a resent command that it has recently applied. A client that retries an id and wants it in the log again has to
-   * vary `issued` or `at`. They hold the slot and the time of submission, but the replica only compares them for equality.
+   * The slot and the time at which the command was submitted. The replica uses them only to recognize a resent command, which the leader
+   * drops if it was recently committed. A client that wants the same id in the log again must therefore change `issued` or `at`.
    */
   readonly issued?: Slot | undefined;
   readonly at?: number | undefined;

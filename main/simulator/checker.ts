@@ -231,7 +231,7 @@ export class Checker {
     }
   }
 
-  /** Checks that a request does not take effect if every attempt at it is reported as failed, whether before or after it is executed. */
+  /** Records that a request has taken effect, and checks that at least one attempt at it was not reported to its client as failed. */
   private checkNotRefused(requestId: string): void {
     this.executedIds.add(requestId);
     assertRule(
@@ -270,7 +270,10 @@ export class Checker {
     );
   }
 
-  /** Nothing may be proposed in the first slot of a new configuration until a majority of it has all earlier slots on disk, as chosen. */
+  /**
+   * Checks the barrier before a new configuration. Nothing may be proposed in the configuration's first slot until a majority of its
+   * members has recorded on disk that all earlier slots are chosen.
+   */
   private checkBarrier(kiosk: SimulatedKiosk, slot: number): void {
     const configuration = this.configurations.find(({ from, isChange }) => isChange && from === slot);
     if (configuration === undefined) return;

@@ -11,7 +11,9 @@ const PRINT_DELAY_MS = 1_000;
 /** At least this share of the customers at each kiosk must get a printed ticket within this time. */
 const SERVICE_TARGET = { share: 0.95, withinMs: 3_000 };
 const DOWN_MS = 5_000;
-/** How long a link stays up. This models two to three seconds, less the half second that a real kiosk may need to reconnect. */
+/**
+ * How long a link stays up. The modelled link is up for two to three seconds, of which a real kiosk may need half a second to reconnect.
+ */
 const UP_MS = { min: 1_500, max: 2_500 };
 
 /** Which links flap: a follower's (in both directions, inbound only, or outbound only), the leader's, or all of them. */

@@ -1,9 +1,12 @@
 import type { Site } from './site';
 import { assertRule } from './violation';
 
-/** A site is at rest after this long without a write. That exceeds a kiosk's delay in renewing a reserve or saving a vote. */
+/**
+ * A site counts as idle after this long without a write. This is longer than a kiosk waits before it renews a reserve or journals the votes
+ * that it has seen.
+ */
 const REST_MS = 3_000;
-/** A site has this long, and this many slots per kiosk, to finish the work that its last clients caused. */
+/** After its last client has left, a site must finish its work within FINISH_MS, and may use FINISH_SLOTS slots per kiosk to do so. */
 const FINISH_MS = 60_000;
 const FINISH_SLOTS = 40;
 

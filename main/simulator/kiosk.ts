@@ -241,7 +241,10 @@ export class SimulatedKiosk {
     this.pausedUntil = 0;
   }
 
-  /** Gives the kiosk an empty folder and a new incarnation. `remembersFolder` says whether it can tell that it had one before. */
+  /**
+   * Gives the kiosk an empty data folder and a new incarnation. If `remembersFolder` is true, the kiosk knows that it has lost an earlier
+   * folder, and so will not bootstrap a site.
+   */
   wipe(incarnation: string, remembersFolder: boolean): void {
     this.disk = { ...EMPTY_DISK, records: [] };
     this.highWaterMark = 0;

@@ -9,7 +9,7 @@ import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 import { addStolenKiosk, delayOwnAddition } from './scenarios/roster';
 
-/** How many seeds are tried per variant. Each red variant is a deliberate bug, which the simulator must catch within this many. */
+/** The maximum number of seeds that are tried for each red variant. A red variant is a deliberate bug that the simulator must catch. */
 const MAX_SEEDS = 400;
 const SITE_SIZES = [3, 5, 5, 4];
 

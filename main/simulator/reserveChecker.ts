@@ -32,7 +32,9 @@ export class ReserveChecker {
   /** Maps each ticket that was sold offline, but not yet reported to the log, to its sale. */
   private readonly unreportedTickets = new Map<string, string>();
   private readonly newestReserves = new Map<number, string>();
-  /** `originals` maps "sale event number" to the request that printed the original. `printedSales` have any ticket printed. */
+  /**
+   * Maps "sale event number" to the request that printed the original of that ticket. `printedSales` lists the sales with a printed ticket.
+   */
   private readonly originals = new Map<string, string>();
   private readonly printedSales = new Set<string>();
   /** The request with which each gate has admitted a ticket, by "incarnation sale event number". */
@@ -64,7 +66,8 @@ export class ReserveChecker {
       this.onPrinted(command, result);
     if (command.op !== 'admit' || this.repeatableActions.has(`admit ${command.sale}`)) return;
     const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
-    // Check only offline admissions. The log may answer a request first made at another gate after this gate admitted the ticket offline.
+    // Check only admissions that were decided offline. A result from the log may be for a request that was first made at another gate, and
+    // may arrive after this gate has admitted the same ticket offline.
     const firstRequestId = fromLedger ? (this.admissions.get(ticket) ?? requestId) : requestId;
     assertRule(
       firstRequestId === requestId,

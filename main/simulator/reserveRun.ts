@@ -161,7 +161,8 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
   ) {
     const buyers = remaining >= ids.length && random.chance(0.5) ? ids : [random.pick(ids)];
     const requests = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(remaining / buyers.length))));
-    // Through a third kiosk, a replacement looks like the lost holder of a reserve, so the buy waits as for a kiosk that does not answer.
+    // A buy may take longer if the holder of a reserve is lost. When the kiosk that replaced the holder is reachable only through a third
+    // kiosk, it is mistaken for the holder, so the buy waits for it to return the reserve.
     awaitResults(site, requests, countUnreachable() > 0 ? 2 * RECALL_MS : RECALL_MS);
     for (const { result } of requests)
       assertRule(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);

@@ -37,15 +37,15 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
     const anyKiosk = random.pick([...ids, ...newcomers]);
     if (newcomers.length < NEWCOMERS_MAX && random.chance(CHANCE.enrolment)) {
       newcomers.push(site.addMachine());
-      // Sometimes another kiosk gives the same number to other keys.
+      // Sometimes a second kiosk enrols a different machine under the same kiosk number.
       for (const inviter of random.chance(0.3) ? [kiosk, random.pick(ids)] : [kiosk]) site.enrol(inviter, newcomers.at(-1)!);
     }
     if (newcomers.length > 0 && random.chance(CHANCE.withdrawal)) site.changeMembership(kiosk, 'remove', random.pick(newcomers));
-    // A smaller site has no majority without the stolen kiosk.
+    // Steal a kiosk only in a site of at least three, because a smaller site has no majority without it.
     if (victim === null && ids.length >= 3 && random.chance(CHANCE.theft)) victim = random.chance(0.3) ? site.leader() : anyKiosk;
     if (victim !== null && victim !== kiosk && random.chance(CHANCE.theft)) {
       site.lockOut(kiosk, victim);
-      // Otherwise the kiosk crashed before it sent the command, or had no majority.
+      // Leave the command out half of the time, as if the kiosk had crashed before sending it or had had no majority.
       if (random.chance(0.5)) site.submit(kiosk, { op: 'stolen', kiosks: [victim] });
     }
     if (victim !== null && random.chance(CHANCE.addition)) site.changeMembership(kiosk, random.pick(['add', 'readmit']), victim);

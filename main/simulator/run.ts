@@ -26,7 +26,7 @@ const CUT_MS = { min: 100, max: 4_000 };
 const BUY_CHANCE = 0.5;
 const RETRY_CHANCE = 0.08;
 const READ_CHANCE = 0.1;
-/** The share of clients that make only one attempt, and their timeouts. */
+/** The share of clients that make only one attempt. TIMEOUT_MS is how long such a client waits. */
 const IMPATIENT_CHANCE = 0.3;
 const TIMEOUT_MS = { min: 10, max: 3_000 };
 
@@ -202,7 +202,7 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
   site.cancelScheduled();
   for (const id of ids) site.repairDisk(id);
   site.heal();
-  // Let pending membership changes end first, so that it is clear which kiosk the others can do without.
+  // Let pending membership changes finish first, so that the next step can tell which kiosk is not needed for a majority.
   if (site.faults.changeRate + site.faults.wipeRate > 0) site.run(SAFETY_MS / 3);
   const survivors = injectLastingFault(site, random, ids);
   site.run(SAFETY_MS / 3);
@@ -219,7 +219,7 @@ function injectLastingFault(site: Site, random: Random, ids: readonly number[]):
     site.crash(spareKiosk);
     return survivors;
   }
-  // The two must still be able to reach each other through a third member.
+  // Cut the link only if the two kiosks can still reach each other through a third member.
   const other = random.pick(survivors);
   if (site.checker.members.some(({ kiosk }) => kiosk !== spareKiosk && kiosk !== other)) site.cut(spareKiosk, other);
   return ids;

@@ -26,7 +26,7 @@ const SILENCE_TIMEOUT_MS = { min: 2_000, max: 3_000 };
 const REDIAL_MS = 2_000;
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
-/** The crash points that are rarely reached. To compensate, the others crash the kiosk with a lower probability. */
+/** The crash points that are rarely reached. The others are reached so often that their crash probability is scaled by COMMON_WEIGHT. */
 const RARE_POINTS: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
 const COMMON_WEIGHT = 0.02;
 /** Scales the probability of a crash before a response. Responses are less common than messages and writes, but not rare. */
@@ -87,7 +87,7 @@ export class Site implements World {
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
-  /** If false, kiosks keep their links with one that the log calls stolen, as they do for a moment before they close them. */
+  /** If false, kiosks stay linked to a kiosk that the log lists as stolen. Real kiosks do so briefly, until they have closed the links. */
   closesLinks = true;
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
   /** Returns a timeout for a new client, which then makes only one attempt, or null for a client that retries until it has a result. */
@@ -111,7 +111,7 @@ export class Site implements World {
   private readonly requests = new Map<number, ClientRequest>();
   private readonly reads = new Map<string, ClientRead>();
   private readonly diskDelays = new Map<KioskId, number>();
-  /** When each link will have carried everything sent over it. */
+  /** For each link, the time at which it will have finished transmitting the messages that were sent so far. */
   private readonly linkFreeAt = new Map<string, number>();
   private redeliveries: (() => void)[] | null = null;
   private counter = 0;
@@ -228,7 +228,9 @@ export class Site implements World {
     this.diskDelays.set(id, ms);
   }
 
-  /** Cuts the link in one direction. If `loud`, both ends notice at once that it is closed, and not only by a missing heartbeat. */
+  /**
+   * Cuts the link in one direction. If `loud` is true, both ends notice almost at once. Otherwise they notice when heartbeats go missing.
+   */
   cutOneWay(from: KioskId, to: KioskId, loud = false): void {
     this.cuts.add(linkKey(from, to));
     this.log(from, `is cut off from kiosk ${to}`);
@@ -436,7 +438,7 @@ export class Site implements World {
     else this.afterStep(kiosk, () => this.startRead(read));
   }
 
-  /** Runs once the kiosk has executed the effects of its current step, unless it crashes first. */
+  /** Calls `run` once the kiosk has executed the effects of its current step, unless the kiosk crashes first. */
   private afterStep(kiosk: SimulatedKiosk, run: () => void): void {
     const { engine } = kiosk;
     this.schedule.after(0, () => kiosk.engine === engine && run());

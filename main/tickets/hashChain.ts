@@ -37,7 +37,7 @@ export class HashChain {
     this.pending.push({ slot, value, results, hash: '' });
   }
 
-  /** Returns a function that computes the hash of the slot that is now the last one, even if more are added before it is called. */
+  /** Returns a function that computes the state hash of the current last slot, even if more slots are added before it is called. */
   lazyHash(): () => string {
     const link = this.pending.at(-1);
     const { newestHash } = this;

@@ -41,7 +41,7 @@ export class Ledger {
   /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
   private readonly reserveUsage = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closedReserves = new Set<string>();
-  /** The ledger may have lost records of the reserves and sales before this slot. */
+  /** The ledger is complete for the reserves and sales from this slot on. Records about earlier ones may have been lost. */
   private completeFrom = 0;
   /** The sales (by id) and commands (grouped by `subjectOf`) that were not yet in the log when last checked, oldest first. */
   private readonly salesToReport = new Set<string>();
@@ -125,7 +125,10 @@ export class Ledger {
     return [...this.commandsToReport.keys()].flatMap((subject) => this.unreportedFor(subject));
   }
 
-  /** Returns up to `limit` commands that can be reported now, in any order: the oldest for each subject, unless its sale is unreported. */
+  /**
+   * Returns up to `limit` commands that are ready to be reported, and that may be applied in any order. These are the oldest unreported
+   * command of each subject (see `subjectOf`), except where the command refers to a sale that has to be reported first.
+   */
   nextReports(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
@@ -136,7 +139,7 @@ export class Ledger {
     return reports;
   }
 
-  /** Reports whether the ledger must decide this command, because it knows something about its subject that the log does not. */
+  /** Reports whether the ledger must decide this command, because it has unreported work on the same ticket, sale or drawer. */
   mustDecide(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
     return isOwnPrint || this.unreportedFor(subjectOf(command)).length > 0;
@@ -328,7 +331,10 @@ export class Ledger {
     return commands;
   }
 
-  /** Reports whether the log has a command. Prints of an ownerless sale count as reported along with that sale; see `toStandaloneSale`. */
+  /**
+   * Reports whether an offline command has reached the log. If an offline sale was logged without an owner, its print commands count as
+   * reported too, because the sale was logged with their effects; see `toStandaloneSale`.
+   */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
@@ -365,7 +371,10 @@ export class Ledger {
 
 const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
 
-/** Returns the key of the drawer, ticket or printout that a command affects. Only earlier commands with that key can change its result. */
+/**
+ * Returns the subject of a command: a key for the drawer, ticket or sale printout that it affects. Only earlier commands with the same
+ * subject can change a command's result.
+ */
 export function subjectOf(
   command:
     | { op: 'print' | 'confirm'; sale: string }
@@ -402,7 +411,8 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
   const results = commands.map((command) => {
     if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
     invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${saleId(sale)}`);
-    // Only a sale's owner prints offline. If it may have lost claims, its command has no incarnation, so it gets copies, not originals.
+    // Only a sale's owner prints offline, so the kiosk in the command is treated as the owner. If the ledger may have lost print claims,
+    // the command has no incarnation. It then matches no owner, and gets copies instead of originals.
     return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
   });
   return { marks, result: results.at(-1) };

@@ -6,12 +6,15 @@ import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
-/** Remaining tickets are divided into one share per kiosk plus this many for the pool, so reserves shrink as the event sells out. */
+/**
+ * To compute a kiosk's fair share, the remaining tickets are divided into one share per kiosk plus this many shares that stay in the pool.
+ * Reserves therefore shrink as the event sells out.
+ */
 const POOL_SHARES = 7;
 
 /**
- * A recall ends this long after the last attempt of the buy that caused it, which is retried every second. Before version 3, a recall
- * lasted a minute.
+ * A recall ends this long after the last attempt of the buy that caused it. A waiting buy is retried every second, which renews the recall.
+ * Before version 3, a recall lasted a minute.
  */
 export const RECALL_MS = 10_000;
 const LEGACY_RECALL_MS = 60_000;
@@ -88,7 +91,9 @@ export class Pool {
     return this.categories.some(({ quota }) => quota === undefined);
   }
 
-  /** Returns the target size of each kiosk's reserve. It counts lent tickets as left, so lending or returning one does not change it. */
+  /**
+   * Returns the target size of each kiosk's reserve. Lent tickets count as remaining, so lending and returning do not change the target.
+   */
   fairShare(kioskCount: number): number {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kioskCount))) : 0;
   }
@@ -143,7 +148,7 @@ export class Pool {
     return this.spec.capacity + countNumbers(this.gaps);
   }
 
-  /** The last number in selling order that is sold or lent. If there is none, it is the first number in selling order. */
+  /** The number furthest along in selling order that is sold or lent. If none is, this is the number that will be sold first. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestSold);
     const [first, count] = this.free[0] ?? [1, 0];
@@ -183,8 +188,8 @@ export class Pool {
   }
 
   /**
-   * Opens sales. If the end of sales has passed, they now run until the event is over. If the event is over too, they run until somebody
-   * closes them. `now` is the log's time.
+   * Reopens sales. If their scheduled end has passed, they continue until the event is over. If the event is already over, they continue
+   * until somebody closes them. `now` is the log's time.
    */
   reopen(now: number): void {
     this.isOpen = true;
@@ -519,8 +524,9 @@ export class Inventory {
   }
 
   /**
-   * Computes which numbers a recovery holds back, given the highest ticket numbers that the operator has seen. For an event with reserves,
-   * numbers are held back even if the operator saw none (0), because the lost part of the log may have lent more.
+   * Returns, for each event, the ticket number up to which a recovery holds numbers back. `seen` has the highest numbers that the operator
+   * has seen sold, or 0 for none. An event with reserves is included even if the operator saw no sales, because the lost part of the log
+   * may have lent some of its numbers.
    */
   computeHeldBack(seen: WithheldRanges): WithheldRanges {
     return seen.flatMap(({ event, upTo }) => {

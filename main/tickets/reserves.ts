@@ -7,7 +7,7 @@ import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
-/** How long an alarm is shown, unless it is resolved sooner. An alarm for a ticket sold twice also lasts until the event is over. */
+/** How long an alarm is shown, unless it is resolved sooner. An alarm for a ticket sold twice is shown at least until the event is over. */
 export const ALARM_MS = 24 * 60 * 60 * 1_000;
 /** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
 const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
@@ -95,8 +95,8 @@ export class Reserves {
   }
 
   /**
-   * Whether a `lend` is current, meaning that `after` names the kiosk's newest reserve. A `lend` from before version 3 also requires that
-   * the incarnation holds no reserve.
+   * Reports whether this `lend` directly follows the kiosk's newest reserve, which the command names in `after`. A `lend` from before
+   * version 3 has no `wanted` field, and also requires that the incarnation holds no reserve.
    */
   isNext({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
     return after === this.findNewestId(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
@@ -151,7 +151,7 @@ export class Reserves {
     return reserve;
   }
 
-  /** Makes a kiosk that is being removed return its reserve. `now` is the log's time. */
+  /** Bans a kiosk that is being removed from borrowing for REMOVAL_BAN_MS, which makes it return its reserve. `now` is the log's time. */
   recallFrom(kiosk: KioskId, now: number): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = now + REMOVAL_BAN_MS;
@@ -173,7 +173,7 @@ export class Reserves {
   }
 
   /**
-   * Ends a reserve. It frees and returns the numbers that are certainly unsold, and holds back the others.
+   * Ends a reserve. The numbers that are certainly unsold go back to the pool, and are the return value. The others are held back.
    * @param state the new state of the reserve; a settled reserve is deleted
    */
   end(
@@ -197,7 +197,10 @@ export class Reserves {
     return freed.filter(({ tickets }) => tickets.length > 0);
   }
 
-  /** Marks the lent numbers that may have been returned and sold in log entries lost in a recovery. Such numbers are never freed. */
+  /**
+   * After a recovery, marks the lent numbers for which `mayBeSold` is true. The lost part of the log may have returned them to the pool and
+   * sold them, so they are never freed.
+   */
   markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))
       if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));

@@ -80,7 +80,10 @@ export class Rows {
     chunk.bytes[chunk.starts[row - chunk.first]! + offset] = value;
   }
 
-  /** Drops the oldest chunks while `isExpired` is true of their last row. Returns whether any chunk was dropped. */
+  /**
+   * Drops chunks from the oldest on, as long as `isExpired` is true of the chunk's last row. The newest chunk is always kept. Returns
+   * whether any chunk was dropped.
+   */
   dropWhile(isExpired: (lastRow: number) => boolean): boolean {
     let dropCount = 0;
     while (dropCount + 1 < this.chunks.length && isExpired(this.chunks[dropCount + 1]!.first - 1)) dropCount += 1;

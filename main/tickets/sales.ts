@@ -133,8 +133,8 @@ export class Sales {
   }
 
   /**
-   * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. If a kiosk with a restored disk used
-   * that id twice, the second sale gets its secret appended.
+   * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. A kiosk whose disk was restored from a
+   * backup may use an id twice. The second sale is then recorded under that id followed by the sale's secret.
    */
   recordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const existingSale = this.find(sale);

@@ -195,7 +195,10 @@ export class Tickets implements State {
     return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
   }
 
-  /** Returns how many reserves the members may hold at once. Since version 3, each borrows a new one before returning its old one. */
+  /**
+   * Returns how many reserves the members may hold at once. Since version 3 this is two per member, because a kiosk borrows a new reserve
+   * before it returns the old one.
+   */
   maxReserves({ members }: MembershipEntry): number {
     return members.length * (this.version >= OFFLINE_VERSION ? 2 : 1);
   }
@@ -401,8 +404,9 @@ export class Tickets implements State {
   }
 
   /**
-   * Applies a command that its kiosk has executed offline, with the time of that execution. The kiosk may have sent the client's request
-   * before it went offline. That attempt and the report share one result, whichever of them comes first.
+   * Applies the report of a command that a kiosk executed offline, using the time at which the kiosk executed it. The kiosk may also have
+   * sent the client's original request before it went offline. Whichever of the two reaches the log first takes effect, and the other gets
+   * the same result. The exception is a request that was refused, which does not keep the report from being applied.
    */
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
     const storedResult = this.requests.lookup(request, slot);

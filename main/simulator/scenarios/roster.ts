@@ -19,7 +19,7 @@ export function listMembers(site: Site): readonly number[] {
   return site.checker.members.map(({ kiosk }) => kiosk);
 }
 
-/** Asks to add a kiosk that is entered as stolen, and whose links are not closed yet. Returns the result. */
+/** Asks to add a kiosk that the log lists as stolen, but whose links are not closed yet. Returns the result. */
 export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {}) {
   const site = openCurrentSite(seed, { kiosks: 4, ...options });
   site.closesLinks = false;
@@ -27,7 +27,10 @@ export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {})
   return awaitResult(site, site.changeMembership(2, 'add', 4));
 }
 
-/** Removes a joining kiosk while its own request to be added is delayed in the network. Returns the members after that has arrived. */
+/**
+ * Removes a joining kiosk, and then delivers that kiosk's own request to be added, as if the network had delayed it. Returns the members
+ * afterwards.
+ */
 export function delayOwnAddition(seed: number, options: Partial<SiteOptions> = {}): readonly number[] {
   const site = openCurrentSite(seed, options);
   const newcomer = site.addMachine();

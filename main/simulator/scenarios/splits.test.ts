@@ -103,7 +103,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     site.run(6_000);
     expect(site.view(3).ballot.round - round).toBeLessThanOrEqual(1);
     const leader = site.leader()!;
-    // Only the three in the middle reach two others. A kiosk one hop away from them can sell too.
+    // Only kiosks 2, 3 and 4 reach two others, so one of them must lead. Every kiosk within two links of the leader can sell.
     expect([2, 3, 4]).toContain(leader);
     for (const kiosk of [1, 2, 3, 4, 5].filter((id) => Math.abs(id - leader) <= 2))
       expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });

@@ -40,9 +40,10 @@ export const admit: CommandHandler<AdmitCommand> = {
     const lookup = findTicket(state, command);
     const admission = lookup.ok ? lookup.last?.admission : undefined;
     if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
-      // Undoing a scan that the log refused only withdraws its alarm.
+      // If the log refused the offline scan that is being undone, there is no admission to undo. Only the scan's alarm is withdrawn.
       const wasRefused = action === 'undo' && withdrawAlarm(state, command);
-      // An offline gate can't have meant an admission at another gate that it had not heard of. That visitor is still inside.
+      // Also refuse the report if the last admission was made at another gate after this gate lost contact. This gate did not know of that
+      // admission, so its undo or exit can't refer to it, and that visitor is still inside.
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
         return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
     }
@@ -92,7 +93,8 @@ function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L
   if (action === 'in') return refusalAtGate(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true)
     return createRefusal('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
-  // A refunded ticket's admission can't be undone, because the refund kept its number off sale as used. Its holder can still leave.
+  // The admission of a refunded ticket can't be undone: because the ticket was used, the refund did not put its number back on sale. The
+  // holder of such a ticket can still be scanned out.
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
   if (last?.presence !== 'in') return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
   if (action === 'out' || manager === true) return ticket;

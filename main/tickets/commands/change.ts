@@ -6,11 +6,12 @@ import { lentResult } from './recall';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
-  // The fingerprint omits the address of an added kiosk, because each kiosk fills in the address it knows, so a retry's may differ.
+  // The fingerprint omits the address of a kiosk that is being added. Each kiosk fills in the address that it knows, so a retry at another
+  // kiosk may have a different one.
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply({ reserves, roster, now }, { change: { kind, kiosk }, outcome }, slot) {
-    // A kiosk that is enrolled but not a member yet is removed by ending its permission to add itself.
+    // If the kiosk is enrolled but not yet a member, removing it only withdraws its permission to add itself.
     if (kind === 'remove' && roster.endJoining(kiosk)) return { ok: true, op: 'change', slot };
     switch (outcome) {
       case 'already':

@@ -11,8 +11,9 @@ import type { CommandHandler, State } from './handler';
 export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintTable };
 
 /**
- * Claims tickets or a receipt for printing. Every claim is counted, whether or not the page comes out. Only valid tickets can be claimed,
- * but a receipt can also be printed after a refund. Only the sale's owner gets original tickets, as it may have printed them offline.
+ * Claims tickets or a receipt for printing. Every claim is counted, whether or not the page comes out, and only the first claim gives an
+ * original. Only valid tickets can be claimed, but a receipt can also be printed after a refund. If the sale has an owner (see
+ * `State.findOwner`), other kiosks get only copies of its tickets, because the owner may have printed the originals offline.
  */
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],

@@ -32,8 +32,8 @@ export const lend: CommandHandler<LendCommand> = {
 };
 
 /**
- * Writes off the reserve of a lost kiosk. A reserve sells its lowest number first, so all numbers above the last one sold are freed. A
- * second write-off may free more.
+ * Writes off the reserve of a lost kiosk. The operator gives the last number that the kiosk sold of each event (`soldUpTo`). A reserve is
+ * sold in ascending order, so all higher numbers are freed, and the rest are held back. A second write-off with lower numbers frees more.
  */
 export const writeOff: CommandHandler<WriteOffCommand> = {
   fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
@@ -69,7 +69,8 @@ const ALARM_KINDS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated'
 export const settle: CommandHandler<SettleCommand> = {
   fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
-    // If the kiosk was replaced meanwhile, its successor would own the sales without knowing their print claims.
+    // Only a current member may own the sales that it reports. If the kiosk has been readmitted as a new incarnation, that incarnation
+    // would become the owner without knowing which tickets were printed. So record the sales as printed and without an owner.
     const mayOwn = state.isMember(command.incarnation);
     const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? asPrinted(sale) : sale, slot, index));
     const reserve = state.reserves.get(command.reserve);
@@ -101,7 +102,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     return { sales: [], notes: [note] };
   }
 
-  // Until a sale is reported, gates record its admissions by ticket number. Collect those keys, so the admissions can be moved to the sale.
+  // Admissions for an unreported sale are keyed by ticket number. Collect these keys, in order to move the admissions to the sale below.
   // Skip a number that was written off and lent again, because its admission belongs to another kiosk's ticket.
   const reserve = reserves.get(reserveOfSale(offlineSale.sale));
   const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
@@ -135,7 +136,10 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: soldItems(sale), total }], notes };
 }
 
-/** Chooses the request id under which an offline sale is recorded. This is its own id, unless another command has already used it. */
+/**
+ * Chooses the request id under which an offline sale is recorded. This is the id of the client's request, unless another command has
+ * already used that id.
+ */
 function claimRequest(
   state: State,
   offlineSale: ReserveSale,

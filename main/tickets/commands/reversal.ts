@@ -15,7 +15,8 @@ import type { CommandHandler, State } from './handler';
 
 /**
  * Cancels a request. If the request has not been applied yet, it will be refused whenever it arrives. If it made a sale, the tickets return
- * to the pool, unless they may already have been handed to a customer. If the sale has an owner, only it can rule that out.
+ * to the pool, unless they may already have been handed to a customer. A sale that has an owner can be cancelled only by that kiosk,
+ * because no other kiosk knows whether the tickets were printed offline.
  */
 export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],

@@ -6,7 +6,10 @@ import { MEMBERS_MAX } from '../../log/values';
 import { createRefusal, type Refused } from '../refusals';
 import type { CommandHandler, State } from './handler';
 
-/** Gives a number to a machine's keys, for good. The signature is checked by each kiosk's keyring, which also knows the site file's keys. */
+/**
+ * Permanently assigns a kiosk number to a new machine's keys. The enrolment's signature is not checked here but by each kiosk's keyring,
+ * because only the keyring also knows the keys that were made with the site file.
+ */
 export const enrol: CommandHandler<EnrolCommand> = {
   fingerprint: ({ enrolment }) => [enrolment.kiosk, enrolment.link, enrolment.signing],
   apply(state, { kiosk: issuer, enrolment, name, host, port, clerk, approver, at }, slot) {
@@ -39,7 +42,10 @@ export const stolen: CommandHandler<StolenCommand> = {
   },
 };
 
-/** Returns a refusal if `issuer` may not enter these kiosks as stolen. The rules leave at least one member that is not stolen. */
+/**
+ * Returns a refusal if `issuer` may not report these kiosks as stolen. The issuer must be a member that is not stolen, and can't report
+ * itself, so at least one member always remains that is not stolen.
+ */
 export function checkTheft(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
   if (kiosks.includes(issuer)) return createRefusal('stolen', 'not_allowed', messageFields('stolen_self', issuer));
   return checkIssuer(state, 'stolen', issuer);

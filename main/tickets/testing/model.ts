@@ -66,19 +66,19 @@ interface Request {
 }
 
 /**
- * The reference model of the box office. It predicts the result of every command in a log, and shares no logic with the real state
- * machine. The property tests, the simulator and the nemesis all compare the product with it.
+ * The reference model of the box office. It predicts the result of every command in a log, and shares no logic with the real state machine.
+ * The property tests, the simulator and the nemesis all compare the product with it.
  *
  * Reserve sizes are a policy choice, so the model does not predict which numbers are lent and freed. It reads them from the result, and
- * checks that each number is in one place at a time. It does not model the expiry of old requests, ticket secrets, the dates of events or
- * the limits on table sizes.
+ * checks that no number is ever more than one of free, lent and sold. It does not model the expiry of old requests, ticket secrets, the
+ * dates of events or the limits on table sizes.
  */
 export class Model {
   readonly events = new Map<string, ModelEvent>();
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get' | 'size'> = new Map();
-  /** The scans that an offline gate has admitted and the log refuses, as "kiosk sale event number". Each is kept for a day. */
+  /** The scans that admitted somebody at an offline gate but that the log refuses, as "kiosk sale event number". Each is kept for a day. */
   conflicts: { readonly scan: string; readonly until: number }[] = [];
   readonly stolen = new Set<number>();
   /** The kiosks that are enrolled and may still add themselves. */
@@ -422,7 +422,7 @@ export class Model {
       this.conflicts.splice(conflictIndex, 1);
       return refuse('not_inside');
     }
-    // A gate can end only its own admissions, and those that it knew of.
+    // A gate can undo an admission, or scan its holder out, only if the gate made that admission or knew of it before going offline.
     if (action !== 'in' && last !== undefined && last.kiosk !== kiosk && last.slot > command.issued) return refuse('not_inside');
     const result = this.admit(command, at);
     if (action === 'in' && !result.ok) this.conflicts.push({ scan: `${kiosk} ${ticket}`, until: this.now + 86_400_000 });

@@ -26,7 +26,7 @@ export class TestBoxOffice {
     this.reserve = structuredClone(this.tickets.reserves.get(RESERVE_ID)!);
   }
 
-  /** The current state of the only event, whose id is `matchEvent`. */
+  /** The current state of the only event, whose id is `match`. */
   get matchEvent() {
     return this.tickets.events()[0]!;
   }
@@ -75,7 +75,7 @@ export class TestBoxOffice {
     return this.execute({ op: 'settle', ...HOLDER, reserve: RESERVE_ID, sales, last: true });
   }
 
-  /** Enters kiosk 1 as stolen. */
+  /** Reports kiosk 1 as stolen. */
   steal() {
     this.setMembers(1, 2);
     return this.execute({ op: 'stolen', kiosk: 2, kiosks: [1] });
