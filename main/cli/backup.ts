@@ -44,10 +44,12 @@ export function define(command: Command, installedSite?: string): void {
     });
 }
 
-/** Runs one of `BACKUP_JOBS` for the kiosk that started this process. It runs at low priority, so that sales are not slowed down. */
+/** Runs one of `BACKUP_JOBS` for the kiosk that started this process. */
 async function runJob(json: string): Promise<void> {
-  os.setPriority(os.constants.priority.PRIORITY_LOW);
   const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];
+  // Selling goes before a backup, but the lowest priority would starve it on a busy machine. A manager is waiting for the other jobs.
+  const { PRIORITY_BELOW_NORMAL } = os.constants.priority;
+  if (name === 'backUp' && os.getPriority() < PRIORITY_BELOW_NORMAL) os.setPriority(PRIORITY_BELOW_NORMAL);
   print(JSON.stringify(await BACKUP_JOBS[name](argument)));
 }
 
