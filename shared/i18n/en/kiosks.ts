@@ -4,7 +4,7 @@ import { formatAge } from '../age';
 
 export const assistant = {
   title: 'Set up this kiosk',
-  welcome: 'Welcome to Quorum Kiosk. What is this machine to do?',
+  welcome: 'Welcome to Quorum Kiosk. What should this machine do?',
   packedFor: (place: string) => `This program is for ${place}.`,
   oldData: (site: string) =>
     `This machine has data of site ${site} from version 0.1.0, whose kiosks can’t link with this version. Nothing is lost. Close all kiosks, choose Restore at the one that sold last, and then Join a site at the others.`,
