@@ -13,6 +13,9 @@ const PICTURES_BY_TEST = {
   'held tickets are sold': ['holds'],
   'a visitor buys': ['start'],
   'a finger is enough': ['keyboard'],
+  'from the first start': ['first-screen', 'create', 'recovery-sheet', 'add-kiosk', 'join', 'backups', 'ready', 'stolen', 'restore'].map(
+    (name) => `install-${name}`,
+  ),
 };
 
 async function main() {
@@ -32,7 +35,7 @@ async function main() {
   mkdirSync(target, { recursive: true });
   for (const [testTitle, names] of Object.entries(PICTURES_BY_TEST)) {
     // Playwright names each result folder after the spec file, followed by the test's title.
-    const folder = readdirSync(resultsFolder).find((name) => name.includes(`-${testTitle.replaceAll(' ', '-').slice(0, 12)}`));
+    const folder = readdirSync(resultsFolder).find((name) => name.includes(`-${testTitle.replaceAll(' ', '-').slice(0, 8)}`));
     if (folder === undefined) throw new Error(`no pictures of the test "${testTitle} ..." in ${resultsFolder}`);
     for (const name of names) {
       copyFileSync(path.join(resultsFolder, folder, `${name}.png`), path.join(target, `${name}.png`));

@@ -2,11 +2,12 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
-import { Cluster, expect, test } from '../harness/cluster';
+import { expect, test } from '../harness/cluster';
 import { execOutput, TestProcess } from '../harness/process';
-import { eventTile, sellAndDismiss } from '../helpers/clerk';
-import { BUILD_TIMEOUT_MS, findRelease, PackagedAppCopy, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
-import { TemporaryUser, whyNoUser } from './user';
+import { BUILD_TIMEOUT_MS, findRelease, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
+import { playStory } from './story';
+import { whyNoUser } from './user';
+import { Venue } from './venue';
 
 /** The state of each Electron fuse in the shipped app. If Electron adds a fuse, set it here and in electron-builder.yml. */
 const FUSES: Readonly<Record<keyof typeof FuseV1Options, boolean>> = {
@@ -26,7 +27,6 @@ const ICON_SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
 test.describe.configure({ mode: 'serial' });
 test.skip(process.platform !== 'linux', 'the packages of this system are tested on Linux');
 
-let copy: PackagedAppCopy;
 test.beforeAll(async () => {
   test.setTimeout(BUILD_TIMEOUT_MS);
   // Delete old packages first, because those of an earlier version would otherwise stay next to the new ones.
@@ -34,9 +34,7 @@ test.beforeAll(async () => {
     if (/\.(deb|tar\.gz)$/.test(name)) await rm(path.join(RELEASE_FOLDER, name));
   const buildOutput = await runDist('dir', 'tar.gz', 'deb');
   expect(buildOutput).toContain('The packages are in');
-  copy = await PackagedAppCopy.create();
 });
-test.afterAll(() => copy?.remove());
 
 test('the package has the app without any build files; every fuse is set', async () => {
   const files = listPackage(path.join(UNPACKED_FOLDER, 'resources/app.asar'), { isPack: false });
@@ -108,39 +106,31 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
   expect(manPage).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE_FOLDER, '../package.json'), 'utf8')).version}`);
 });
 
-test("three packaged kiosks of a normal user sell in Chromium's sandbox, and continue without one", async () => {
-  expect(await copy.countChangedBytes()).toBe(1);
-  const reason = whyNoUser();
-  test.skip(reason !== null, reason ?? '');
-  const user = await TemporaryUser.create();
-  let cluster: Cluster | null = null;
+test('from the first start to five kiosks, a theft and a restore, by touches alone', async ({ cups }, info) => {
+  test.skip(whyNoUser() !== null, whyNoUser() ?? '');
+  // Five windows run at once, and another test may be running beside them.
+  test.slow();
+  const venue = await Venue.open(await findRelease(/\.tar\.gz$/, await readdir(RELEASE_FOLDER)), [1, 2, 3, 4, 5, 6, 7], cups.socket);
   try {
-    const executablePath = await user.writeLauncher(copy.executable, { DISPLAY: await user.startDisplay() });
-    cluster = await Cluster.make(['--event', 'match=100:1200'], 3, 3, { executablePath, args: [], sandbox: true });
-    await user.chown(cluster.folder);
-    await cluster.openSite(1, 2, 3);
-    await sellAndDismiss(cluster.page(1), 2);
-    expect(await cluster.kiosk(1).app.evaluate(({ app }) => app.isPackaged)).toBe(true);
-    const leader = await cluster.readLeader(1);
-    expect(await cluster.close(leader)).toBe('SIGKILL');
-    const [survivor] = [1, 2, 3].filter((id) => id !== leader);
-    await cluster.waitUntilSelling(survivor!);
-    await sellAndDismiss(cluster.page(survivor!), 3);
-    await expect(eventTile(cluster.page(survivor!), 'match')).toContainText('95 of 100 left');
-    const processes = await user.processes();
-    const ofType = (type: string) => processes.filter(({ command }) => command.includes(`--type=${type}`));
-    const [main] = processes.filter(({ command }) => command[0] === copy.executable && !command.some((word) => word.startsWith('--type=')));
-    expect(main).toBeDefined();
-    expect(processes.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
-    const renderers = ofType('renderer');
-    // One renderer is the clerk's page. There may be a second, for the hidden window that renders tickets.
-    expect(renderers.length).toBeGreaterThanOrEqual(1);
-    for (const renderer of renderers) {
-      expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });
-      expect(renderer.userNamespace).not.toBe(main!.userNamespace);
-    }
+    await playStory(venue, cups, () => expectSandboxed(venue));
+  } catch (error) {
+    for (const [id, machine] of venue.machines) await machine.saveEvidence(info.outputPath(`machine-${id}`));
+    throw error;
   } finally {
-    await cluster?.remove();
-    await user.remove();
+    await venue.close();
   }
 });
+
+/** Checks that the page of every machine runs in Chromium's sandbox. */
+async function expectSandboxed({ user, machines }: Venue): Promise<void> {
+  const processes = await user.processes();
+  expect(processes.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
+  const main = processes.find(({ pid }) => pid === machines.get(1)!.process.pid)!;
+  const renderers = processes.filter(({ command }) => command.includes('--type=renderer'));
+  // A machine may have a second renderer, for the hidden window that renders tickets.
+  expect(renderers.length).toBeGreaterThanOrEqual(machines.size);
+  for (const renderer of renderers) {
+    expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });
+    expect(renderer.userNamespace).not.toBe(main.userNamespace);
+  }
+}

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { chmod, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
-import path from 'node:path';
+import { readdir, readFile, readlink } from 'node:fs/promises';
 import { startDisplay } from '../../scripts/start/display.mjs';
 import { execOutput } from '../harness/process';
 
@@ -30,15 +29,6 @@ export class TemporaryUser {
     const setpriv = ['setpriv', `--reuid=${this.uid}`, `--regid=${this.name}`, '--init-groups'];
     const env = ['env', '-u', 'XDG_RUNTIME_DIR', ...variables.map(([key, value]) => `${key}=${value}`)];
     return [...setpriv, ...env, program, ...args];
-  }
-
-  /** Writes a wrapper script that runs `program` as this user, for tools that only accept the path of an executable. */
-  async writeLauncher(program: string, environment: Readonly<Record<string, string>> = {}): Promise<string> {
-    const file = path.join(this.home, `launch-${path.basename(program)}`);
-    const words = this.wrapCommand(program, [], environment).map((word) => `'${word.replaceAll("'", "'\\''")}'`);
-    await writeFile(file, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`);
-    await chmod(file, 0o755);
-    return file;
   }
 
   /** Starts a virtual display as this user, who can't connect to the displays of others. It ends when the user is deleted. */

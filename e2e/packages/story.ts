@@ -1,0 +1,166 @@
+import { readdir } from 'node:fs/promises';
+import path from 'node:path';
+import { type Page, test } from '@playwright/test';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/exportFile';
+import type { TestCupsServer } from '../../main/printing/testing/cups';
+import { expect } from '../harness/cluster';
+import { scan } from '../helpers/boxOffice';
+import { button, resultPanel, type ScreenName } from '../helpers/clerk';
+import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
+import { addKiosk, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
+import { scanFirstCode } from '../helpers/paper';
+import { tap, tapButtons } from '../helpers/touch';
+import type { Venue } from './venue';
+
+const MANAGER = { name: 'Maria', pin: '4711' };
+
+/** Saves a picture for docs/install.md among the test's results. `npm run pictures` copies it from there. */
+async function takePicture(page: Page, name: string): Promise<void> {
+  await page.screenshot({ path: test.info().outputPath(`install-${name}.png`), animations: 'disabled' });
+}
+
+/** Returns the options that take pictures of a flow on the first screen. `names` has the pictures' names by the headings of the steps. */
+function withPictures(page: Page, names: Readonly<Record<string, string>>): FlowOptions {
+  return { onStep: async (heading) => (heading in names ? takePicture(page, names[heading]!) : undefined) };
+}
+
+function showScreen(page: Page, screen: ScreenName): Promise<void> {
+  return tapButtons(page.getByRole('navigation'), screen);
+}
+
+/** Signs the manager in at a kiosk that has just started, and opens a shift. */
+async function openCounter(page: Page): Promise<void> {
+  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
+  await tapButtons(page, MANAGER.name, ...MANAGER.pin, 'Sign in');
+  await showScreen(page, 'Shift');
+  await tapButtons(page, 'Open a shift', 'Open');
+  await expect(page.getByTestId('shift-report')).toContainText('X report');
+}
+
+async function expectAdmitted(page: Page, code: string): Promise<void> {
+  await showScreen(page, 'Gate');
+  await expect(await scan(page, code)).toHaveAttribute('data-tone', 'good');
+}
+
+/** What a manager does from the first start to a restore, by touches alone. It needs seven machines. No address is ever typed. */
+export async function playStory(venue: Venue, printer: TestCupsServer, whileFiveRun: () => Promise<void>): Promise<void> {
+  const kiosk = (id: number) => venue.machines.get(id)!.kiosk();
+  const switchOn = async (id: number) => (await venue.switchOn(id)).firstScreen();
+
+  /** Sells one ticket, which must get this number. Returns the code on the printed ticket. */
+  async function sellTicket(id: number, number: number): Promise<string> {
+    const page = await kiosk(id);
+    const printedCount = (await printer.printedPages()).length;
+    await showScreen(page, 'Sell');
+    await tapButtons(page, '1');
+    await tap(page.locator('.sell-button'));
+    await expect(resultPanel(page).locator('.result-tickets')).toHaveText(`Ticket ${number}`);
+    await expect.poll(() => printer.printedPages(), { intervals: [100] }).toHaveLength(printedCount + 1);
+    return scanFirstCode((await printer.printedPages()).at(-1)!, test.info().outputPath('scan'));
+  }
+
+  /** Lets a new machine join with a code from the kiosk `inviter`. */
+  async function join(id: number, name: string, inviter: number): Promise<void> {
+    const [firstScreen, inviterPage] = await Promise.all([switchOn(id), kiosk(inviter)]);
+    await addKiosk(inviterPage, MANAGER.pin, async ({ code }) => {
+      if (id === 2) await takePicture(inviterPage, 'add-kiosk');
+      await joinSite(firstScreen, { code, name, ...withPictures(firstScreen, id === 2 ? { 'The code of your site': 'join' } : {}) });
+    });
+    await openCounter(await kiosk(id));
+  }
+
+  const sheet = await test.step('a site is created', async () => {
+    const page = await switchOn(1);
+    await expect(page.getByRole('button', { name: /^Create a site/ })).toBeVisible();
+    await takePicture(page, 'first-screen');
+    const codes = await createSite(page, {
+      name: 'Arena',
+      manager: MANAGER,
+      event: { name: 'Gala', capacity: 500, price: '12' },
+      ...withPictures(page, { 'Your site': 'create', 'Recovery sheet': 'recovery-sheet' }),
+    });
+    await openCounter(await kiosk(1));
+    return codes;
+  });
+  const office = await kiosk(1);
+
+  const oldTicket = await test.step('two machines join, and all three sell', async () => {
+    await join(2, 'North', 1);
+    await join(3, 'South', 1);
+    await sellTicket(1, 1);
+    await sellTicket(2, 2);
+    return sellTicket(3, 3);
+  });
+
+  await test.step('two more join, one of them through a kiosk that has joined itself', async () => {
+    await join(4, 'East', 1);
+    await join(5, 'West', 2);
+    await sellTicket(5, 4);
+    await whileFiveRun();
+  });
+
+  const listBackups = async () => (await readdir(path.join(venue.stick, BACKUPS_FOLDER))).filter((name) => name.endsWith(BACKUP_EXTENSION));
+  const expectReady = async (count: number) => {
+    await showScreen(office, 'Kiosks');
+    await tapButtons(office, 'Ready for tonight?');
+    await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`everything is ready.*Kiosks running: ${count} of ${count}`));
+    await expect(office.locator('.ready-kiosk')).toHaveCount(count);
+  };
+
+  await test.step('a stick is chosen for the backups, and five kiosks are ready', async () => {
+    await venue.plugStickInto(1);
+    await showScreen(office, 'Kiosks');
+    await tapButtons(office, 'Backups', 'Choose a place', 'BACKUP');
+    await expect(office.getByRole('dialog')).toContainText('Last good backup');
+    await expect(office.getByTestId('backup')).toBeHidden();
+    await takePicture(office, 'backups');
+    await tapButtons(office, 'Close');
+    await expectReady(5);
+    await takePicture(office, 'ready');
+    await tapButtons(office, 'Back to the kiosks');
+  });
+
+  await test.step('a stolen kiosk sells no more, and the ticket that it has printed is admitted', async () => {
+    const ticket = await sellTicket(4, 5);
+    await openFlow(office, 4, 'Stolen', MANAGER.pin);
+    await expect(button(office, 'Enter as stolen')).toBeEnabled();
+    await takePicture(office, 'stolen');
+    await tapInFlow(office, 'Enter as stolen');
+    await finishFlow(office, 'Kiosk 4 (East) is locked out');
+    const thief = await kiosk(4);
+    await expect(thief.locator('body')).toContainText('was entered as stolen');
+    await tapButtons(thief, '1');
+    await expect(thief.locator('.sell-button')).toBeDisabled();
+    await expectAdmitted(await kiosk(3), ticket);
+    await sellTicket(2, 6);
+  });
+
+  await test.step('a closed shift is backed up, and four kiosks are ready', async () => {
+    const backupCount = (await listBackups()).length;
+    const page = await kiosk(2);
+    await showScreen(page, 'Shift');
+    await tapButtons(page, 'Count and close');
+    await tap(page.getByRole('spinbutton', { name: 'Other amount' }));
+    await tapButtons(page, ...'2400', 'Close the shift');
+    await expect(page.getByTestId('shift-report')).toContainText('Z report');
+    await expect.poll(listBackups).toHaveLength(backupCount + 1);
+    await expectReady(4);
+  });
+
+  await test.step('all machines die; a new one restores the site from the stick, sells, and admits an old ticket', async () => {
+    await venue.cutPower();
+    await venue.plugStickInto(6);
+    const page = await switchOn(6);
+    const pictures = withPictures(page, { 'Is this your backup?': 'restore' });
+    await restoreSite(page, { backup: /BACKUP/, sheet, lastSeen: { Gala: 6 }, ...pictures });
+    await openCounter(await kiosk(6));
+    // After a restore, tickets are sold from the other end.
+    await sellTicket(6, 500);
+    await expectAdmitted(await kiosk(6), oldTicket);
+  });
+
+  await test.step('another machine joins the restored site, and sells', async () => {
+    await join(7, 'North', 6);
+    await sellTicket(7, 499);
+  });
+}

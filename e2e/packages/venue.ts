@@ -1,0 +1,130 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import net from 'node:net';
+import path from 'node:path';
+import { chromium, type Page } from '@playwright/test';
+import { ASSISTANT_URL, PAGE_URL } from '../../main/window/pages';
+import { expect } from '../harness/cluster';
+import { Hosts } from '../harness/hosts';
+import { execOutput, TestProcess } from '../harness/process';
+import { TemporaryUser } from './user';
+
+/** Each host has its own network, so all can use the same port. */
+const DEVTOOLS_PORT = 9222;
+const STICK_MOUNT_POINT = '/media/BACKUP';
+
+/** A computer on which the installed program runs. */
+export class Machine {
+  constructor(
+    readonly process: TestProcess,
+    private readonly listPages: () => readonly Page[],
+  ) {}
+
+  firstScreen(): Promise<Page> {
+    return this.waitForPage(ASSISTANT_URL);
+  }
+
+  /** Returns the clerk's page, once it has replaced the first screen. */
+  kiosk(): Promise<Page> {
+    return this.waitForPage(PAGE_URL);
+  }
+
+  /** Saves the program's output and a picture of its window, in files whose paths begin with `prefix`. */
+  async saveEvidence(prefix: string): Promise<void> {
+    await writeFile(`${prefix}.log`, this.process.stdout + this.process.stderr);
+    const [page] = this.listPages();
+    await page?.screenshot({ path: `${prefix}.png`, timeout: 5_000 }).catch(() => undefined);
+  }
+
+  private async waitForPage(url: string): Promise<Page> {
+    const find = () => this.listPages().find((page) => page.url() === url);
+    await expect.poll(find, { intervals: [100] }).toBeDefined();
+    return find()!;
+  }
+}
+
+/**
+ * Computers on one switch, each with its own network namespace and an empty home folder. They run the program exactly as it ships, as a
+ * normal user. A test sees and touches their screens through Chromium's DevTools, and has no access to the main process.
+ */
+export class Venue {
+  readonly machines = new Map<number, Machine>();
+
+  private constructor(
+    readonly user: TemporaryUser,
+    private readonly hosts: Hosts,
+    private readonly environment: Readonly<Record<string, string>>,
+  ) {}
+
+  /** Installs the program from its tar.gz, for machines with these ids. They print on the CUPS server with the socket `printServer`. */
+  static async open(archive: string, ids: readonly number[], printServer: string): Promise<Venue> {
+    const hosts = await Hosts.open(ids);
+    if (typeof hosts === 'string') throw new Error(hosts);
+    const user = await TemporaryUser.create();
+    const venue = new Venue(user, hosts, {
+      DISPLAY: await user.startDisplay(),
+      CUPS_SERVER: printServer,
+      LANGUAGE: 'en',
+      TZ: 'America/New_York',
+    });
+    for (const folder of [venue.stick, path.dirname(venue.executable), ...ids.map((id) => venue.home(id))]) await mkdir(folder);
+    await user.chown(user.home);
+    await execOutput('tar', '-xzf', archive, '--strip-components=1', '-C', path.dirname(venue.executable));
+    return venue;
+  }
+
+  get executable(): string {
+    return path.join(this.user.home, 'program', 'quorum-kiosk');
+  }
+
+  /** The folder with the contents of the venue's USB stick. */
+  get stick(): string {
+    return path.join(this.user.home, 'stick');
+  }
+
+  /** Mounts the stick on one machine. /media becomes a file system of its own, so that the stick is another device than its parent. */
+  plugStickInto(id: number): Promise<void> {
+    return this.hosts.run(id, `mount -t tmpfs none /media; mkdir ${STICK_MOUNT_POINT}; mount --bind ${this.stick} ${STICK_MOUNT_POINT}`);
+  }
+
+  /** Starts the program on a machine. Its only argument opens the DevTools. */
+  async switchOn(id: number): Promise<Machine> {
+    const environment = { ...this.environment, HOME: this.home(id), TMPDIR: this.home(id) };
+    const command = this.user.wrapCommand(this.executable, [`--remote-debugging-port=${DEVTOOLS_PORT}`], environment);
+    const program = new TestProcess([...this.hosts.on(id), ...command], { env: { PATH: process.env.PATH } });
+    const announcement = await program.waitForLine(/^DevTools listening on /);
+    if (announcement === null) throw new Error(`the program ended on machine ${id}: ${program.stderr}`);
+    const address = new URL(announcement.split(' ').at(-1)!);
+    address.port = String(await this.forwardDevTools(id));
+    const [context] = (await chromium.connectOverCDP(address.href)).contexts();
+    const machine = new Machine(program, () => context!.pages());
+    this.machines.set(id, machine);
+    return machine;
+  }
+
+  /** Kills the program on every machine. */
+  async cutPower(): Promise<void> {
+    await Promise.all([...this.machines.values()].map((machine) => machine.process.end()));
+  }
+
+  async close(): Promise<void> {
+    await this.user.remove();
+    await this.hosts.close();
+  }
+
+  private home(id: number): string {
+    return path.join(this.user.home, `machine-${id}`);
+  }
+
+  /** Returns a port of this machine that forwards one connection to a host's DevTools. */
+  private async forwardDevTools(id: number): Promise<number> {
+    const script = `const socket = require('net').connect(${DEVTOOLS_PORT}, '127.0.0.1', () => process.send('', socket))`;
+    const remote = await this.hosts.openSocket<net.Socket>(id, `${script}; setInterval(() => {}, 1000)`);
+    const server = net.createServer({ noDelay: true }, (local) => {
+      server.close();
+      for (const socket of [local, remote]) socket.on('error', () => undefined);
+      local.pipe(remote.setNoDelay()).pipe(local);
+    });
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    return (server.address() as net.AddressInfo).port;
+  }
+}
