@@ -37,7 +37,7 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
     THREE_KIOSKS.map((kiosk) => Store.open({ folder: site.dataFolder(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
   );
   const members = stores.map(({ incarnation }, index) => {
-    const { id: kiosk, ...address } = kiosks[index]!;
+    const { id: kiosk, keys: _, ...address } = kiosks[index]!;
     return { kiosk, incarnation, ...address };
   });
   const founding: Bootstrap = { kind: 'founding', uid, locality: LOCALITY, members, events };

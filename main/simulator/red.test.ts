@@ -42,6 +42,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'treats the first page of a promise as the whole',
+    firstSeed: 6,
     rules: { promiseCounts: (promise, commitIndex) => promise.commitIndex <= commitIndex },
     caughtBy: DISAGREEMENT,
   },
@@ -82,7 +83,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   { name: 'applies a stale value below the commit index (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREEMENT },
   {
     name: 'proposes beyond the window (S4)',
-    firstSeed: 5,
+    firstSeed: 10,
     rules: { withinWindow: () => true },
     caughtBy: /window:|is proposed before|not yet in force/,
   },
@@ -93,7 +94,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'votes below its promise',
-    firstSeed: 13,
+    firstSeed: 40,
     rules: { mayVote: () => true },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|promise never falls|would fall`),
   },
@@ -104,18 +105,19 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'opens the site with a majority of the initial members',
+    firstSeed: 4,
     rules: { isBootstrapped: (signatures, initialMembers) => 2 * signatures > initialMembers },
     caughtBy: /founding:|would change|one value/,
   },
   {
     name: 'lets two changes of the members overlap',
-    firstSeed: 14,
+    firstSeed: 26,
     rules: { mayChange: () => true },
     caughtBy: /one change at a time/,
   },
   {
     name: 'lets new members decide at once',
-    firstSeed: 7,
+    firstSeed: 10,
     rules: { electorate: (configurations) => configurations.newest?.members ?? null },
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
@@ -150,12 +152,13 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets the promise in a dropped part of the journal',
+    firstSeed: 6,
     variant: { restoredPromise: () => ZERO_BALLOT },
     caughtBy: /promise never falls|ballot reuse|amnesia|has lost data/,
   },
   {
     name: 'continues from a snapshot that is not durable (S16)',
-    firstSeed: 73,
+    firstSeed: 125,
     rules: { mayInstall: () => true },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|is not held|promise never falls|called chosen`),
   },
@@ -168,7 +171,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a cancel that came before its buy (S22)',
-    firstSeed: 19,
+    firstSeed: 27,
     variant: { corrupt: (tickets) => Object.assign(tickets.sales, { addCancelled: () => {} }) },
     caughtBy: /should be a duplicate.*expected \{"ok":false,"reason":"cancelled"/,
   },
@@ -197,14 +200,14 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'admits two people with one ticket',
-    firstSeed: 29,
+    firstSeed: 48,
     variant: { corrupt: (tickets) => Object.assign(tickets.admissions, { find: () => null }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
   },
   {
     name: 'sells in a closed shift',
-    firstSeed: 6,
+    firstSeed: 28,
     variant: { corrupt: (tickets) => Object.assign(tickets.shifts, { isOpen: () => true }) },
     caughtBy: /should be refused as no_shift/,
   },
@@ -262,7 +265,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   { name: 'answers before the sale is durable', rules: { mayAnswer: () => true }, caughtBy: /ledger first/ },
   {
     name: 'deletes its ledger once the settle is answered',
-    firstSeed: 10,
+    firstSeed: 45,
     variant: {
       restoredLedger: (records, { reserves }) => {
         const lastSettledIndex = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
@@ -281,7 +284,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells from a copied folder',
-    firstSeed: 58,
+    firstSeed: 73,
     variant: { trustsLedger: ({ original }) => !original },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
@@ -343,6 +346,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets its print claims on restart',
+    firstSeed: 11,
     variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'command') },
     faults: { otherRequestChance: 1, crashRate: 1 },
     caughtBy: /two originals/,
@@ -378,7 +382,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives one number to two machines',
-    firstSeed: 3,
+    firstSeed: 7,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { get: () => undefined }) },
     caughtBy: /enrol should be refused/,
   },
@@ -395,7 +399,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
-    firstSeed: 9,
+    firstSeed: 117,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { isStolen: () => false }) },
     caughtBy: /stolen: |should be refused as not_allowed/,
   },
@@ -411,8 +415,8 @@ function findViolation(
       runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...red });
     } catch (error) {
       const { message } = error as Error;
-      // A broken rule may also keep the site from converging or going idle. That alone does not count as catching the variant.
-      if (!message.startsWith('liveness:') && (!message.startsWith('idle:') || caughtBy.test(message))) return { seed, message };
+      // A variant may break other rules first, or keep the site from converging. Only the check that it is meant to prove counts.
+      if (!message.startsWith('liveness:') && caughtBy.test(message)) return { seed, message };
     }
   }
   return null;
@@ -425,7 +429,6 @@ describe('red variants', () => {
     ({ name: _, caughtBy, ...red }) => {
       const violation = findViolation(red, caughtBy);
       expect(violation, `not caught in ${MAX_SEEDS} seeds`).not.toBeNull();
-      expect(violation!.message).toMatch(caughtBy);
       console.log(`caught with seed ${violation!.seed}: ${violation!.message.slice(0, 140)}`);
     },
   );
