@@ -27,12 +27,12 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
   const self = kiosks.find(({ id }) => id === kiosk)!;
   const store = await Store.open({ folder: path.resolve(files.dataFolder(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
   try {
-    const { id: _, ...address } = self;
+    const { name, host, port, priority } = self;
     const bootstrap: Bootstrap = {
       kind: 'founding',
       uid,
       locality: pickLocality(site.value),
-      members: [{ kiosk, incarnation: store.incarnation, ...address }],
+      members: [{ kiosk, incarnation: store.incarnation, name, host, port, priority }],
       events,
       version: COMMANDS_VERSION,
     };

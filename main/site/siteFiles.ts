@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
@@ -7,7 +7,6 @@ import { withTimeout } from '../timeout';
 import { isPinned, type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
 import type { Keyring } from './keyring';
 import { findKiosk, loadSite, parseSiteText, type Result } from './load';
-import { FileWatcher } from './watched';
 
 /** How long `add_kiosk` waits for the site file to be read again. */
 const READ_TIMEOUT_MS = 2_000;
@@ -38,7 +37,8 @@ export interface SiteFilesDeps {
 
 /** The site file and the kiosk's keys. Changes are loaded while the kiosk runs. */
 export class SiteFiles {
-  private readonly siteWatcher: FileWatcher;
+  /** The site file's inode, size and time at the last check. The first check always reads it: it may have changed since the start. */
+  private lastFileState = '';
   private isChecking = false;
   private latestReadId = 0;
   private appliedReadId = 0;
@@ -49,9 +49,7 @@ export class SiteFiles {
     private readonly sitePath: string,
     private files: LoadedSiteFiles,
     private readonly deps: SiteFilesDeps,
-  ) {
-    this.siteWatcher = new FileWatcher([sitePath]);
-  }
+  ) {}
 
   get site(): SiteFile {
     return this.files.site;
@@ -85,7 +83,10 @@ export class SiteFiles {
     if (this.isChecking) return;
     this.isChecking = true;
     try {
-      if (await this.siteWatcher.changed()) await this.readSite();
+      const stats = await stat(this.sitePath).catch(() => null);
+      const fileState = stats === null ? '' : `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
+      if (fileState !== this.lastFileState) await this.readSite();
+      this.lastFileState = fileState;
     } finally {
       this.isChecking = false;
     }
