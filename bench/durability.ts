@@ -10,8 +10,8 @@ const SALES_BEFORE_CUT = 3_000;
 const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=fdatasync -e status=successful -o'.split(' ');
 
 /**
- * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. With one client, the kernel must see two syncs for
- * each sale. With 64 clients, a power cut is simulated: the disk is a file, and a copy of that file lacks whatever was not synced.
+ * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. With one client, the kernel must see two syncs
+ * for each sale. With 64 clients, a power cut is simulated by copying the disk image, because the copy lacks whatever was not synced.
  */
 export async function durability(folder: string): Promise<Row[]> {
   if (process.getuid?.() !== 0) throw new Error('the check of durability needs root: it mounts disks of its own and traces the kiosks');
@@ -28,7 +28,8 @@ export async function durability(folder: string): Promise<Row[]> {
   const countSyncs = () => site.nodes.map((kiosk) => readFileSync(traceFile(kiosk), 'utf8').split(/journal-\d+\.db>/).length);
   const syncsBefore = countSyncs();
   await sell(site, leader, 1, { sales: SINGLE_SALES });
-  // Count the syncs of all kiosks, at most one per sale each: any majority may store a sale, and a lagging kiosk syncs several at once.
+  // Add up the syncs of all kiosks, because any majority may store a sale, and a lagging kiosk syncs several sales at once. Each kiosk's
+  // count is capped at the number of sales.
   const syncs = countSyncs().map((after, index) => Math.min(after - syncsBefore[index]!, SINGLE_SALES));
 
   const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, imageCopy));
@@ -59,7 +60,10 @@ function mount(image: string): string {
   return folder;
 }
 
-/** Pauses all kiosks under load, copies the disk and kills them. Returns the ids of the sales that were acknowledged before the pause. */
+/**
+ * Simulates a power cut under load: pauses all kiosks, copies the disk and kills the kiosks. Returns the ids of the sales that were
+ * acknowledged before the pause.
+ */
 async function sellUntilCut(site: Site, leader: number, copyDisk: () => void): Promise<string[]> {
   const clients = await Promise.all(Array.from({ length: MANY_CLIENTS }, () => site.openClient(leader)));
   const ids: string[] = [];

@@ -55,7 +55,10 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
   return rows;
 }
 
-/** Cuts and restores links until `end`. Returns, for each restoration, the ms until the affected kiosks could reach a leader again. */
+/**
+ * Cuts and restores links until `end`. For each time that the links were restored, it returns how many ms the affected kiosks took to reach
+ * a leader again.
+ */
 async function flap(site: Site, hosts: Hosts, [target, chains]: (typeof PATTERNS)[keyof typeof PATTERNS], end: number): Promise<number[]> {
   const resumeMs: number[] = [];
   let leader = await site.waitForLeader();

@@ -1,6 +1,9 @@
 import { escapeXml } from '../main/printing/svg';
 
-/** One measured figure. Its bound applies to the median ratio if there is a reference, else to the median sample. */
+/**
+ * One measured figure. If it has a reference, the bound (`atMost` or `atLeast`) applies to the median ratio of its samples to the
+ * reference's. Otherwise the bound applies to the median sample.
+ */
 export interface Row {
   /** The figure's label in the table. */
   readonly what: string;
@@ -55,7 +58,7 @@ function ratios({ samples, reference }: Row): number[] | undefined {
   return reference?.samples.map((theirs, pass) => samples[pass]! / theirs);
 }
 
-/** Reports whether a row is within its bound. "ahead" means that it is also at least as good as its reference. */
+/** Reports whether a row is within its bound. "ahead" means that the row is within its bound and also at least as good as its reference. */
 export function checkBound(row: Row): '' | 'holds' | 'ahead' | 'MISSED' {
   const bound = row.atMost ?? row.atLeast;
   if (bound === undefined) return '';

@@ -19,7 +19,10 @@ const BETWEEN_TAPS_MS = 150;
 const SALES_PER_SECOND = 200;
 const FRAME_MS = 1_000 / 60;
 
-/** Starts a site, and stops the measured kiosk again once Chromium has filled its caches, which takes two starts. */
+/**
+ * Starts a site, and leaves the measured kiosk stopped. That kiosk is first started twice, because Chromium needs two starts to fill its
+ * caches.
+ */
 async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Promise<Site> {
   const site = await Site.create(folder, kioskCount, checkout);
   for (const kiosks of [site.nodes, [KIOSK]]) {
@@ -31,7 +34,10 @@ async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Pro
   return site;
 }
 
-/** Wraps a part so that it also measures the baseline checkout, if any. Baseline rows have no bounds: they show this machine's speed. */
+/**
+ * Wraps a part of a bench so that it also measures the baseline checkout, if there is one. The baseline's rows have no bounds, because they
+ * only show how fast this machine is.
+ */
 export function withBaseline(part: (folder: string, options: Options, checkout: string) => Promise<Row[]>) {
   return async (folder: string, options: Options): Promise<Row[]> => {
     const rows = await part(folder, options, ROOT);

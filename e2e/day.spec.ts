@@ -189,7 +189,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await expect(resultPanel(page(3))).toHaveAttribute('data-state', 'checking');
     await day.crash(3);
     const messages = await openMessages(page(3));
-    // Alone, the kiosk can't confirm any of its recent sales.
+    // The other kiosks are still paused, so this kiosk can't find out whether the sale went through.
     const row = messages.getByTestId('delayed-action').filter({ hasText: '3 × match, Adult' });
     await expect(row).toHaveAttribute('data-state', 'checking');
     await expect(row).toContainText('not known yet');
@@ -414,7 +414,9 @@ class Day {
     return this.refunds.some(({ sold }) => sold.sale === sale);
   }
 
-  /** Sums the tickets and cents of the sales and refunds that `filter` accepts. Its `kiosk` is the one that took or paid the money. */
+  /**
+   * Sums the tickets and cents of the sales and refunds that `filter` accepts. `filter` is passed the kiosk that took or paid the money.
+   */
   totals(filter: (kiosk: KioskId, sold: RecordedSale) => boolean) {
     const sales = this.sold.filter((entry) => filter(entry.kiosk, entry));
     const refunds = this.refunds.filter((entry) => filter(entry.kiosk, entry.sold)).map((entry) => entry.sold);

@@ -182,7 +182,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(clerkChip(page, 'Tom Fischer')).toBeVisible();
-  // Tom has no open shift to pay the refund from, so it is refused before a manager is asked to approve it.
+  // Tom has no open shift to pay the refund from, so the refund is refused before a manager is asked to approve it.
   await selectSale(page);
   await refund(page);
   await expect(dialog.getByRole('alert')).toContainText('needs an open shift, and Tom Fischer has none');

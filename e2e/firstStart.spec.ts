@@ -41,7 +41,7 @@ class Machine {
     this.home = path.join(cluster.folder, 'home');
   }
 
-  /** Makes this machine kiosk 1 of the cluster's site, which has no clerks, and locks it to the counter. */
+  /** Installs kiosk 1 of the cluster's site on this machine, in kiosk mode. The site has no clerks. */
   async install(changes: Partial<Installation> = {}): Promise<void> {
     await cp(this.cluster.siteFolder, path.join(this.quorumHome, 'e2e'), { recursive: true });
     const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
@@ -75,7 +75,7 @@ class Machine {
     // Playwright can't return the process once it has exited, so keep it now.
     this.child = app.process();
     const page = await resolveTestPage(app, await app.firstWindow());
-    // A page in a separate Chromium gets the size of the first screen's window.
+    // If the page runs in a separate Chromium, give it the size of the first screen's window.
     if (page.viewportSize() !== null) await page.setViewportSize({ width: 1024, height: 720 });
     return { app, page };
   }
@@ -111,7 +111,7 @@ async function expectSelling(page: Page): Promise<void> {
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_TIMEOUT_MS });
 }
 
-/** Returns the kiosk's page, once it has replaced the first screen and sells. */
+/** Waits until the kiosk's page has replaced the first screen and is ready to sell, and returns that page. */
 async function waitForKiosk(app: ElectronApplication): Promise<Page> {
   const findWindow = () => app.windows().find((window) => window.url().endsWith('/index.html'));
   await expect.poll(findWindow, { timeout: START_TIMEOUT_MS }).toBeDefined();

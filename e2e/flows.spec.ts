@@ -53,7 +53,7 @@ class Newcomers {
     return path.join(this.home(id), 'e2e', `kiosk-${id}`);
   }
 
-  /** Joins without starting the kiosk, and returns its number. */
+  /** Joins the site with a new kiosk, but does not start it. Returns the kiosk's id. */
   async enrol(invitation: Invitation, name: string): Promise<number> {
     const files = await joinSite({ ...invitation, name, expectedSite: null });
     if (!files.ok) throw new Error(files.message);
@@ -62,12 +62,12 @@ class Newcomers {
     return kiosk;
   }
 
-  /** Starts a kiosk without a window. Unless it keeps its installed data folder, the cluster can send it requests. */
+  /** Starts a kiosk without a window. The cluster can send it requests only if `data` is left at its default. */
   start(id: number, data = this.cluster.dataFolder(id)) {
     return this.cluster.start(id, { args: ['--site', this.siteFile(id), '--data', data] });
   }
 
-  /** Opens a kiosk's window, and signs in. `restarted` resolves when the program has ended in order to start again. */
+  /** Opens a kiosk's window, and signs in. `restarted` resolves when the program exits in order to restart. */
   async open(id: number) {
     const { executablePath, args, sandbox } = unpackedProgram();
     const home = this.home(id);
@@ -76,7 +76,7 @@ class Newcomers {
     const child = app.process();
     this.windows.push(child);
     const page = await resolveTestPage(app, await app.firstWindow());
-    // Playwright could not control a relaunched process, so the exit status shows instead that a relaunch was asked for.
+    // Replace the relaunch with exit status 42, which the test can observe. Playwright could not control a relaunched process.
     await app.evaluate(({ app }) => {
       app.relaunch = () => {
         app.exit = app.exit.bind(app, 42);
@@ -125,7 +125,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(button(dialog, 'Continue')).toBeDisabled();
       await confirmRecovery(page, [2], { Match: 7 });
       await goToScreen(page, 'Sell');
-      // After a recovery, tickets are sold from the other end.
+      // After a recovery, tickets are sold from the highest number down.
       expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
     });
 

@@ -77,7 +77,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await expect(page.getByRole('dialog')).toContainText('already refunded');
   await page.keyboard.press('Escape');
 
-  // Turning re-entry off puts the gate back into check-in mode, and it stays there when re-entry is turned on again.
+  // Turning re-entry off puts the gate back into check-in mode. The gate stays in that mode when re-entry is turned on again.
   await goToScreen(page, 'Gate');
   await changeEvent({ reentry: true });
   await page.getByText('Check out').click();

@@ -97,7 +97,7 @@ test('the kiosk ends within 10 s although a print and all its child processes ha
   for (const pid of await descendants(child.pid!)) pause(pid);
   child.kill('SIGTERM');
   const [status, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(RECOVERY_TIMEOUT_MS) });
-  // systemd treats both as a clean exit, and does not restart the kiosk.
+  // systemd treats both status 0 and SIGALRM as a clean exit, and does not restart the kiosk.
   expect([0, 'SIGALRM']).toContain(status ?? signal);
 });
 

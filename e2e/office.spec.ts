@@ -35,7 +35,10 @@ import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
-/** Advances the page's fake clock. It also ticks on its own, so this loops until the target time is reached. */
+/**
+ * Advances the page's fake clock by this many seconds. The clock also ticks on its own, so the function loops until the target time is
+ * reached.
+ */
 async function advanceClock(page: Page, seconds: number): Promise<void> {
   const now = () => page.evaluate(() => Date.now());
   const targetTime = (await now()) + seconds * 1_000;
@@ -67,7 +70,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByTestId('sign-in-failure')).toContainText('Wrong PIN');
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  // Install the fake clock and reload, because it can't control timers that were started before it.
+  // Install the fake clock and reload the page, because the fake clock can't control timers that were started before it was installed.
   await page.clock.install();
   await page.reload();
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
@@ -254,7 +257,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
 
-  // The same rule applies after a failed print: a manager has to approve.
+  // A refund after a failed print also needs a manager's approval.
   await writeFile(path.join(soloSite.dataFolder(1), 'tickets'), 'no folder');
   await sell(page, 2);
   await press(printDialog(page), 'Print');

@@ -70,7 +70,10 @@ async function countLoggedRequests(cluster: Cluster): Promise<number> {
   return new Set(commands.map(({ requestId, offline }) => offline ?? requestId).filter((id) => !withdrawnIds.includes(id))).size;
 }
 
-/** Taps twice during a stall, expects `pendingIndicator`, ends the stall, and expects `outcome` and one new request in the log. */
+/**
+ * Taps `target` twice while the majority is stalled, and expects `pendingIndicator`. Then it ends the stall, and expects `outcome` and
+ * exactly one new request in the log.
+ */
 async function tapDuringStall(
   cluster: Cluster,
   target: Locator,
@@ -302,7 +305,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   expect((await call(page, 'view')).session.shift).toMatchObject({ expected: 15_000 });
   await button(page, 'OK').click();
 
-  // The clerk has walked away, and the screen locks before the outcome is seen. It is shown again after the next sign-in.
+  // The clerk has walked away, and the screen locks before anybody has seen the outcome. The outcome is shown again after the next sign-in.
   await goToScreen(page, 'Shift');
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay in', 700)).click();

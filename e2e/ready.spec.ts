@@ -38,7 +38,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await expect(site).toContainText(/Not ready yet.*No kiosk has reported a backup/);
     await expect(page.locator('[data-switch-off=yes]')).toHaveCount(3);
 
-    // A backup at any kiosk is one of the site.
+    // A backup at any one kiosk counts as a backup of the whole site.
     const target = path.join(cluster.folder, 'stick');
     await mkdir(target);
     await cluster.askUntilOk(2, { op: 'backups', target });

@@ -30,7 +30,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(details).toContainText('No. 2 refunded');
   await expect(details).toHaveAttribute('data-status', 'live');
 
-  // Maria is a manager, so she needs no approval. The used ticket is refunded, but its place does not go back on sale.
+  // Maria is a manager, so she needs no approval. The used ticket is refunded, but does not go back on sale.
   await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');
   await goToScreen(page, 'Sell');

@@ -58,7 +58,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   const bar = () => page.getByTestId('majority-bar');
   const localSales: ShownSale[] = [];
   const remoteSales: BuyResponse[] = [];
-  /** Serves a customer here while the other kiosks serve one each. */
+  /** Serves a customer at the kiosk with the window, while kiosks 2 and 3 serve one customer each. */
   const serveEverywhere = async (localSale: Promise<ShownSale>) => {
     const remoteBuys = [2, 3].map((kiosk) => {
       // The request has a fixed id and is retried, as any client would do during an election.

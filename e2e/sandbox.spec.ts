@@ -9,7 +9,8 @@ const TITLE = 'without user namespaces, npm start opens the demo and says once t
 test(TITLE, onlyInElectron('it is about the start of Electron'), async ({ cluster }) => {
   // In a namespace without a mapping of user ids, a process is not root and can't create further user namespaces.
   test.skip(spawnSync('unshare', ['--user', 'true']).status !== 0, 'needs unshare --user');
-  // This start also tests folder paths that are too long for a socket, and ELECTRON_RUN_AS_NODE, which editors' terminals pass on.
+  // This start also tests two other hazards: folder paths that are too long for a socket, and ELECTRON_RUN_AS_NODE, which is set in the
+  // terminals of some editors.
   const longFolder = path.join(cluster.folder, 'x'.repeat(100));
   await cp(cluster.siteFolder, path.join(longFolder, 'demo'), { recursive: true });
   const env = { ...process.env, QUORUM_HOME: longFolder, TMPDIR: longFolder, ELECTRON_RUN_AS_NODE: '1' };

@@ -104,7 +104,7 @@ for (const role of ['follower', 'leader'] as const) {
     await expect(row).toHaveAttribute('data-state', 'checking');
     resume(cluster);
     await cluster.waitUntilSelling(1);
-    // The others may have received the sale before the power cut. If not, it is sent again. In both cases it is sold once.
+    // The other kiosks may have received the sale before the power cut. If not, the sale is sent again. Either way, it takes effect once.
     await expect(row).toHaveAttribute('data-state', 'done');
     await expect(row).toContainText('tickets 2-5');
     await row.getByRole('button', { name: 'Print' }).click();

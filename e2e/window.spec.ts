@@ -31,7 +31,8 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
   expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
   expect(await runInConsole(page, 'status')).toContain('kiosk 1 is leader');
-  // The console prints the same text as `npm run client`. Changes carry an id, so that running them twice gives the same answer.
+  // The console prints the same text as `npm run client`. Each line runs in both, so commands that change the state carry an id, which
+  // makes the second run return the first result.
   for (const line of [
     'help',
     'status',

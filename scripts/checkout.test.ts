@@ -25,7 +25,7 @@ describe('a clone on Windows or macOS', () => {
     expect(crlfFiles).toEqual(['exec.cmd']);
   });
 
-  // These systems ignore case, so an import of './Cart' would find cart.ts instead of Cart.tsx.
+  // Windows and macOS ignore case in file names, so an import of './Cart' would find cart.ts instead of Cart.tsx.
   it('has no files or modules whose names differ only in case', () => {
     const names = [...new Set(listFiles().map((file) => file.replace(/\.(tsx?|m?js)$/, '')))].map((name) => name.toLowerCase());
     expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);

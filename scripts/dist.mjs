@@ -25,7 +25,8 @@ const RELEASE_FOLDER = path.join(ROOT, 'release');
 const GENERATED_FOLDER = path.join(RELEASE_FOLDER, '.made');
 
 /**
- * Returns the names of the targets that can be built here. Any other is skipped with a message, or is an error if requested by name.
+ * Returns the names of the targets that can be built here. A target that can't be built is skipped with a message, or causes an error if it
+ * was requested by name.
  * @param {import('./dist/targets.mjs').Target[]} targets
  * @param {boolean} wereRequested
  */

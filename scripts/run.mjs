@@ -59,7 +59,7 @@ function findWindowKiosk() {
       allowPositionals: true,
     });
     const joinedFile = path.join(homeFolder(), 'joined.json');
-    // A kiosk that joins has no number and no site file yet, so its picture is saved under the home folder.
+    // A kiosk that joins a site has no id and no site file yet, so its screenshot is saved under the home folder.
     if (positionals[0] === undefined)
       return values.join !== undefined || existsSync(joinedFile) ? { id: 'joined', siteFile: joinedFile } : null;
     return { id: positionals[0], siteFile: resolveFromInitCwd(values.site ?? path.join(demoFolder(), 'site.json')) };

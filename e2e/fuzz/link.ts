@@ -47,7 +47,8 @@ export class KioskLink {
           }
           if (text === '2') link.sendText('3');
           if (text.startsWith('40')) {
-            // Tell the kiosk to keep this connection. Of two kiosks, the one with the lower id makes that choice, and ours is lower.
+            // Tell the kiosk to keep this connection. Between two kiosks, the one with the lower id chooses the connection, and we have the
+            // lower id.
             link.sendText('42["chosen"]');
             resolve();
           }

@@ -21,7 +21,10 @@ export const MEMBERS = [2, 3, 4] as const;
 const ATTACKS_PER_HANDSHAKE = 100;
 const BATCH_SIZE = 500;
 const BASELINE_MS = 3_000;
-/** The time limit for a sale or a response. It is raised to `STALL_FACTOR` times the slowest sale before the attacks, if that is more. */
+/**
+ * The time limit for a sale or a response. On a slow machine, the limit is raised to `STALL_FACTOR` times the duration of the slowest sale
+ * before the attacks.
+ */
 const STALL_MS = 5_000;
 const STALL_FACTOR = 3;
 const GROWTH_BYTES_MAX = 200 * 1024 * 1024;
@@ -92,7 +95,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   if (lostPeers.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lostPeers.join(' ')}`);
   const memoryAfter = await readMemory(pid);
   if (memoryAfter - memoryBefore > GROWTH_BYTES_MAX) failures.push(`its memory grew from ${memoryBefore} to ${memoryAfter} bytes`);
-  // A machine with the code can still join. It gets the first free number only if no attacker was enrolled.
+  // Check that a machine with the code can still join. If it does not get the first free kiosk id, an attacker has been enrolled.
   const joined = await joinSite({ code: await invite(site, victim), address: `127.0.0.1:${target.port}`, name: null, expectedSite: null });
   if (!joined.ok) failures.push(`a machine with the code could not join: ${joined.message}`);
   else if (joined.value.kiosk !== Math.max(...MEMBERS) + 1) failures.push('an attacker was enrolled');
@@ -159,7 +162,7 @@ class Sender {
 
   async sendBatch(count: number): Promise<void> {
     const targetCount = this.sent + count;
-    // Attack the pairing listener both with an invitation and, less often, without one.
+    // Attack the pairing listener both while an invitation is open and, less often, while none is.
     if (this.random.chance(0.05)) await this.site.ask(this.victim, { op: 'invite', cancel: true });
     else if (this.random.chance(0.2)) this.target.code = await invite(this.site, this.victim);
     while (this.sent < targetCount) {
@@ -231,7 +234,10 @@ async function measureSales(site: Site, failures: string[], work: () => Promise<
   return summarizeLatencies(durationsMs);
 }
 
-/** Reports whether a request may succeed if it is repeated. A busy machine's disk can stall for a second, whatever the attacks do. */
+/**
+ * Reports whether a failed request may succeed if it is repeated. Such failures are tolerated, because a busy machine's disk can stall for
+ * a second even without attacks.
+ */
 function isTransient(response: Response): boolean {
   return !response.ok && (response.reason === 'no_majority' || response.reason === 'timeout' || response.said?.code === 'disk_silent');
 }

@@ -22,7 +22,10 @@ export class Cable {
     });
   }
 
-  /** Connects the host to the kiosk at this port. Returns the reason as a string if this machine can't create the host. */
+  /**
+   * Creates a host in a network namespace, and relays its connections to the kiosk at `port`. If this machine can't create the host, it
+   * returns the reason as a string.
+   */
   static async open(port: number): Promise<Cable | string> {
     const hosts = await Hosts.open([HOST]);
     if (typeof hosts === 'string') return hosts;

@@ -5,7 +5,7 @@ import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, resolvePageFile } fro
 import type { Bridge } from '../../shared/api/ipc';
 
 const RENDERER_FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');
-/** Chromium can't load app://kiosk, so the page has this address there. */
+/** The page's origin in the separate Chromium, which can't load app://kiosk. */
 const ORIGIN = 'https://kiosk';
 
 type Listener = Parameters<Bridge['onUpdate']>[0];
@@ -14,7 +14,7 @@ interface Globals {
   kiosk: Bridge;
   /** In Chromium's page: calls the bridge in Electron's page. */
   call(...args: Parameters<Bridge['call']>): Promise<string>;
-  /** In Electron's page: passes an update on. In Chromium's page: receives it. */
+  /** In Electron's page, this forwards an update to Chromium's page. In Chromium's page, it delivers the update to the listeners. */
   update(route: string, result: string): void;
 }
 
@@ -25,8 +25,8 @@ export async function resolveTestPage(app: ElectronApplication, electronPage: Pa
   // The demo also calls this, but outside a test, where `test.info()` would throw.
   const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
   if (launchOptions === undefined) return electronPage;
-  // Wait until the window is visible. It is only shown after its first paint, so emptying it earlier would leave it hidden.
-  // The whole call is retried, because V8 may garbage-collect its result before Playwright receives it.
+  // Wait until the window is visible before emptying its page. The window is only shown after its first paint, so it would otherwise stay
+  // hidden. The whole call is retried, because V8 may garbage-collect the result before Playwright receives it.
   await expect(async () => {
     const window = await app.browserWindow(electronPage);
     expect(await window.evaluate((browserWindow) => browserWindow.isVisible())).toBe(true);
@@ -35,8 +35,8 @@ export async function resolveTestPage(app: ElectronApplication, electronPage: Pa
 }
 
 /**
- * Shows the page in Chromium. Electron's page is emptied, because two live pages would overwrite each other's cart. Its preload script
- * stays, and connects the page in Chromium to the real main process.
+ * Shows the page in Chromium. Electron's page is emptied, because two live pages would overwrite each other's cart. The preload script in
+ * Electron's page stays, and connects the page in Chromium to the real main process.
  */
 async function showInChromium(electronPage: Page, options: LaunchOptions): Promise<Page> {
   await electronPage.waitForURL((url) => [PAGE_URL, ASSISTANT_URL].includes(url.href));

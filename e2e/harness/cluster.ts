@@ -78,12 +78,12 @@ export class Cluster extends Site {
     return kiosk;
   }
 
-  /** Starts kiosks that only have to vote. Without a window they start much faster. */
+  /** Starts kiosks without windows, which is much faster. Use it for kiosks that only have to vote. */
   launchHeadless(...ids: number[]): void {
     for (const id of ids) this.launch(id);
   }
 
-  /** Starts kiosks 1 to 3, but only the given ones with a window, and waits until those sell. Returns the first window. */
+  /** Starts kiosks 1 to 3, of which only those in `windows` get a window. Waits until those can sell, and returns the first window. */
   async openSite(...windows: number[]): Promise<KioskWindow> {
     this.launchHeadless(...[1, 2, 3].filter((id) => !windows.includes(id)));
     await Promise.all(windows.map((id) => this.open(id)));
@@ -135,8 +135,8 @@ export class Cluster extends Site {
   }
 
   /**
-   * Pauses the other kiosks when a kiosk has saved its next action and is about to send it. If they were paused earlier, the kiosk might
-   * notice in time and refuse the action.
+   * Arranges for `others` to be paused when kiosk `id` has saved its next action and is about to send it. If they were paused earlier, the
+   * kiosk might notice that it has no majority and refuse the action.
    */
   async stallAtNextAction(id: number, others: readonly number[]): Promise<void> {
     base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');

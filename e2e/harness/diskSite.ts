@@ -45,7 +45,7 @@ export class DiskSite extends LiveSite {
     await this.mounts!.run(DISK_SCRIPTS[failure].fail, this.backingFolder(kiosk), this.dataFolder(kiosk));
   }
 
-  /** From now on writes to a kiosk's disk hang, as on a network drive without its server. */
+  /** Makes all further writes to a kiosk's disk hang, as on a network drive whose server is down. */
   async freezeDisk(kiosk: number): Promise<void> {
     this.frozenKiosk = kiosk;
     await this.mounts!.run('fsfreeze --freeze $1', this.dataFolder(kiosk));

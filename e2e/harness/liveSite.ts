@@ -135,7 +135,7 @@ export class LiveSite extends Site {
     await expect.poll(() => this.status(kiosk), { message: `the status of kiosk ${kiosk}` }).toMatchObject(fields);
   }
 
-  /** Waits until the first of the kiosks knows a leader. Returns the kiosks, beginning with one that has this role. */
+  /** Waits until the first of `kiosks` knows a leader. Returns the kiosks reordered so that the first one has the given role. */
   async orderByRole(role: Role, kiosks: readonly number[] = THREE_KIOSKS): Promise<readonly [number, number, number]> {
     let leader: number | null = null;
     while (!kiosks.includes(leader ?? 0)) {

@@ -26,8 +26,8 @@ const LISTEN_SCRIPT = `
 `;
 
 /**
- * Hosts whose links can be slow and lossy in each direction. The kernel wraps each of their packets into a datagram to this process
- * (VXLAN), which forwards it after the delay. netem would do the same, but containers often lack it.
+ * Hosts whose links can be slow and lossy in each direction. The kernel wraps each packet in a VXLAN datagram and sends it to this process,
+ * which forwards it after the delay. netem would do the same, but containers often lack it.
  */
 export class SlowNetwork {
   private readonly queues = new Map<string, PacketQueue>();
@@ -103,7 +103,10 @@ export class SlowNetwork {
     return this.queues.get(`${direction} ${kiosk}`)!;
   }
 
-  /** Forwards a packet by its destination MAC address, whose last byte is the kiosk's id. An odd first byte means all kiosks. */
+  /**
+   * Forwards a packet by its destination MAC address, whose last byte is the kiosk's id. If the address's first byte is odd, the packet is
+   * a broadcast to all kiosks.
+   */
   private forward(from: number, packet: Buffer): void {
     const isBroadcast = packet[VXLAN_HEADER_BYTES]! % 2 === 1;
     const to = packet[VXLAN_HEADER_BYTES + 5];

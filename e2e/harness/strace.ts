@@ -6,11 +6,16 @@ import { createInterface } from 'node:readline';
 import { execOutput, type TestProcess } from './process';
 import type { LaunchOptions } from './site';
 
-/** strace counts calls per thread, so the kiosk does all file work in one thread. */
+/** Makes the kiosk do all its file operations in one thread, because strace counts system calls per thread. */
 const ONE_DISK_THREAD = { UV_THREADPOOL_SIZE: '1' };
-/** How long a call is held before the kiosk is killed at its entry, so that messages that don't wait for the call still get out. */
+/**
+ * How long strace pauses the kiosk on entering a system call before killing it. During the pause, any message that the kiosk sends without
+ * waiting for the call still gets out.
+ */
 const KILL_DELAY_US = 50_000;
-/** How long strace holds the kiosk at the exit of a call. That is much longer than it takes to notice this and kill the process. */
+/**
+ * How long strace pauses the kiosk on returning from a system call. The test needs far less time to notice the pause and kill the kiosk.
+ */
 const EXIT_DELAY_US = 20_000_000;
 /** System calls that make data durable, or rename and delete files. */
 const STEP_CALLS = ['fsync', 'fdatasync', 'pwrite64', 'rename', 'unlink'] as const;
@@ -18,8 +23,8 @@ const STEP_CALLS = ['fsync', 'fdatasync', 'pwrite64', 'rename', 'unlink'] as con
 const CONNECTED = { peers: '01', clients: '03' } as const;
 
 /**
- * A point at which a running kiosk is killed: on entry to a system call, which then does not run, or on exit, before any further code runs.
- * `on` says what the call operates on: the journal, a link to a peer, or a client's socket.
+ * A point at which a running kiosk is killed: either just before a system call runs, or just after it returns. `on` says what the call
+ * operates on: the journal, a link to a peer, or a client's socket.
  */
 export interface CrashPoint {
   readonly calls: string;
@@ -27,7 +32,9 @@ export interface CrashPoint {
   readonly at: 'enter' | 'exit';
 }
 
-/** One system call: the n-th of this name since the kiosk started. `file` is the file's name, with each number replaced by `#`. */
+/**
+ * The nth use of the system call `call` since the kiosk started. `file` is the name of the call's file, with each number replaced by `#`.
+ */
 export interface SyscallStep {
   readonly call: string;
   readonly n: number;
@@ -67,12 +74,16 @@ export function withSyscallLog(file: string): LaunchOptions {
   return underStrace(['-qq', '-y', '-o', file, '-e', `trace=${STEP_CALLS.join(',')}`]);
 }
 
-/** Returns launch options that run the kiosk under strace. -D keeps it our direct child, and --seccomp-bpf keeps untraced calls fast. */
+/**
+ * Returns launch options that run the kiosk under strace. -D keeps the kiosk our direct child, and --seccomp-bpf keeps untraced calls fast.
+ */
 function underStrace(args: readonly string[]): LaunchOptions {
   return { wrapper: ['strace', '-D', '-f', '--seccomp-bpf', ...args], env: ONE_DISK_THREAD };
 }
 
-/** Reads the steps that `withSyscallLog` wrote. A run of the same call on the same kind of file is reduced to its first and last. */
+/**
+ * Reads the steps that `withSyscallLog` wrote. Of consecutive identical calls on the same kind of file, only the first and last are kept.
+ */
 export async function readSteps(file: string): Promise<readonly SyscallStep[]> {
   const counts = new Map<string, number>();
   const steps: SyscallStep[] = [];
@@ -90,12 +101,12 @@ export async function readSteps(file: string): Promise<readonly SyscallStep[]> {
   return steps;
 }
 
-/** Kills a running kiosk the n-th time from now that it makes this system call. Resolves when it has ended. */
+/** Kills a running kiosk when it makes this system call for the nth time, counting from now. Resolves when the kiosk has exited. */
 export async function killAtCall(victim: TestProcess, { call, n }: Pick<SyscallStep, 'call' | 'n'>): Promise<void> {
   await trace(victim, call, [], `signal=KILL:when=${n}`);
 }
 
-/** Kills a kiosk at the next matching crash point. The caller must keep selling, or the kiosk never reaches it. */
+/** Kills a kiosk at the next matching crash point. The caller must keep selling, or the kiosk never reaches that point. */
 export async function crashAt(victim: TestProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
   const files = on === 'journal' ? [await newestSegment(folder)] : await listSockets(victim.pid, on);
   const inject = at === 'enter' ? `delay_enter=${KILL_DELAY_US}:signal=KILL` : `delay_exit=${EXIT_DELAY_US}`;
@@ -113,7 +124,7 @@ async function trace(victim: TestProcess, calls: string, filter: readonly string
     traceLines.push(line);
     if (!line.endsWith('(DELAYED)')) return;
     void victim.end();
-    // Otherwise strace would wait for the delay to end.
+    // Kill strace too, or it would wait for the delay to end.
     tracer.kill('SIGKILL');
   });
   await closed;

@@ -29,12 +29,14 @@ export interface Minimums {
   readonly confirmedShows: number;
 }
 
-/** The longest log that can be checked. In a longer one, a retry may be refused as `expired`, which the model does not predict. */
+/**
+ * The longest log that can be checked. In a longer one, a retry may be refused as `expired`, which the reference model does not predict.
+ */
 const MAX_SLOTS = 50_000;
 
 /**
- * Checks that a history is linearizable. The committed log gives the order of the writes. It must be the same at every kiosk, its results
- * must be those of the reference model, and every response must fit into that order at a time when its client was waiting.
+ * Checks that a history is linearizable. The committed log gives the order of the writes. The log must be the same at every kiosk, and its
+ * results must match the reference model. Every response must be correct at some point in that order while its client was waiting.
  * @returns the violations; in `shortfalls`, the reasons why even a clean run would prove nothing; and statistics
  */
 export function checkHistory({ history, dumps, events }: Evidence, minimums: Minimums) {
@@ -89,7 +91,10 @@ function checkRecording(attempts: readonly Attempt[], findings: Findings): void 
   }
 }
 
-/** A kiosk without a majority must not decide requests or confirm reads. If it still hears the others, it may report their decisions. */
+/**
+ * Checks that a kiosk without a majority neither decides requests nor confirms reads. If it still receives messages from the other kiosks,
+ * it may report their decisions.
+ */
 function checkIsolation(isolation: Isolation, attempts: readonly Attempt[], attemptsById: AttemptsById, findings: Findings): void {
   const { kiosks, hears } = isolation;
   for (const attempt of attempts) {

@@ -15,7 +15,7 @@ const THINK_MS = [5, 60] as const;
 const TIMEOUT_MS = [300, 2_500] as const;
 const RETRY_MS = 40;
 const TRIES_MAX = 4;
-/** The chances that a request with an unknown outcome is retried, and that it is cancelled. Otherwise it is forgotten. */
+/** The probabilities that a client retries or cancels a request with an unknown outcome. If it does neither, it abandons the request. */
 const RETRY_CHANCE = 0.65;
 const CANCEL_CHANCE = 0.2;
 const TICKETS_MAX = 4;

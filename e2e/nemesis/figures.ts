@@ -29,7 +29,10 @@ function countSucceeded(history: readonly HistoryLine[], op: CommandCall['op']):
   return new Set(listAttempts(history, op).flatMap(({ call, outcome }) => (outcome.kind === 'ok' ? [call.requestId] : []))).size;
 }
 
-/** Reports whether a kiosk outside `minority` has completed a sale that was first requested after `since`, in ms of the history's clock. */
+/**
+ * Reports whether a kiosk outside `minority` has completed a sale that was first requested after `since`. `since` is in ms by the history's
+ * clock.
+ */
 export function hasMajoritySold(history: readonly HistoryLine[], minority: readonly KioskId[], since: number): boolean {
   const buys = listAttempts(history, 'buy');
   const earlierIds = new Set(buys.filter(({ start }) => start <= since).map(({ call }) => call.requestId));

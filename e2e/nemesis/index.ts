@@ -12,7 +12,7 @@ import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 const DEFAULT_RUNS = 20;
 const DEFAULT_SECONDS = 20;
 const SECONDS_MAX = 3_600;
-/** The time that a run may take besides its faults: for the bootstrap, the final restart and the check. */
+/** The time that a run may take in addition to its faults. It covers the bootstrap, the final restart and the check. */
 const OVERHEAD_S = 480;
 const SEED_RANGE = 2 ** 31;
 const OPTIONS_FILE = 'options.json';

@@ -6,7 +6,7 @@ import type { FakeClock } from '../harness/clock';
 import { READY_PATTERN, type TestProcess } from '../harness/process';
 import type { Site } from '../harness/site';
 
-/** The time limit for a kiosk's start, which only reads the journal and opens the socket, and so needs no majority. */
+/** The time limit for starting a kiosk. Starting needs no majority, because the kiosk only reads its journal and opens its socket. */
 const START_TIMEOUT_MS = 90_000;
 const TAIL_CHARS = 2_000;
 
@@ -24,7 +24,7 @@ export class Kiosks {
   ) {}
 
   /**
-   * Starts a kiosk unless it is running. Resolves when it is ready, or when it has ended before that.
+   * Starts a kiosk unless it is running. Resolves when the kiosk is ready, or when it exits without becoming ready.
    * @throws Error if the start takes too long
    */
   async start(kiosk: KioskId): Promise<void> {

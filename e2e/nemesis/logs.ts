@@ -16,7 +16,7 @@ export interface LogDump {
   readonly kiosk: KioskId;
   /** The number of this dump among those of the same kiosk, starting at 1. */
   readonly sequence: number;
-  /** Whether the dump must contain the whole log. If not, a prefix of it is correct too. */
+  /** Whether the dump must contain the whole log. If false, any prefix of the log is accepted. */
   readonly complete: boolean;
   readonly entries: readonly LogEntryView[];
 }

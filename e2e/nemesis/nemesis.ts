@@ -47,8 +47,8 @@ export class Nemesis {
   }
 
   /**
-   * Queues a process fault behind the previous one, which a busy machine may undo late. The fault is skipped if its planned time is over
-   * by then.
+   * Queues a process fault behind the previous one, because a busy machine may be late in undoing that one. The new fault is skipped if its
+   * planned time has passed when its turn comes.
    */
   private enqueue(planned: PlannedFault, isOverdue: () => boolean): Promise<void> {
     this.queue = this.queue.then(() => (isOverdue() ? undefined : this.execute(planned)));
@@ -132,7 +132,7 @@ export class Nemesis {
         return hosts.drop(await this.resolve(fault.target), `INPUT -m statistic --mode random --probability ${fault.share}`);
       case 'slow': {
         const kiosk = await this.resolve(fault.target);
-        // A link that is slow already stays slow until the first fault ends.
+        // Skip the fault if the link is slow already. The link recovers when the earlier fault ends.
         if (this.slowKiosks.has(kiosk)) return null;
         this.slowKiosks.add(kiosk);
         await hosts.run(kiosk, `tc qdisc add dev cable${kiosk} root ${SLOW_LINK}`);
@@ -150,7 +150,7 @@ export class Nemesis {
     };
   }
 
-  /** Cuts off a minority, and records the interval so that the checker can verify that it sold nothing. */
+  /** Cuts off a minority, and records the interval so that the checker can verify that the minority sold nothing. */
   private async isolate(kiosks: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
     const heal = await this.cut(kiosks, directions, hosts);
     const start = now();

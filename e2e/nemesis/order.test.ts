@@ -42,7 +42,7 @@ describe('the order that real time allows', () => {
       expect(actual, `seed ${seed}: ${JSON.stringify({ reads, writes })}`).toBe(expected);
       if (!expected) invalidCount += 1;
     }
-    // There must be examples of both results.
+    // The seeds must produce both linearizable and non-linearizable histories.
     expect(invalidCount).toBeGreaterThan(SEED_COUNT / 10);
     expect(invalidCount).toBeLessThan((9 * SEED_COUNT) / 10);
   });

@@ -23,7 +23,7 @@ export interface Read<T> {
   readonly spans: readonly Span[];
   readonly start: number;
   readonly end: number;
-  /** An unconfirmed read may be out of date, but it still can't know the future. */
+  /** True for an unconfirmed read. Such a read may be out of date, but must not include a write that was requested after it ended. */
   readonly mayBeOld: boolean;
   readonly subject: T;
 }
@@ -41,8 +41,8 @@ export function findOutOfOrderWrites<T>(writes: readonly Write<T>[]): { readonly
 
 export interface MisplacedRead<T> {
   /**
-   * A stale read misses a write that was answered before the read began. A read that went back misses something that an earlier read had
-   * seen. A future read includes a write that was requested after the read had ended.
+   * A `stale-read` misses a write that was answered before the read began. A `read-went-back` misses something that an earlier read had
+   * seen. A `future-read` includes a write that was requested after the read had ended.
    */
   readonly kind: 'impossible-read' | 'stale-read' | 'read-went-back' | 'future-read';
   readonly read: Read<T>;
@@ -63,7 +63,8 @@ export function findMisplacedReads<T>(reads: readonly Read<T>[], writes: readonl
     firstUnseen.set(read, unseenWrite);
   }
 
-  // Give each read the lowest possible position. Of the operations that ended before it began, `newest` is the latest in the log.
+  // Give each read the lowest possible position. `newest` is the operation with the highest position among those that ended before the read
+  // began.
   const positions = new Map<Write<T> | Read<T> | undefined, number>(writes.map((write) => [write, write.position]));
   const positionOf = (operation: Write<T> | Read<T> | undefined) => positions.get(operation) ?? 0;
   const byEnd = [...writes, ...reads].sort((a, b) => (a.end > b.end ? -1 : Number(a.end < b.end)));

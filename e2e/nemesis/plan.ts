@@ -127,7 +127,7 @@ export function generatePlan(
   return plan.sort((a, b) => a.at - b.at);
 }
 
-/** Minimum length of a cut, and the pause after it. */
+/** The minimum length of a network cut. `GAP_AFTER_CUT_MS` is the pause that follows it. */
 const CUT_MS = 2_600;
 export const GAP_AFTER_CUT_MS = 900;
 

@@ -25,7 +25,7 @@ export class Replay {
   ) {
     this.model = new Model(events);
     this.recordCounts();
-    // No kiosk loses its data, so a kiosk's id stands for its incarnation.
+    // No kiosk loses its data during a run, so a kiosk's id can serve as its incarnation.
     for (const { slot, commands, members, inForce } of entries) {
       if (members !== undefined && inForce !== undefined) this.model.members = new Map(members.map((kiosk) => [kiosk, String(kiosk)]));
       for (const [index, logged] of commands.entries()) {
@@ -69,8 +69,8 @@ export function toCommand(call: CommandCall, kiosk: KioskId): Command {
 }
 
 /**
- * Finds the client's command that is behind a command in the log. It reports a violation if no client sent it to that kiosk, or if
- * the kiosk told every client that it had not passed the request on.
+ * Finds the client's request that produced a logged command. Reports a violation if no client sent the request to that kiosk, or if the
+ * kiosk told every client that it had not passed the request on.
  * @param attempts all attempts with the command's request id
  */
 export function findSentCommand(logged: LoggedCommand, attempts: readonly CommandAttempt[], findings: Findings): Command | null {
@@ -89,7 +89,8 @@ export function findSentCommand(logged: LoggedCommand, attempts: readonly Comman
       logged,
       ...matchingAttempts,
     );
-  // The model takes the outcome of a membership change from the log, because the leader decides it. `checkMembership` checks it.
+  // The model takes the outcome of a membership change from the log, because the leader decides that outcome. `checkMembership` validates
+  // it separately.
   return {
     ...toCommand(matchingAttempts[0].call, kiosk),
     requestId,

@@ -17,7 +17,7 @@ function toNumber({ slot, index }: Position): number {
   return slot * SLOT_SIZE + index;
 }
 
-/** Returns a write for each command that took effect. It did so after it was first sent, and before it was first answered. */
+/** Returns a write for each command that took effect. The write spans the time from the command's first request to its first response. */
 export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<Attempt>[] {
   return replay.executed.map(({ command, position }) => {
     const attempts = attemptsById.get(('offline' in command && command.offline) || command.requestId)!;
@@ -29,8 +29,8 @@ export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<At
 }
 
 /**
- * Compares the responses to commands with the model, and returns each as a read of its request's result. Such a read is true from the
- * position where the request got that result until the result changed, for example because the sale was cancelled.
+ * Compares the responses to commands with the model, and returns each response as a read of its request's result. The read is true from the
+ * log position at which the request got that result until the result changed, for example because the sale was cancelled.
  */
 export function checkResponses(attemptsById: AttemptsById, replay: Replay, findings: Findings): Read<Attempt>[] {
   return [...attemptsById.values()].flat().flatMap((attempt) => {
@@ -59,9 +59,9 @@ function hasResult({ call, outcome }: CommandAttempt, result: ExpectedResult): b
 }
 
 /**
- * Reports whether an attempt got a final response that the log must confirm. The exception is that a kiosk refuses to print a sale, without
- * asking the log, while it is cancelling that sale. It may do so until it knows the result of the cancellation, unless it already knows
- * that the print claim succeeded.
+ * Reports whether an attempt got a final response that must match the log. That is true of all final responses, with two exceptions. One is
+ * a response that was decided offline. The other is a refusal to print a sale that the same kiosk is still cancelling, because the kiosk
+ * refuses without consulting the log. The second exception does not apply if that kiosk has already granted the same print claim.
  */
 function isFromLog(attempt: CommandAttempt, attemptsById: AttemptsById, { model }: Replay): boolean {
   const { call, kiosk, start, end, outcome } = attempt;
@@ -78,8 +78,8 @@ function isFromLog(attempt: CommandAttempt, attemptsById: AttemptsById, { model 
 }
 
 /**
- * Checks that no ticket has two originals, counting the retries of a claim as one, and that no printed sale is cancelled. This also holds
- * for claims that were made offline. Returns the number of originals.
+ * Checks that no ticket was printed as an original twice, and that no printed sale was cancelled. Retries of a print claim count as one
+ * claim, and offline claims are included. Returns the number of originals.
  */
 export function checkPrints(prints: readonly PrintAttempt[], { model }: Replay, findings: Pick<Findings, 'add'>): number {
   const originals = new Map<string, PrintAttempt>();

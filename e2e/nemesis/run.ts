@@ -34,7 +34,7 @@ import { firstLine } from './sandbox';
 import { type Scenario, type ScenarioResult, type TestSite, waitUntil } from './scenario';
 
 const SECOND_MS = 1_000;
-/** With fewer sales per planned second, a run proves nothing. */
+/** The minimum number of sales per planned second. A run with fewer proves nothing. */
 const MIN_SOLD_PER_S = 3;
 const MIN_SHOWS_PER_S = 1;
 const MIN_FAULTS_PER_S = 0.3;
@@ -204,8 +204,9 @@ function checkFaultCount(plan: readonly PlannedFault[], { done }: Nemesis, secon
 }
 
 /**
- * Makes one cut after the other. Each lasts at least its planned time, and until the majority has sold. That can take seconds: TCP doubles
- * its retransmission timeout during a cut, so links within the majority may still be silent from the cuts before.
+ * Injects the planned network cuts one after another. Each lasts for at least its planned time, and until the majority has made a sale.
+ * That sale can take seconds: TCP doubles its retransmission timeout during a cut, so links within the majority may still be stalled by
+ * earlier cuts.
  */
 async function runCuts(site: TestSite, plan: readonly PlannedFault[]): Promise<void> {
   for (const { fault, lastsMs } of plan) {

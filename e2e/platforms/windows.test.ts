@@ -77,8 +77,8 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   await kill(2);
   await expectSale(3, [4, 5]);
 
-  // Restore kiosk 3 from the copy, which, like kiosk 2, lacks the last sale. Also delete the state outside the data folder, so that, as on
-  // another machine, nothing there reveals that the copy is old.
+  // Restore kiosk 3 from the copy, so that both kiosks 2 and 3 lack the last sale. Also delete the state that is kept outside the data
+  // folder. As on another machine, nothing then reveals that the copy is old.
   await Promise.all([kill(1), kill(3)]);
   await rm(dataFolder(3), { recursive: true });
   await cp(copy, dataFolder(3), { recursive: true, preserveTimestamps: true });

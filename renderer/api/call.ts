@@ -33,7 +33,7 @@ export async function call<N extends RouteName>(route: N, ...[argument]: Argumen
   return reply.value as Result<N>;
 }
 
-/** Calls a route whose result nobody needs. Errors are ignored, such as a refusal because the screen is now locked. */
+/** Calls a route and discards the result. Errors are ignored too, such as a refusal because the screen has just locked. */
 export function notify<N extends RouteName>(route: N, ...argument: Arguments<N>): void {
   call(route, ...argument).catch(() => undefined);
 }

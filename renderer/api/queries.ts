@@ -41,7 +41,9 @@ export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N
   return useQuery(routeQuery(route, ...argument));
 }
 
-/** Reads a sale, and keeps it up to date. Returns null if the id is null or unknown, while loading, and while `isWanted` rejects it. */
+/**
+ * Reads a sale, and keeps it up to date. Returns null if the id is null or unknown, while the sale is loading, or if `isWanted` rejects it.
+ */
 export function useSaleView(id: string | null, isWanted = (_sale: SaleView) => true) {
   const select = (sale: SaleView | null) => (sale !== null && isWanted(sale) ? sale : undefined);
   return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null, select }).data ?? null;
@@ -68,7 +70,10 @@ export function sessionKey({ session: { state, clerk } }: KioskView): string {
 /** Subscribes the cache to updates from the main process. Call it once, before the first query. */
 export function subscribeToKiosk(): void {
   const logPosition = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
-  /** The last pushed result of each route, to which the next patch applies. The cached copy won't do, as call responses overwrite it. */
+  /**
+   * The last pushed result of each route, to which the next patch applies. The query cache can't serve as this base, because responses to
+   * calls overwrite it.
+   */
   const lastResults = new Map<string, object>();
   window.kiosk.onUpdate((route, update) => {
     const base = lastResults.get(route);

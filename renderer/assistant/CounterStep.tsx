@@ -17,7 +17,10 @@ interface Counter {
   readonly update: (change: Partial<MachineChoices>) => void;
 }
 
-/** Keeps this machine's settings for a flow. Until a printer is chosen, it is the system's default, which may be plugged in later. */
+/**
+ * Holds the settings that the user chooses for this machine during set-up. Until a printer is chosen, the system's default printer is used.
+ * The printers are polled, because one may be plugged in later.
+ */
 export function useCounter(template: SiteTemplate | null): Counter {
   const language = useLanguage();
   const printers = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS }).data ?? [];

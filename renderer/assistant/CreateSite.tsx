@@ -17,7 +17,7 @@ import { type FlowProps, Step } from './Step';
 
 const STEPS = ['site', 'manager', 'event', 'counter'] as const;
 
-/** Asks for all that a new site needs. Nothing is written before the last step. */
+/** Asks for everything that a new site needs. Nothing is saved until the last step. */
 export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const [index, setIndex] = useState(0);
   const [locality, setLocality] = useState(() => {
@@ -33,7 +33,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const create = useCall('createSite');
   const texts = messages.assistant;
   const { place, currency, timeZone } = locality;
-  // A template's prices are in its currency's smallest unit, so they would be wrong in another.
+  // Use the template's events only if its currency is the chosen one. In any other currency their prices would be wrong.
   const templateEvents = template?.currency === currency ? template.events : [];
   const step = {
     progress: texts.stepOf(texts.flows.create.title, index + 1, STEPS.length),

@@ -8,10 +8,10 @@ import { CodeField } from './CodeField';
 import { CounterStep, useCounter } from './CounterStep';
 import { type FlowProps, Step } from './Step';
 
-/** The errors after which the inviter may simply not have been found. */
+/** The errors that may mean that the inviting kiosk was not discovered. After one of them, the form also asks for that kiosk's address. */
 const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites', 'join_code_wrong'];
 
-/** Joins a site. The code comes last, so that nothing is left to ask once the site has enrolled this machine. */
+/** Joins a site. The invitation code is asked for last, so that no questions remain once the site has enrolled this machine. */
 export function JoinSite({ template, onBack }: FlowProps) {
   const [hasCounter, setHasCounter] = useState(false);
   const [code, setCode] = useState('');

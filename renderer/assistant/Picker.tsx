@@ -6,7 +6,7 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { type ChoiceProps, TextField } from '../ui/fields';
 import { matchOptions } from './locality';
 
-/** A choice from a long list. The system's own list is too small for a finger, and can't be searched. */
+/** A searchable picker for a long list. The native drop-down list is too small for a finger, and can't be searched. */
 export function Picker({ label, value, options, onChange }: ChoiceProps<string>) {
   const [search, setSearch] = useState<string | null>(null);
   const choose = (next: string) => {

@@ -105,7 +105,10 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
   );
 }
 
-/** Shows whose backup this is. Only a person can tell that it is genuine, by the recovery sheet and by knowing what was stolen. */
+/**
+ * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't decide that: the user
+ * must compare the recovery sheet, and know which kiosks were stolen.
+ */
 function CheckStep({ summary, ...step }: Navigation & { summary: BackupSummary; onNext: () => void }) {
   const { site, at, timeZone, sales, fingerprint, chain } = summary;
   const [isConfirmed, setConfirmed] = useState(false);
@@ -140,7 +143,10 @@ interface NumbersStepProps extends Navigation {
   readonly onNumbers: (numbers: SoldUpTo) => void;
 }
 
-/** Asks for the last ticket numbers, so that what was sold after the backup is not sold again. An empty field has to be confirmed. */
+/**
+ * Asks for the last ticket number sold for each event, so that tickets sold after the backup are not sold again. To leave a field empty,
+ * the user must confirm that nothing more was sold.
+ */
 function NumbersStep({ summary: { events }, initial, onNumbers, ...step }: NumbersStepProps) {
   const [typed, setTyped] = useState(new Map(initial.map(([id, number]) => [id, String(number)])));
   const [isRestUnsold, setRestUnsold] = useState(false);
@@ -171,7 +177,10 @@ function NumbersStep({ summary: { events }, initial, onNumbers, ...step }: Numbe
   );
 }
 
-/** Formats a time with its year, because a stick may hold the backups of several seasons. The default zone is this machine's. */
+/**
+ * Formats the time of a backup. It includes the year, because a USB stick may hold backups from several seasons. The default time zone is
+ * this machine's.
+ */
 function formatBackupTime(at: number, timeZone?: string): string {
   return new Date(at).toLocaleString(messages.locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
 }

@@ -6,23 +6,23 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { type DisplayError, ErrorLine } from '../ui/errors';
 
-/** What the first screen gives each of its three flows. */
+/** The props of the first screen's three flows: creating, joining and restoring a site. */
 export interface FlowProps {
   readonly template: SiteTemplate | null;
-  /** Returns to the three choices. */
+  /** Returns to the choice between the three flows. */
   readonly onBack: () => void;
-  /** Called when the site exists, and its recovery sheet is to be shown. */
+  /** Called once the site has been created or restored, to show its recovery sheet. */
   readonly onDone: () => void;
 }
 
 export interface StepProps {
   readonly title: string;
-  /** The name of the flow, and how far it has got. */
+  /** The name of the flow and the number of the current step. */
   readonly progress: string;
   readonly onBack?: () => void;
-  /** Without it, there is no button that leads on. */
+  /** Called by the Next button. If it is omitted, the step has no such button. */
   readonly onNext?: () => void;
-  /** The label of that button. The default is "Next". */
+  /** The label of the Next button. The default is "Next". */
   readonly next?: string;
   readonly canContinue?: boolean;
   readonly busy?: boolean;
@@ -30,10 +30,13 @@ export interface StepProps {
   readonly children: ReactNode;
 }
 
-/** One question of the first screen. Only its content scrolls, so that the error and the buttons stay above the on-screen keyboard. */
+/**
+ * One step of a flow on the first screen. Only the step's content scrolls, so that the error and the buttons stay above the on-screen
+ * keyboard.
+ */
 export function Step({ title, progress, onBack, onNext, next, canContinue = true, busy = false, error = null, children }: StepProps) {
   const heading = useRef<HTMLHeadingElement>(null);
-  // Screen readers announce the new step, and Tab leads to its first field.
+  // Focus the heading, so that screen readers announce the new step and Tab moves to its first field.
   useEffect(() => {
     heading.current?.focus();
   }, []);
@@ -59,7 +62,7 @@ export function Step({ title, progress, onBack, onNext, next, canContinue = true
             </Button>
           )}
           {onNext !== undefined && (
-            // The second tap of a double tap would confirm the next step unseen.
+            // Ignore the second tap of a double tap, which would confirm the next step before the user has seen it.
             <Button
               type="submit"
               kind="primary"

@@ -1,22 +1,27 @@
 import { makeSlug } from '../features/slug';
 import type { Option } from '../ui/fields';
 
-/** The currencies in use (ISO 4217). Intl's own list also has those that were withdrawn. A code begins with that of its country. */
+/**
+ * The currencies in use (ISO 4217). Intl's own list is unsuitable, because it includes withdrawn currencies. The first two letters of a
+ * currency code are the country code.
+ */
 const CURRENCIES = `AED AFN ALL AMD AOA ARS AUD AWG AZN BAM BBD BDT BHD BIF BMD BND BOB BRL BSD BTN BWP BYN BZD CAD CDF CHF CLP CNY COP CRC
 CUP CVE CZK DJF DKK DOP DZD EGP ERN ETB EUR FJD FKP GBP GEL GHS GIP GMD GNF GTQ GYD HKD HNL HTG HUF IDR ILS INR IQD IRR ISK JMD JOD JPY KES
 KGS KHR KMF KPW KRW KWD KYD KZT LAK LBP LKR LRD LSL LYD MAD MDL MGA MKD MMK MNT MOP MRU MUR MVR MWK MXN MYR MZN NAD NGN NIO NOK NPR NZD OMR
 PAB PEN PGK PHP PKR PLN PYG QAR RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE SOS SRD SSP STN SYP SZL THB TJS TMT TND TOP TRY TTD TWD TZS
 UAH UGX USD UYU UZS VES VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW ZWG`.split(/\s/);
 
-/** The ids that a site must not get: other folders in the user's home folder, and the names that Windows reserves. */
+/**
+ * The ids that a site can't have, because the id names its folder: the other folders beside it, and the file names that Windows reserves.
+ */
 const RESERVED_IDS = ['assistant', 'tools', 'demo', 'con', 'prn', 'aux', 'nul', ...[...'123456789'].flatMap((n) => [`com${n}`, `lpt${n}`])];
 
-/** Makes a site's id, which names its folder, from a name in any script. */
+/** Derives a site's id from its name, which may be in any alphabet. The id is also the name of the site's folder. */
 export function makeSiteId(name: string): string {
   return makeSlug(name, RESERVED_IDS, 'site');
 }
 
-/** Guesses a machine's currency. Its time zone says more than its language, which is often left at American English. */
+/** Guesses a machine's currency. The time zone takes precedence over the language, which is often left at American English. */
 export function guessCurrency(timeZone: string, language: string): string {
   const ofZone = CURRENCIES.find((code) => listCountryZones(code.slice(0, 2)).includes(timeZone));
   if (ofZone !== undefined || timeZone.startsWith('Europe/')) return ofZone ?? 'EUR';
@@ -25,7 +30,7 @@ export function guessCurrency(timeZone: string, language: string): string {
 }
 
 function listCountryZones(region: string): readonly string[] {
-  // Older runtimes have a property instead of the method.
+  // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
   const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });
   return locale.getTimeZones?.() ?? locale.timeZones ?? [];
 }
@@ -44,7 +49,7 @@ export function listTimeZones(chosen: string): readonly Option[] {
   }));
 }
 
-/** Returns the options whose label contains a text, whatever its case and accents. */
+/** Returns the options whose label contains `search`, ignoring case and accents. */
 export function matchOptions(options: readonly Option[], search: string): readonly Option[] {
   const simplify = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().trim();
   return options.filter(({ label }) => simplify(label).includes(simplify(search)));

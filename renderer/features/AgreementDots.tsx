@@ -11,7 +11,7 @@ interface AgreementDotsProps {
 }
 
 /**
- * Shows a dot for each member. It lights up when that kiosk reports that it has the entry of this slot, and fades when the kiosk is
+ * Shows a dot for each member. A dot lights up when its kiosk reports that it has the log entry at `slot`, and fades when the kiosk is
  * offline.
  */
 export function AgreementDots({ kiosks, slot, agreed = [] }: AgreementDotsProps) {

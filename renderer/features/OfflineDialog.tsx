@@ -1,7 +1,7 @@
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 
-/** Shown while the kiosk is offline in place of a dialog that writes to the log, so that nobody counts or pays out money in vain. */
+/** Replaces a dialog that needs the log while the kiosk is offline, so that nobody counts or pays out money that can't be recorded. */
 export function OfflineDialog({ title, onClose }: { title: string; onClose: () => void }) {
   return (
     <Dialog title={title} onClose={onClose}>

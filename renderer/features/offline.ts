@@ -25,7 +25,7 @@ export function localEvents(view: View, now = siteTime()): readonly EventState[]
   });
 }
 
-/** Whether this kiosk is offline and its reserve does not include an event, which may well have tickets left at other kiosks. */
+/** Whether this kiosk is offline and has no reserve for an event. Other kiosks may still have tickets for that event. */
 export function lacksReserve(view: Omit<View, 'events'>, event: string): boolean {
   return isOffline(view) && !view.reserve?.left.some((stock) => stock.event === event);
 }

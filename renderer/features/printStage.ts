@@ -4,7 +4,8 @@ import { isInProgress, needsClerk, type PrintJobView, type PrintReason } from '.
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 
 /**
- * Summarizes the jobs of a print request. A job that has left the queue counts as finished: a clerk has resolved it, or its sale was undone.
+ * Summarizes the jobs of a print request. A job that has left the queue counts as finished, because either a clerk has resolved it or its
+ * sale was undone.
  * @param jobCount how many jobs the request created
  */
 export function printStage(jobs: readonly PrintJobView[], jobCount: number): PrintStage {
@@ -25,7 +26,10 @@ export function mayHavePrinted(job: PrintJobView): boolean {
 
 export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
 
-/** Returns the print progress of a sale of `n` tickets. It uses the local jobs, because the log does not advance without a majority. */
+/**
+ * Returns the print progress of a sale of `n` tickets. It is based on this kiosk's print jobs rather than on the log, which does not
+ * advance without a majority.
+ */
 export function printProgress(jobs: readonly PrintJobView[], n: number, inProgress: boolean): PrintProgress {
   const printedTickets = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
   if (new Set(printedTickets.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';

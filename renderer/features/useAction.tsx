@@ -47,14 +47,20 @@ function useDelayedActions(): readonly ActionView[] {
   return useRoute('actions').data?.actions ?? [];
 }
 
-/** Returns the delayed actions that no screen is waiting for, because their dialog was closed, the page reloaded or the kiosk restarted. */
+/**
+ * Returns the delayed actions that no screen is waiting for. This happens when the action's dialog was closed, the page was reloaded or the
+ * kiosk was restarted.
+ */
 export function useUnwatchedActions(): readonly ActionView[] {
   const actions = useDelayedActions();
   const currentWatches = useSyncExternalStore(subscribe, () => (actions.length > 0 ? watches : null));
   return actions.filter(({ command }) => !currentWatches?.some(({ id }) => id === command.requestId));
 }
 
-/** Tells the main process that the clerk has seen an outcome. If the screen has locked meanwhile, it reappears after unlocking. */
+/**
+ * Tells the main process that the clerk has seen an outcome. If the screen has locked meanwhile, the outcome is shown again after
+ * unlocking.
+ */
 export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
   await whenSeen;
@@ -63,7 +69,10 @@ export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Prom
   updateWatches((watch) => watch.id === id);
 }
 
-/** Resolves at the next tap or key press. The clerk may have walked away from a delayed action, so its outcome counts as seen only then. */
+/**
+ * Resolves at the next tap or key press. The outcome of a delayed action counts as seen only after such input, because the clerk may have
+ * walked away.
+ */
 async function nextInput(): Promise<void> {
   const controller = new AbortController();
   await new Promise<void>((resolve) => {
@@ -116,8 +125,8 @@ export function useAction(onDetach?: () => void): Action {
   const ownWatches = useSyncExternalStore(subscribe, () => (watches.some(isOwn) ? watches : null))?.filter(isOwn) ?? [];
   const delayedActions = useDelayedActions().filter(({ command }) => ownWatches.some(({ id }) => id === command.requestId));
   useEffect(() => () => updateWatches((watch) => watch.owner === owner), [owner]);
-  // Once a newer request is sent, such as the next guest's scan, hand a delayed one over to the Messages dialog. Otherwise its outcome
-  // would be mistaken for that of the newer request.
+  // When a newer request is sent, such as the next guest's scan, hand the older, delayed request over to the Messages dialog. Otherwise its
+  // outcome would be mistaken for that of the newer request.
   const supersededId = delayedActions.find(({ command }) => command.requestId !== latestRequestId.current)?.command.requestId;
   useEffect(() => {
     if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
@@ -148,7 +157,7 @@ export function useAction(onDetach?: () => void): Action {
     const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isListed(watch.id);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
-    // The microtask lets React draw the end of the wait and the caller's result in one render.
+    // Acknowledge in a microtask, so that React shows the end of the wait and the caller's result in a single render.
     else queueMicrotask(() => void acknowledge(watch.id, wasDelayed ? nextInput() : undefined));
     return response;
   };

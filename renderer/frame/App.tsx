@@ -88,7 +88,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const news = useKioskActivity(view);
   const reportNotices = [...useGateNotices(view), ...useReportNotices(view.reserve?.reported ?? null)];
   const till = useQuery({ ...routeQuery('till'), enabled: hasAccess(view.session, ['sell']) });
-  // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
+  // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
   useTouchInput();
   return (

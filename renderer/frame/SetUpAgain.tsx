@@ -8,7 +8,7 @@ import { ErrorLine } from '../ui/errors';
 
 const POLL_MS = 5_000;
 
-/** Offers the first screen to an installed kiosk that can't start because its keys or its site file are missing or damaged. */
+/** Offers to set this machine up again if the installed kiosk can't start because its keys or its site file are missing or damaged. */
 export function SetUpAgain() {
   const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: POLL_MS }).data === true;
   const [isAsking, setAsking] = useState(false);

@@ -94,7 +94,10 @@ export function backupNotices(view: KioskView, now: number): readonly NoticeItem
   return [{ id: 'backup', kind: 'note', title, text }];
 }
 
-/** Returns one notice for all conflicts between gates that no clerk here has dismissed. The Gate screen goes on listing them. */
+/**
+ * Returns a single notice for all tickets that an offline gate admitted in error. A clerk can dismiss the notice, but the Gate screen keeps
+ * listing the tickets.
+ */
 export function useGateNotices({ warnings }: KioskView): readonly NoticeItem[] {
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const conflicts = warnings.filter(isGateConflict).map((warning) => `${capitalize(messages.formatMessage(warning))}.`);
@@ -116,13 +119,15 @@ function offlineNotice(view: KioskView): NoticeItem {
   };
 }
 
-/** Returns a notice about sales that can't be printed now: an offline kiosk keeps printing, but skips sales from before the outage. */
+/**
+ * Returns a notice about sales that can't be printed now. An offline kiosk prints its new sales, but skips those from before the outage.
+ */
 export function unprintableNotices(view: KioskView, saleCount: number): readonly NoticeItem[] {
   if (saleCount === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
 }
 
-/** Formats a report's notes as sentences. Notes with the same cause, such as a price change, are merged into one. */
+/** Formats the notes about reported offline sales as sentences. Notes with the same cause, such as a price change, are merged into one. */
 export function notesText(notes: readonly Note[]): string {
   const groups = new Map<string, Note[]>();
   for (const note of notesToShow(notes)) {
@@ -158,7 +163,10 @@ const REPORT_NOTICE_MS = 30_000;
 
 type Report = NonNullable<LocalReserveView['reported']>;
 
-/** The key that marks a report as dismissed in the session storage, which survives a reload. It changes when the report grows. */
+/**
+ * Returns the session storage key that marks a report as dismissed, so that it stays dismissed after a reload. The key changes when more
+ * sales or notes are added to the report.
+ */
 const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
 
 /** Returns notices for offline sales that have reached the log. A notice with notes stays until a clerk dismisses it. */

@@ -18,7 +18,7 @@ const ACCESS = {
 } as const satisfies Record<string, Access>;
 
 export type Screen = keyof typeof ACCESS;
-/** "Ready for tonight?" has no tab of its own. It belongs to that of the Kiosks screen. */
+/** A screen, or the "Ready for tonight?" page. That page has no tab of its own, and is shown under the Kiosks tab. */
 export type Page = Screen | 'ready';
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 

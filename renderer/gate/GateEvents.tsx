@@ -48,7 +48,7 @@ export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
   );
 }
 
-/** Counts the people inside by the log and this gate's unreported scans. */
+/** Returns how many people are inside: the count in the log, adjusted by this gate's scans that are not in the log yet. */
 function countInside({ reserve }: KioskView, { id, inside = 0 }: EventState): number {
   return Math.max(0, inside + (reserve?.inside.find(({ event }) => event === id)?.n ?? 0));
 }

@@ -7,7 +7,7 @@ describe('the usual end of a hold', () => {
     [{ starts: '2026-12-18T19:00:00Z' }, '2026-12-18T18:30:00.000Z'],
     [{ starts: '2026-12-18T18:00:00Z' }, '2026-12-18T18:00:00.000Z'],
     [{ starts: '2026-12-18T19:00:00Z', salesEnd: '2026-12-18T18:15:00Z' }, '2026-12-18T18:15:00.000Z'],
-    // An event that was reopened after it had ended.
+    // This event is over, but was reopened.
     [{ starts: '2026-12-17T19:00:00Z' }, '2026-12-18T18:00:00.000Z'],
     [{}, '2026-12-18T18:00:00.000Z'],
   ])('of %j is %s', (event, end) => {

@@ -7,7 +7,10 @@ const HUMAN_PAUSE_MS = 300;
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 /** The longest average pause between the keys of a ticket code that still counts as a scan. */
 const PREFIX_PAUSE_MS = 100;
-/** The shortest product barcodes have six digits. That many keys with a shorter average pause than `BARCODE_PAUSE_MS` count as a scan. */
+/**
+ * A burst of keys counts as a scan if it has at least this many keys, with an average pause below `BARCODE_PAUSE_MS`. The shortest product
+ * barcodes have six digits.
+ */
 const BARCODE_LENGTH_MIN = 6;
 const BARCODE_PAUSE_MS = 35;
 /** A scan ends after this long without a key. It is generous, because a busy machine may delay key events. */

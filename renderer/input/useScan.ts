@@ -55,7 +55,8 @@ export function interceptScans(): void {
 
 async function deliver({ keys, text }: Scan): Promise<void> {
   if (scanHandler === null || document.querySelector('dialog[open]') !== null) return;
-  // The scanner's keyboard layout is unknown, so if the two readings differ, check the code's signature to find the right one.
+  // The scanner's keyboard layout is unknown, so the scan was decoded with both the US layout and this machine's. If the results differ,
+  // check the code's signature to find the right one.
   const verification = keys === text ? null : await send({ op: 'verify', code: text });
   scanHandler?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? keys : text);
 }
@@ -69,8 +70,8 @@ function readField(element: Element): string | null {
 const SCAN_TARGET_ATTRIBUTE = 'data-takes-scans';
 
 /**
- * Sends a scanner's text to this field, unless somebody is typing into another one. A scanner types wherever the focus is. Without this,
- * its letters could be lost, and its Enter could press a button.
+ * Sends a scanner's input to this field, unless somebody is typing into another one. Otherwise the input would go to whichever element has
+ * the focus, where letters could be lost and the final Enter could press a button.
  */
 export function useScannerField(field: RefObject<HTMLInputElement | null>): void {
   useLayoutEffect(() => {

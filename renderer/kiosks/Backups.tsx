@@ -13,12 +13,12 @@ import { TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 
-/** How often the list of drives is read again while it is shown, so that a stick appears when it is plugged in. */
+/** How often the list of drives is refreshed while it is shown, so that a USB stick appears when it is plugged in. */
 const DRIVES_POLL_MS = 3_000;
 
 type Step = 'state' | 'target' | 'sheet';
 
-/** Opens this kiosk's automatic backups and the recovery sheet. */
+/** A button that opens the dialogs for this kiosk's automatic backups and for the recovery sheet. */
 export function BackupsButton({ view }: { view: KioskView }) {
   const [step, setStep] = useState<Step | null>(null);
   const back = () => setStep('state');

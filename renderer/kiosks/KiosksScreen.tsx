@@ -51,7 +51,7 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
           <NewsList news={news} timeZone={view.site.timeZone} />
         </div>
         <div className="kiosk-cards">
-          {/* The demo is about the kiosks that are listed already, so there they come first. */}
+          {/* In the demo, the site's buttons go below the kiosk cards, because the cards matter most there. */}
           {!view.session.demo && siteActions}
           <ul className="kiosk-cards">
             {view.kiosks.map((kiosk) => (
@@ -98,7 +98,7 @@ function NewsList({ news, timeZone }: { news: readonly KioskActivity[]; timeZone
   );
 }
 
-/** What can be done for the site as a whole and for this machine, and what one failure would cost a small site. */
+/** Shows the buttons that concern the whole site or this machine. For a small site, it also warns what would happen if one kiosk failed. */
 function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlow' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;

@@ -82,7 +82,7 @@ export function useMembershipChange(visible: boolean) {
       const response = await change.run({ ...request, id }, approval);
       setState(response === null ? { kind: 'none' } : stateAfterResponse(request, response));
     },
-    /** Hides the outcome of the last change, which a flow is about to make out of date. */
+    /** Hides the outcome of the last change. It is called before a guided flow, which would make that outcome out of date. */
     dismiss: () => setState((old) => (old.kind === 'working' ? old : { kind: 'none' })),
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });

@@ -9,7 +9,10 @@ export interface LogWindow {
   readonly oldest: Slot;
 }
 
-/** Returns the section to list, which ends at `anchor`, or at the newest entry if that is null. An empty log gives newest 0, oldest 1. */
+/**
+ * Returns the section of the log to list. Its newest slot is `anchor`, or the last applied slot if `anchor` is null. For an empty log,
+ * `newest` is 0 and `oldest` is 1.
+ */
 export function logWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
   const newest = Math.min(anchor ?? applied, applied);
   return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };

@@ -39,7 +39,7 @@ function ticketKey({ event, number }: { readonly event: string; readonly number:
 
 /** Previews a sale's tickets, lets the clerk choose tickets and a printer, and shows the progress. */
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
-  /** Tickets that the clerk has selected or deselected. By default those not printed yet are selected. */
+  /** Tickets that the clerk has selected or deselected. By default, the tickets that have not been printed yet are selected. */
   const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
   /** The printer and paper selected in this dialog. If there is no selection, or its printer is gone, the kiosk's default is used. */
   const [choice, setChoice] = useState<PrintChoice | null>(null);
@@ -169,7 +169,10 @@ function toPrinterOption(printer: PrinterView) {
   return { value: name ?? PDF_FOLDER_OPTION, label: printerName(printer) + problem };
 }
 
-/** Returns the selected tickets. Unless the clerk has chosen otherwise, these are the unprinted ones, or all if none is unprinted. */
+/**
+ * Returns the selected tickets. By default these are the unprinted tickets, or all tickets if every one has been printed. `overrides` has
+ * the clerk's own choices.
+ */
 function selectedTickets(tickets: readonly TicketDocument[], overrides: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
   const allPrinted = tickets.every(({ onPaper }) => onPaper);
   return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (allPrinted || !ticket.onPaper));

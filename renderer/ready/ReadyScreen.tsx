@@ -7,7 +7,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { PageHeader, ScrollRegion } from '../ui/layout';
 
-/** How often the ages of the backups are updated. Everything else comes with the view. */
+/** How often the displayed ages of the backups are updated. Everything else is updated whenever the view changes. */
 const AGE_INTERVAL_MS = 5_000;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
 

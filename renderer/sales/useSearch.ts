@@ -14,8 +14,8 @@ const EXTRA_ROWS_MAX = 300;
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
 /**
- * Pins the oldest end of a result list, so that new sales don't push rows out. `until` is the page cursor at which the list ends,
- * `rowCount` is its expected length when it was pinned, and `queryKey` is the key of its query.
+ * Pins the oldest end of a result list, so that new sales don't push rows out. `until` is the page cursor at which the list ends.
+ * `rowCount` is the expected number of rows at the time of pinning. `queryKey` identifies the search.
  */
 interface ListEnd {
   readonly queryKey: string;
@@ -80,8 +80,8 @@ export function singleMatch(results: readonly SaleView[] | null, text: string): 
 }
 
 /**
- * Returns the sale whose details are shown. A new scan never shows the previous ticket's sale. A sale that no longer matches the filters,
- * for example because it was just voided, stays until the search text changes.
+ * Returns the sale whose details are shown. After a new scan, the previous ticket's sale is never shown. A sale that no longer matches the
+ * filters, for example because it was just voided, stays visible until the search text changes.
  */
 export function saleToShow(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.

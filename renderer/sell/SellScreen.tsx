@@ -180,7 +180,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             selection={{ event: event?.id, category: category?.id }}
             onChoose={order.chooseLine}
             onCart={(next) => {
-              // When the cart is emptied, dismiss the previous result. If it reappeared, it would look as if this cart had been sold.
+              // When the cart is emptied, dismiss the previous sale's result. Otherwise that result would reappear, as if this cart had
+              // been sold.
               if (next.length === 0) sale.dismiss();
               order.setCart(next);
             }}

@@ -60,8 +60,8 @@ export interface SellContext {
 }
 
 /**
- * Returns why the cart can't be sold, or null if it can. Too few tickets is a reason only offline: otherwise this kiosk's count may be
- * stale, and the log decides.
+ * Returns why the cart can't be sold, or null if it can. A cart with more tickets than are left is blocked only while the kiosk is offline.
+ * Online, this kiosk's count may be stale, so the sale is sent and the log decides.
  */
 export function findDisabledReason({
   view,

@@ -37,7 +37,7 @@ export function useOrder(allEvents: readonly EventState[]) {
   }, [cart, holdId, tender]);
 
   const defaultEvent = events.find(canBeSold) ?? events[0];
-  // Pin the default as the selection, so that it does not switch to another event when this one sells out.
+  // Store the default event as the selection, so that the selection does not jump to another event when this one sells out.
   if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id, category: null });
   const event = events.find(({ id }) => id === selection?.event) ?? defaultEvent ?? null;
   const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;

@@ -50,8 +50,8 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
 }
 
 /**
- * Returns a smaller cart to offer after a `not_enough` refusal, or null. The refusal has the count of only one event, so an order for
- * several events uses this kiosk's own counts.
+ * Returns a smaller cart to offer after a `not_enough` refusal, or null. The refusal gives the remaining tickets of only one event, so an
+ * order for several events is reduced using this kiosk's own counts.
  */
 export function reducedOffer(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
@@ -109,7 +109,10 @@ export type Sale = ReturnType<typeof useSale>;
 export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
-  /** The sale's state. It starts as null unless a sale is resumed. While it is null, the last sale before the reload or lock is loaded. */
+  /**
+   * The state of the current sale. It is initially null, unless a pending sale is resumed. While it is null, the screen loads the last sale
+   * from before the reload or screen lock.
+   */
   const [storedState, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 
   const saleId = storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null;
@@ -137,7 +140,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     if (resumedSale !== null) void sell(resumedSale);
   }, []);
 
-  // A cancellation gets no response while offline. So once it is saved, move the sale to the Messages dialog and let the next one begin.
+  // An offline kiosk gets no response to a cancellation. So once the cancellation is saved, move the sale to the Messages dialog and let
+  // the next sale begin.
   const abandonedSale = isOffline(view) && state.kind === 'cancelling' ? state.pending : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each sale
   useEffect(() => {
@@ -183,7 +187,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       if (response?.ok === false) toast(refusalError(response));
     },
     dismiss: () => canBeginSale(state) && transition({ kind: 'idle' }),
-    /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
+    /** Undoes a sale without asking for a reason. Resolves with true if the undo was refused and the refund dialog should open instead. */
     async undo(sale: string) {
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';

@@ -24,7 +24,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const [shiftToCount, setShiftToCount] = useState<ShiftView | null>(null);
   /** The number of the shift that was just closed on this screen, so that its closing (Z) report can be shown. */
   const [closedShiftNumber, setClosedShiftNumber] = useState<number | null>(null);
-  // When the clerk's next shift is opened, here or elsewhere, the screen shows that one.
+  // When the clerk's next shift is opened, on this screen or elsewhere, switch to the new shift.
   const [latestShiftNumber, setLatestShiftNumber] = useState(session.shift?.shift);
   if (session.shift !== null && session.shift.shift !== latestShiftNumber) {
     setLatestShiftNumber(session.shift.shift);

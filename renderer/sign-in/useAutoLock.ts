@@ -34,13 +34,19 @@ function now(): Moment {
   return { wall: Date.now(), monotonic: performance.now() };
 }
 
-/** A moment on two clocks, in ms: the machine's, which includes sleep, and the page's, which nobody can change. */
+/**
+ * A moment on two clocks, in ms. The wall clock keeps running while the machine sleeps. The monotonic clock does not, but nobody can set
+ * it.
+ */
 interface Moment {
   readonly wall: number;
   readonly monotonic: number;
 }
 
-/** Returns the idle time by whichever clock has advanced more: sleep stops the page's clock, and the machine's clock can be set back. */
+/**
+ * Returns the idle time by whichever clock has advanced more. Neither is enough alone: the monotonic clock stops during sleep, and the wall
+ * clock can be set back.
+ */
 export function idleMs(since: Moment, now: Moment): number {
   return Math.max(now.wall - since.wall, now.monotonic - since.monotonic);
 }

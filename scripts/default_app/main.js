@@ -41,7 +41,7 @@ try {
     internalApp.setAppPath(folder);
   }
   const entry = loader._resolveFilename(folder, null, true);
-  // Awaited as in a packaged application, so that a top-level `await app.whenReady()` hangs here too.
+  // Await the import, as a packaged application does. A top-level `await app.whenReady()` then hangs in development just as it would there.
   await import(pathToFileURL(entry).href);
 } catch (error) {
   console.error('The application threw an error while it was loaded:\n', error);

@@ -80,7 +80,8 @@ function computeChecksums(root) {
 }
 
 /**
- * Writes electron-builder's script as a maintainer script that runs only for the actions in `actions`. dpkg also calls it for others.
+ * Writes electron-builder's script as a Debian maintainer script. dpkg calls such a script for many actions, so a guard is added that skips
+ * all but those in `actions`.
  * @param {string} target
  * @param {string | undefined} source
  * @param {readonly string[]} actions

@@ -4,13 +4,14 @@ import { run } from '../setup/command.mjs';
 import { builtProgramPath } from '../setup/paths.mjs';
 
 /**
- * Writes the template that a site's packages carry, and returns its path and the folder for those packages.
+ * Writes the site template to include in a site-specific package. Returns the template's path and the output folder for the site's
+ * packages.
  * @param {string} source a site's folder, a site file or a template
  * @param {string} releaseFolder the folder of all packages
  * @throws SetupError if the source is invalid
  */
 export async function prepareSite(source, releaseFolder) {
-  // This also checks that the site's id is a plain name, so that it can be used in a path.
+  // `site template` also checks that the site's id is a plain name, so the id is safe to use in a path.
   const text = await run(process.execPath, [builtProgramPath('cli'), 'site', 'template', source]);
   const template = path.join(releaseFolder, '.made', 'template.json');
   mkdirSync(path.dirname(template), { recursive: true });

@@ -17,8 +17,8 @@ export function run(command, args, { cwd, env, timeoutMs } = {}) {
   return new Promise((resolve, reject) => {
     const interrupt = () => {
       child.once('close', () => process.exit(INTERRUPTED_STATUS));
-      // Kill npm outright: after SIGINT it keeps removing packages for a minute, even those that the next set-up installs. Other commands
-      // get SIGINT and may finish cleanly, because a killed dpkg has to be repaired by hand.
+      // Kill npm outright. After SIGINT it would keep removing packages for a minute, including those that the next set-up installs. Other
+      // commands get SIGINT and may finish cleanly, because a killed dpkg has to be repaired by hand.
       child.kill(command === 'npm' ? 'SIGKILL' : 'SIGINT');
     };
     // Install the handlers before the command starts, so that a signal never ends this process and leaves the command running.

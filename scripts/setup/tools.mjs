@@ -8,7 +8,8 @@ import { cacheFolder } from './paths.mjs';
 import { log, SetupError, step } from './report.mjs';
 
 /**
- * A program that the tests need on Linux x64, and that neither Debian nor its makers' npm packages offer. It is kept in the user's cache.
+ * A program that the tests need on Linux x64, but that is available neither from Debian nor as an official npm package. It is kept in the
+ * user's cache.
  * @typedef {object} Tool
  * @property {string} conda the package on conda-forge, as name=version
  * @property {string} platform conda's name of the system that it is built for

@@ -49,7 +49,10 @@ export function makeDemoSite() {
   return { site, isNew: !existed };
 }
 
-/** If the demo site is of version 0.1.0, whose kiosks have no keys of their own, moves it into a subfolder. @param {string} folder */
+/**
+ * Moves the demo site into a subfolder if it was created by version 0.1.0, whose kiosks had no keys of their own.
+ * @param {string} folder
+ */
 export function setOldDemoAside(folder) {
   if (readJson(path.join(folder, 'site.json')).kiosks[0].keys !== undefined) return;
   const target = path.join(folder, OLD_DEMO_FOLDER);
@@ -96,14 +99,14 @@ export async function renewSeason(siteFile) {
 }
 
 /**
- * Makes sure that only one `npm start` uses a demo folder. Returns a function that releases it. The lock of a dead process is taken
- * over.
+ * Takes a lock, so that only one `npm start` uses the demo folder. Returns a function that releases the lock. The lock of a dead process is
+ * taken over.
  */
 export function lockDemo() {
   const folder = demoFolder();
   mkdirSync(folder, { recursive: true });
   const file = path.join(folder, LOCK_FILE);
-  // Write a draft and hard-link it into place, so that the lock file is never seen empty.
+  // Write a temporary file and hard-link it into place, so that the lock file is never seen empty.
   const tempFile = `${file}.${process.pid}`;
   for (let attempt = 0; attempt < 2; attempt += 1) {
     try {

@@ -10,7 +10,7 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
 /**
- * The example's events with new dates: the first one begins within the next 24 hours. Their ids begin with their date.
+ * Returns the example site's events, moved so that the first one begins within the next 24 hours. Each event's id begins with its new date.
  * @param {number} now ms since 1970
  */
 export function createSeason(now) {

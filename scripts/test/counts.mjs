@@ -79,7 +79,7 @@ export function countNemesis(report) {
   };
 }
 
-/** The most failed tests that are retried. If more fail, a slow machine is not a likely cause. */
+/** The maximum number of failed tests that are retried. If more fail, a slow machine is not a likely cause. */
 const RETRIED_TESTS_MAX = 2;
 
 /**

@@ -9,7 +9,7 @@ export interface ActionView {
   readonly command: CommandView;
   /** The final response; null while the outcome is unknown. */
   readonly response: Response | null;
-  /** True if a cancellation has been saved. The action can still take effect until that cancellation is in the log. */
+  /** True if a request to cancel the action has been saved. The action can still take effect until the cancellation is in the log. */
   readonly cancelling: boolean;
   /** The current step of a membership change. */
   readonly progress: ProgressResponse | null;

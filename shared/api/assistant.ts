@@ -30,7 +30,10 @@ export const newSiteSchema = z.strictObject({
 });
 export type NewSite = z.infer<typeof newSiteSchema>;
 
-/** What an installer for one site fills in on the first screen. Parsing drops all other fields, such as a site file's uid and keys. */
+/**
+ * The values that a site-specific installer fills in on the first screen. Parsing drops all other fields, such as a site file's uid and
+ * keys.
+ */
 export const siteTemplateSchema = z.object({
   site: siteIdSchema,
   ...localitySchema.shape,
@@ -41,10 +44,10 @@ export const siteTemplateSchema = z.object({
 export type SiteTemplate = z.infer<typeof siteTemplateSchema>;
 
 export interface AssistantState {
-  /** Null if this program was not packaged for one site. */
+  /** The defaults from a site-specific installer, or null if this is the general package. */
   readonly template: SiteTemplate | null;
-  /** The site for which release 0.1.0 has set this machine up, or null. */
+  /** The site that release 0.1.0 had set up on this machine, or null if there is none. */
   readonly oldSite: string | null;
-  /** Set once the site is created or restored, so that a reloaded page shows the sheet again. */
+  /** Set once the site is created or restored, so that the page shows the recovery sheet again after a reload. */
   readonly finished: { readonly sheet: RecoverySheet; readonly choices: MachineChoices } | null;
 }

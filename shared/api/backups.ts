@@ -1,38 +1,49 @@
 import type { KioskId } from '../ballot';
 
-/** A backup on a drive, or an old data folder of this machine, before it is opened. */
+/**
+ * Something that a site can be restored from: a backup file on a drive, or an old data folder on this machine. It has not been opened yet.
+ */
 export interface FoundBackup {
   readonly path: string;
-  /** The name of the file, or of the site's folder and the data folder. */
+  /** The name of the backup file or, for a data folder, the names of the site's folder and of the data folder. */
   readonly name: string;
   /** The name of the drive, or null for a data folder. */
   readonly drive: string | null;
   /** When it was last written, in ms since 1970. */
   readonly at: number;
-  /** Whether it takes the backup code to open it. */
+  /** True if the backup code is needed to open it. */
   readonly isEncrypted: boolean;
 }
 
-/** A kiosk in the chain that leads from a backup's signer to the root of the site. */
+/**
+ * A kiosk in a backup's chain of enrolments. The chain leads from the kiosk that signed the backup to the kiosk that created or restored
+ * the site.
+ */
 export interface ChainKiosk {
   readonly kiosk: KioskId;
   readonly name: string;
   readonly isStolen: boolean;
 }
 
-/** What a person must see of a verified backup before it is restored. */
+/** The details of a verified backup that the user must check before restoring it. */
 export interface BackupSummary {
   readonly site: string;
   readonly uid: string;
   readonly timeZone: string;
-  /** When the backup was written, or for a data folder the time of its last entry, in ms since 1970. */
+  /** When the backup was written or, for a data folder, the time of its last log entry, in ms since 1970. */
   readonly at: number;
-  /** To be compared with the recovery sheet. It is null for a data folder, which is not signed, and for a backup of version 0.1.0. */
+  /**
+   * The site's fingerprint, which the user compares with the recovery sheet. It is null for a data folder, which is not signed, and for
+   * a backup from version 0.1.0.
+   */
   readonly fingerprint: string | null;
   /** The kiosk that signed the backup, then the one that enrolled it, and so on. It is empty if `fingerprint` is null. */
   readonly chain: readonly ChainKiosk[];
   readonly sales: number;
-  /** The events that have tickets left. With `downward`, the highest number is sold first, so the lowest that was seen counts. */
+  /**
+   * The events that have tickets left. If `downward` is true, the event is sold from the highest number down, so its most recent ticket is
+   * the one with the lowest number.
+   */
   readonly events: readonly {
     readonly id: string;
     readonly name: string;
@@ -43,11 +54,14 @@ export interface BackupSummary {
   }[];
 }
 
-/** A mounted drive other than the system's. */
+/** A mounted drive other than the system drive. */
 export interface Drive {
   readonly path: string;
   readonly name: string;
 }
 
-/** A site's last good backup is old after this long. One is due every day, so a few hours without the stick are not a reason to warn. */
+/**
+ * The age at which a site's last good backup causes a warning. Backups are daily, and the extra hours allow for a USB stick that is
+ * unplugged for a while.
+ */
 export const BACKUP_OLD_MS = 36 * 60 * 60 * 1_000;

@@ -10,7 +10,10 @@ type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<
   ReturnType<Extract<KnownLoggedDefinition, { op: O }>['view'][Part]>
 >;
 
-/** A command without its secrets, as a discriminated union over `op`. If the command was executed offline, `offline` is its request id. */
+/**
+ * A command without its secrets, as a discriminated union over `op`. If the command was executed offline and reported later, `offline` is
+ * the id of the original request.
+ */
 export type CommandView<O extends Op = Op> = {
   [K in O]: Readonly<Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'approver' | 'at'> & { op: K; offline?: string | undefined }> &
     PublicFields<K, 'command'>;
@@ -38,7 +41,7 @@ export interface LogEntryView {
   readonly members?: readonly KioskId[];
   readonly events?: readonly { readonly id: string; readonly capacity: number }[];
   readonly generation?: number;
-  /** For a recovery: tickets up to these numbers, in selling order, are not sold again. */
+  /** For a recovery: for each event, the tickets up to number `upTo`, in selling order, are withheld from sale. */
   readonly heldBack?: readonly { readonly event: string; readonly upTo: number }[];
   /** For a version entry: the command version that later entries may use. */
   readonly version?: number;

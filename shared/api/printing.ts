@@ -97,7 +97,7 @@ export const JOBS_LISTED_MAX = 50;
 /** The print queue and the printers. The version increases with each change. */
 export interface PrintQueueView {
   readonly version: number;
-  /** All jobs, including finished ones, of the sales that a screen can list and of the most recently queued sales. Oldest first. */
+  /** The jobs of the sales that a screen can list and of the most recently queued sales, oldest first. Finished jobs are included. */
   readonly jobs: readonly PrintJobView[];
   /** How many jobs need a clerk's decision, and how many are in progress. Both counts include jobs that are not in `jobs`. */
   readonly needClerk: number;

@@ -1,4 +1,4 @@
-/** What it takes to restore a site from a backup. It is secret, and is kept on paper, away from the kiosks and the backups. */
+/** The details needed to restore a site from a backup. The sheet is secret, and is kept on paper, away from the kiosks and the backups. */
 export interface RecoverySheet {
   /** The site's name. */
   readonly site: string;

@@ -19,7 +19,7 @@ export const searchQuerySchema = z.strictObject({
   shift: z.int().min(1).optional(),
   /** The `next` value of the previous page, to continue from there. */
   before: z.int().min(0).optional(),
-  /** The `next` value of an earlier search. It makes this search stop at the same row as that one did. */
+  /** The `next` value of an earlier search. The results then end at the same row as the results of that search. */
   until: z.int().min(0).optional(),
   limit: z.int().min(1).max(SEARCH_SALES_MAX),
 });
@@ -44,7 +44,7 @@ export interface Figures {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
-  /** The number of fully refunded sales. Each counts at the time its last ticket is refunded. */
+  /** The number of fully refunded sales. A sale is counted in the period in which its last ticket was refunded. */
   readonly backSales: number;
   readonly backTickets: number;
   readonly backCents: number;
@@ -74,7 +74,9 @@ export interface SalesReport {
 export interface MembershipChange {
   readonly slot: Slot;
   readonly kind: 'founding' | 'configuration' | 'recovery';
-  /** The change, such as `add 4`. It is null for the bootstrap entry, for a recovery, or if this kiosk lacks that part of the log. */
+  /**
+   * The change, such as `add 4`. It is null for the bootstrap entry and for a recovery, and also if this kiosk lacks that part of the log.
+   */
   readonly change: string | null;
   readonly members: readonly KioskId[];
   readonly generation: number;

@@ -24,8 +24,8 @@ export interface KioskSummary {
   readonly name: string;
   readonly address: string;
   /**
-   * The kiosk's membership status. `joining`: it was added, but that change is not in force yet. `lost`: it is a member that has lost its
-   * data. `none`: it is neither connected nor a member.
+   * The kiosk's membership status. `joining` means that the kiosk was added, but the change is not in force yet. `lost` is a member that
+   * has lost its data. `none` is a kiosk that is neither connected nor a member.
    */
   readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
   readonly leader: boolean;
@@ -38,22 +38,26 @@ export interface KioskSummary {
   readonly lag: number | null;
   /** The time since the kiosk was last heard from, coarsely rounded, or null if it has been silent since the local kiosk started. */
   readonly heardMs: number | null;
-  /** The kiosks that it reports being connected to, or null if it does not respond. */
+  /** The peers that the kiosk reports being connected to, or null if the kiosk is not responding. */
   readonly reaches: readonly KioskId[] | null;
   /** The kiosk's printer, or null if the kiosk is not connected or runs without a window. */
   readonly printer: ChosenPrinter | null;
-  /** What it last said about itself, even if it is no longer connected. Null if it has said nothing since the local kiosk started. */
+  /** The kiosk's latest status report, which is kept after it disconnects. It is null if none has arrived since the local kiosk started. */
   readonly report: KioskReport | null;
   /**
-   * Which kiosk enrolled it; null for a kiosk that created or restored the site. The clerk and the time, in ms since 1970, are null unless
-   * the log has the enrolment.
+   * How the kiosk was enrolled, or null if it created or restored the site. `by` is the kiosk that enrolled it. `clerk` and `at` (in ms
+   * since 1970) are null if the enrolment is not in the log.
    */
   readonly enrolment: { readonly by: KioskId; readonly clerk: string | null; readonly at: number | null } | null;
-  /** The kiosks that it has enrolled, directly or not. The local kiosk and those that are locked out anyway are left out. */
+  /**
+   * The kiosks that this one has enrolled, directly or indirectly. The list omits the local kiosk and kiosks that are already locked out.
+   */
   readonly enrolled: readonly KioskId[];
-  /** True if it is enrolled, and adds itself to the members as soon as it is linked. */
+  /** True if the kiosk is enrolled and will add itself to the members as soon as it is connected. */
   readonly joining: boolean;
-  /** Whether it is entered as stolen: in the log, or so far only at the local kiosk. */
+  /**
+   * Where the kiosk is marked as stolen: in the log (`logged`), or so far only at the local kiosk (`here`). It is null if it is not marked.
+   */
   readonly stolen: 'logged' | 'here' | null;
 }
 
@@ -128,7 +132,7 @@ export interface SaleView {
   /** The time of the sale according to the log, in ms since 1970. */
   readonly at: number;
   readonly status: SaleStatus;
-  /** Set for an offline sale that is only in this kiosk's ledger so far. `slot` is then the slot of its reserve. */
+  /** Set for an offline sale that is only in this kiosk's ledger so far. `slot` is then the slot in which the reserve was lent. */
   readonly unreported?: true;
   readonly total: number;
   readonly payment: PaymentDetails;

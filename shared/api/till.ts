@@ -4,7 +4,10 @@ import { requestIdSchema, saleIdSchema } from '../domain/ids';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 
-/** The largest quantity in a cart line. It is above the limit for one sale, so that the screen can show an excessive entry and flag it. */
+/**
+ * The largest quantity in a cart line. It is higher than the limit for one sale, so that the screen can show a quantity that is too large
+ * and explain the limit.
+ */
 const MAX_LINE_QUANTITY = 999;
 
 const cartLineSchema = z.strictObject({

@@ -7,9 +7,9 @@ import { requireOneArgument } from './parsing';
 export interface BackupState {
   /** The drive or folder that a manager has chosen, or null if this kiosk makes no backups. */
   readonly target: string | null;
-  /** When the last verified backup was begun, in ms since 1970 by this kiosk's clock, or null if there is none. */
+  /** When the last verified backup was started, in ms since 1970 by this kiosk's clock, or null if there is none. */
   readonly lastGoodAt: number | null;
-  /** Why the last attempt has failed, or null if it has not. */
+  /** Why the last attempt failed, or null if it did not fail. */
   readonly error: LocalizedMessage | null;
   readonly isRunning: boolean;
 }

@@ -65,7 +65,10 @@ const commandSchema = z.strictObject({
   secret: saleSecretSchema.optional(),
   /** The shift whose drawer gets the money. */
   shift: shiftNumberSchema.optional(),
-  /** Set if the selling kiosk owns the sale, so no other may print its originals or cancel it. See "Printing" in docs/reserves.md. */
+  /**
+   * Set if the selling kiosk owns the sale, which means that no other kiosk may print the original tickets or cancel the sale. See
+   * "Printing" in docs/reserves.md.
+   */
   own: z.literal(true).optional(),
 });
 

@@ -17,7 +17,7 @@ export type CancelRequest = z.infer<typeof requestSchema>;
 export type CancelCommand = z.infer<typeof commandSchema>;
 export interface CancelResult extends AppliedResult<'cancel'> {
   readonly target: RequestId;
-  /** The sale that was cancelled, or null if the target request had sold nothing. In that case it can no longer take effect. */
+  /** The sale that was cancelled, or null if the target request had sold nothing. In that case the request can no longer take effect. */
   readonly sale: string | null;
   readonly items: readonly SoldItem[];
 }
@@ -25,7 +25,7 @@ export interface CancelResponse extends ResponseTo<CancelResult> {
   readonly tickets: readonly number[];
 }
 
-/** Cancels a request, so that it never takes effect. If it has already sold tickets, they return to the pool. */
+/** Cancels a request, so that it never takes effect. If the request has already sold tickets, they return to the pool. */
 export const cancel = {
   op: 'cancel',
   // Clerks can cancel only pending requests. A completed sale must be refunded instead, so that it shows up in the shift's report.

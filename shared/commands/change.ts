@@ -32,8 +32,8 @@ const commandSchema = z.strictObject({
   ...recallFields,
   change: changeSchema,
   /**
-   * The outcome that the leader decided, if the membership stays the same. The command is then logged in an ordinary batch rather than as a
-   * configuration entry.
+   * Set by the leader if the command leaves the membership unchanged, and gives the outcome. Such a command is logged in an ordinary batch
+   * rather than as a configuration entry.
    */
   outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });

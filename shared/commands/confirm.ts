@@ -9,7 +9,10 @@ const fields = {
   op: z.literal('confirm'),
   sale: saleIdSchema,
   ...printTargetFields,
-  /** Set if printing failed. It lists the copy number of each claim to release. A claim is kept if a later claim has been made. */
+  /**
+   * Set if printing failed, to release the print claims. It lists the copy number of each claim. A claim is not released if the ticket has
+   * been claimed again since.
+   */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
 const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
@@ -22,8 +25,8 @@ export interface ConfirmResult extends AppliedResult<'confirm'> {
 }
 
 /**
- * Records whether tickets were actually printed. If they were, no other kiosk offers to print them. If they were not, their claims are
- * released, so that the next print is not marked as a copy. Only the print queue issues this command.
+ * Records whether tickets were actually printed. Once they are confirmed as printed, no other kiosk offers to print them. If printing
+ * failed, their print claims are released, so that the next print is not marked as a copy. Only the print queue issues this command.
  */
 export const confirm = {
   op: 'confirm',

@@ -4,7 +4,10 @@ import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
 import type { NotDone } from '../i18n/messages';
 
-/** Who may run a command: a clerk with this permission, any signed-in clerk, or only the operator, whom a manager's PIN can't replace. */
+/**
+ * Who may run a command: a clerk with the given permission, any signed-in clerk, or only the operator. A manager's PIN can't approve a
+ * command that is restricted to the operator.
+ */
 export type RequiredPermission = Permission | 'clerk' | 'operator';
 
 /** The clerk at the window, and that clerk's open shift. */
@@ -23,9 +26,9 @@ export interface Definition {
   readonly op: string;
   readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
   readonly request: z.ZodObject;
-  /** Commands that can be typed have `help`, their lines in the help text, and `parse`, which parses their arguments. */
+  /** The command's lines in the help text. Only commands that a user can type have `help` and `parse`. */
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
-  /** @throws ParseError */
+  /** Parses the command's arguments. It throws a `ParseError` if they are invalid. */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
   /** Formats a successful response as the command-line client prints it. */
   readonly formatResponse: (response: never, currency: string) => string;
@@ -44,14 +47,15 @@ export interface EntryDefinition {
    * command is refused, because a kiosk that runs an older release would not understand it.
    */
   readonly since?: (command: never) => number;
-  /** Selects the phrase, such as "nothing was sold", with which a refusal says what did not happen. */
+  /** Selects the phrase that tells the user what did not happen when the command is refused, such as "nothing was sold". */
   readonly notDone: NotDone;
   readonly view: LogView<never, never, object, object>;
 }
 
 /**
- * Converts a command and its result to their public form, which is sent to the page and printed by `show --json`. Because it is an output
- * format, fields must not be renamed or removed. Copy fields one by one, so that PIN hashes and ticket secrets are never exposed.
+ * Converts a command and its result to their public form, which is sent to the page and printed by `show --json`. The public form is an
+ * output format, so its fields must not be renamed or removed. Copy fields one by one, so that PIN hashes and ticket secrets are never
+ * exposed.
  */
 interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
@@ -73,7 +77,7 @@ export interface AppliedResult<Op extends string> {
   readonly slot: Slot;
   /** Set if the request had been applied before, so this repeats its first result. */
   readonly duplicate?: true;
-  /** Set if the kiosk executed the command offline and will report it later. `slot` is then its last applied slot. */
+  /** Set if the kiosk executed the command offline and will report it later. `slot` is then the last slot that the kiosk has applied. */
   readonly offline?: true;
 }
 

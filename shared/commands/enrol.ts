@@ -5,14 +5,17 @@ import { hostSchema, portSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
 
-/** The new kiosk: its keys, its name, and the address at which it was when it joined. */
+/** The fields that describe a new kiosk: its keys, its name, and the address that it had when it joined. */
 export const newcomerFields = { enrolment: enrolmentSchema, name: z.string().min(1).max(80), host: hostSchema, port: portSchema };
 
 const commandSchema = z.strictObject({ op: z.literal('enrol'), ...commandFields, ...newcomerFields });
 
 export type EnrolCommand = z.infer<typeof commandSchema>;
 
-/** Records the number and the keys of a new kiosk. There is no request for it: only a machine that has proved an invitation is enrolled. */
+/**
+ * Records the id and the keys of a new kiosk. Users can't request this command. A kiosk issues it when a new machine has proved that it
+ * knows the code of an invitation.
+ */
 export const enrol = {
   op: 'enrol',
   notDone: 'changed',

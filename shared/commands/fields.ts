@@ -24,9 +24,9 @@ export const commandFields = {
   kiosk: kioskIdSchema,
   /** The clerk who issued the command, or `operator` for the command-line client. */
   clerk: clerkSchema,
-  /** The last applied slot when the request was first made. Retries keep it, so that very old requests can be recognized. */
+  /** The last applied slot when the request was first made. Retries carry the same value, so that very old requests can be recognized. */
   issued: slotSchema,
-  /** When the request was made, in ms since 1970 by that kiosk's clock. Reports use the time of the log entry instead. */
+  /** When the request was made, in ms since 1970 by the issuing kiosk's clock. Sales reports use the time of the log entry instead. */
   at: z.int().min(0),
   /** The manager who approved the command by entering a PIN. */
   approver: clerkIdSchema.optional(),
@@ -51,15 +51,18 @@ export const codeSchema = z.string().trim().min(1).max(CODE_LENGTH_MAX);
 /** Fields of a command that a kiosk can execute offline and report later. */
 export const offlineFields = {
   /**
-   * Set if the command reports an action that was executed offline. It holds the id of the client's original request, because the report
-   * has its own `requestId`. `at` is then the time of the offline execution.
+   * Set if the command reports an action that was executed offline. The value is the id of the client's original request, which differs
+   * from the command's own `requestId`. `at` is then the time of the offline execution.
    */
   offline: requestIdSchema.optional(),
 };
 
 /** Fields of a command that is restricted unless it comes from the kiosk that owns the sale. See "Printing" in docs/reserves.md. */
 export const ownerFields = {
-  /** The issuing kiosk's incarnation, which shows that it is the owner. The kiosk omits it if it may have lost print claims of the sale. */
+  /**
+   * The issuing kiosk's incarnation, which proves that the kiosk owns the sale. A kiosk that may have lost some of the sale's print claims
+   * leaves this field out.
+   */
   incarnation: incarnationSchema.optional(),
 };
 

@@ -17,7 +17,10 @@ export type ImportRequest = z.infer<typeof requestSchema>;
 export type ImportCommand = z.infer<typeof commandSchema>;
 export interface ImportResult extends AppliedResult<'import'>, OfflineSalesReport {}
 
-/** Imports the offline sales from a lost kiosk's ledger file. It frees no unsold ticket numbers, because the file may be out of date. */
+/**
+ * Imports the offline sales from a lost kiosk's ledger file. The reserve's unsold ticket numbers are not freed, because the file may be out
+ * of date.
+ */
 export const importLedger = {
   op: 'import',
   permission: 'kiosks',

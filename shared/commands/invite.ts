@@ -28,13 +28,15 @@ export type InviteRequest = z.infer<typeof requestSchema>;
 export interface OpenInvitation {
   /** The secret code, for example `7K2M-Q9XD-4TRB-0HVW`. It must never be logged. */
   readonly code: string;
-  /** The addresses of the inviting kiosk as host:port, for a machine that does not find it by itself. There is at least one. */
+  /** The addresses of the inviting kiosk as host:port, to type in if the new machine can't discover that kiosk. There is at least one. */
   readonly addresses: readonly string[];
-  /** In ms since 1970, by the inviting kiosk's clock. */
+  /** When the invitation expires, in ms since 1970 by the inviting kiosk's clock. */
   readonly expiresAt: number;
 }
 
-/** The state of a kiosk's latest invitation. It has `failed` if a machine used the code, but the site did not confirm its enrolment. */
+/**
+ * The state of a kiosk's latest invitation. The state is `failed` if a machine used the code, but the site did not confirm its enrolment.
+ */
 export type InvitationView =
   | ({ readonly state: 'open' } & OpenInvitation)
   | { readonly state: 'used'; readonly kiosk: KioskId; readonly name: string }

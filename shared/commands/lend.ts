@@ -13,11 +13,14 @@ const commandSchema = z.strictObject({
   ...commandFields,
   incarnation: reserveSchema.shape.incarnation,
   certificate: reserveSchema.shape.certificate,
-  /** The id of the kiosk's newest reserve, or null. A delayed duplicate of this command names an outdated reserve, and so lends nothing. */
+  /**
+   * The id of the kiosk's newest reserve, or null if it has had none. This guards against a delayed duplicate of the command: the duplicate
+   * names an outdated reserve, so nothing is lent.
+   */
   after: reserveIdSchema.nullable(),
   /**
-   * How many tickets of each event the kiosk wants. It may ask while its previous reserve is still open. Before command version 3, this
-   * field did not exist and the state machine chose the amounts.
+   * How many tickets of each event the kiosk wants. A kiosk may ask for a new reserve while its previous one is still open. Before command
+   * version 3, this field did not exist and the state machine chose the amounts.
    */
   wanted: z
     .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_RESERVE_PER_EVENT) }))

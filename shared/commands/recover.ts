@@ -9,7 +9,7 @@ const requestSchema = z.strictObject({
   op: z.literal('recover'),
   /** The site's id, which the operator must type to confirm the recovery. */
   site: nameIdSchema,
-  /** For each event, the last ticket number, in selling order, that other kiosks may have sold, or 0 if nobody has seen such a ticket. */
+  /** For each event, the last ticket number (in selling order) that other kiosks may have sold. It is 0 if no such sale is known. */
   heldBack: z
     .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
     .max(200)

@@ -13,7 +13,7 @@ export interface DueRefund {
   readonly sale: string;
   readonly event: string;
   readonly tickets: readonly number[];
-  /** True if one of them has been used at the gate, in which case the refund needs a manager. */
+  /** True if one of the tickets has been used at the gate, in which case the refund needs a manager. */
   readonly used: boolean;
   /** The amount to refund, in cents. */
   readonly total: number;
@@ -24,7 +24,7 @@ export interface RefundsResponse {
   readonly op: 'refunds';
   /** The oldest sales that are still to be refunded. The list may be truncated. */
   readonly due: readonly DueRefund[];
-  /** This field and the following ones are totals over all such sales, whether or not they are listed. */
+  /** The number of sales to refund. This field and those below it cover all due refunds, including any that `due` leaves out. */
   readonly sales: number;
   readonly tickets: number;
   readonly total: number;

@@ -19,7 +19,9 @@ export interface ReprintResponse {
   readonly op: 'reprint';
   readonly requestId: RequestId;
   readonly sale: string;
-  /** The expected copy number of each ticket, where 0 is the original. It ends up higher if another kiosk claims the ticket first. */
+  /**
+   * The expected copy number of each ticket, where 0 is the original. The actual number is higher if another kiosk claims the ticket first.
+   */
   readonly copies: readonly number[];
 }
 

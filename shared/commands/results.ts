@@ -2,7 +2,7 @@ import type { Admission } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { Command, KnownLoggedDefinition } from './index';
 
-/** Why a command was refused when it was applied. Every kiosk reaches the same result, and it is final except for `lent`. */
+/** Why a command was refused when it was applied. Every kiosk reaches the same result. All refusals are final, except `lent`. */
 export type AppliedReason =
   | 'sold_out'
   | 'not_enough'

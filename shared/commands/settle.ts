@@ -33,7 +33,10 @@ export interface ReportedSale {
   readonly total: number;
 }
 
-/** The outcome of reporting offline sales: those that were new to the log, and notes on conflicts or changes since they were made. */
+/**
+ * The outcome of reporting offline sales. `sales` lists those that were new to the log. `notes` describes conflicts, and anything that has
+ * changed since the sales were made, such as a price.
+ */
 export interface OfflineSalesReport {
   readonly sales: readonly ReportedSale[];
   readonly notes: readonly Note[];
@@ -44,7 +47,10 @@ export interface SettleResult extends AppliedResult<'settle'>, OfflineSalesRepor
   readonly freed: readonly TicketNumbers[];
 }
 
-/** Reports the offline sales made from a reserve. The final report also returns the unsold tickets to the pool. It is never refused. */
+/**
+ * Reports the offline sales made from a reserve. The final report also returns the unsold tickets to the pool. This command is never
+ * refused.
+ */
 export const settle = {
   op: 'settle',
   notDone: 'changed',

@@ -11,7 +11,7 @@ const requestSchema = z.strictObject({
   op: z.literal('status'),
   /** Makes the client poll the status repeatedly. The kiosk ignores this field. */
   watch: z.literal(true).optional(),
-  /** Asks for `checks` in the response. Only `doctor` does. */
+  /** Asks for `checks` in the response. Only the `doctor` command sets this. */
   checks: z.literal(true).optional(),
 });
 

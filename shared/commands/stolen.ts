@@ -19,11 +19,14 @@ export interface StolenResult extends AppliedResult<'stolen'> {
 
 export interface StolenResponse extends ResponseTo<StolenResult> {
   readonly kiosks: readonly KioskId[];
-  /** The kiosks that the stolen ones have enrolled, directly or not, and that are still trusted. They may be the thief's. */
+  /** The kiosks that the stolen ones have enrolled, directly or indirectly, and that are still trusted. A thief may have enrolled them. */
   readonly enrolled: readonly KioskId[];
 }
 
-/** Refuses the keys of kiosks for good, and writes off their reserves. The other kiosks then remove them from the members. */
+/**
+ * Marks kiosks as stolen: their keys are refused permanently, and their reserves are written off. The remaining kiosks then remove the
+ * stolen ones from the membership.
+ */
 export const stolen = {
   op: 'stolen',
   permission: 'kiosks',

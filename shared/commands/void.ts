@@ -57,7 +57,7 @@ export type VoidCommand = z.infer<typeof commandSchema>;
 export interface VoidResult extends AppliedResult<'void'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
-  /** The refunded tickets that had already been used at the gate. They are not resold, whereas the others return to the pool. */
+  /** The refunded tickets that had already been used at the gate. Unlike the other refunded tickets, these do not return to the pool. */
   readonly used: readonly SoldItem[];
   /** The original price of the refunded tickets, in cents. */
   readonly total: number;

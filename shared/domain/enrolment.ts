@@ -5,16 +5,16 @@ import { kioskIdSchema } from '../ballot';
 export const publicKeySchema = z.string().regex(/^[\w-]{43}$/, 'must be a key of 43 characters');
 
 /**
- * The public keys of a kiosk, signed by the kiosk that let it into the site. A kiosk's number is never used again for other keys.
- * Following `by` from one enrolment to the next leads to a root: the first kiosk of the site, or one that restored it from a backup.
+ * The public keys of a kiosk, signed by the kiosk that enrolled it. A kiosk id is never reused with different keys. Following `by` from one
+ * enrolment to the next leads to a root, which is a kiosk that created the site or restored it from a backup.
  */
 export const enrolmentSchema = z.strictObject({
   kiosk: kioskIdSchema,
-  /** The SHA-256 hash of the public key with which the kiosk links with others. */
+  /** The SHA-256 hash of the public key that the kiosk uses for connections to other kiosks. */
   link: publicKeySchema,
   /** The Ed25519 public key that verifies the kiosk's tickets, backups and enrolments. */
   signing: publicKeySchema,
-  /** The kiosk that signed this enrolment, or null for a root, which signs its own. */
+  /** The kiosk that signed this enrolment. It is null for a root, which signs its own enrolment. */
   by: kioskIdSchema.nullable(),
   /** The Ed25519 signature of the site's uid and the fields above, in base64url. */
   signature: z.string().regex(/^[\w-]{86}$/, 'must be a signature of 86 characters'),

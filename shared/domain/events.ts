@@ -39,6 +39,9 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly lent?: number;
   /** How many tickets are withheld from sale because they may have been sold by a lost kiosk or in a lost part of the log. */
   readonly heldBack?: number;
-  /** Set if tickets are sold from the highest free number down. A recovery reverses the order, to avoid numbers of lost sales. */
+  /**
+   * Set if tickets are sold from the highest free number down. A recovery reverses the selling order, to avoid reusing the ticket numbers
+   * of sales that were lost.
+   */
   readonly downward?: boolean;
 }

@@ -1,13 +1,19 @@
 import { z } from 'zod';
 import { MESSAGE_CODES } from '../i18n/messages';
 
-/** A fence is a reason to stop selling that a kiosk learned outside its log, such as in a handshake. It is saved in the data folder. */
+/**
+ * A fence stops a kiosk from selling. It records a reason that the kiosk learned from a source other than its log, such as a handshake.
+ * Fences are saved in the data folder.
+ */
 export const fenceSchema = z.object({
-  /** The message for the clerk. It is absent for a removal, which has `removedFrom` instead. */
+  /** The message for the clerk. It is absent if the kiosk was removed from the site, in which case `removedFrom` is set. */
   reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
   /** The slot from which the removal of this kiosk is in force. */
   removedFrom: z.int().optional(),
-  /** Set once the fence is lifted: the highest commit index known then. The fence still applies until this kiosk has reached that slot. */
+  /**
+   * Set when the fence is lifted, to the highest commit index known at that time. The fence still applies until this kiosk has caught up to
+   * that slot.
+   */
   liftedAt: z.int().optional(),
 });
 export type Fence = Readonly<z.infer<typeof fenceSchema>>;

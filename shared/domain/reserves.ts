@@ -70,7 +70,10 @@ export const reserveSaleSchema = z.strictObject({
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
   marks: printMarksSchema,
-  /** Set if the request was already in flight when the kiosk went offline. If that attempt was committed too, this report cancels it. */
+  /**
+   * Set if the request had already been sent to the leader when the kiosk sold it offline. If that earlier attempt was committed too,
+   * reporting this sale cancels the earlier one.
+   */
   gaveUp: z.literal(true).optional(),
   /** Set if the kiosk owns the sale and reports its print claims separately. It is absent before command version 3. */
   own: z.literal(true).optional(),
@@ -89,7 +92,10 @@ const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan:
 /** A conflict or change that was found when an offline sale or scan was reported. `describeNote` turns it into a message. */
 const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: ticketNumberSchema }),
-  /** The same request also made the sale `other`. For `replaced`, that sale was this kiosk's abandoned attempt and is now cancelled. */
+  /**
+   * The same request also made the sale `other`. For `replaced`, `other` was an attempt that this kiosk had abandoned, and is now
+   * cancelled.
+   */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),
   /** `event_lost` means that the event was lost in a recovery, so the sale can't be recorded. */
@@ -105,7 +111,10 @@ export type Note = z.infer<typeof noteSchema>;
 export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
-  /** Each kiosk's newest reserve, settled or not. A kiosk that is being removed gets no new reserve before the log time `leavingUntil`. */
+  /**
+   * For each kiosk, its newest reserve, whether settled or not. A kiosk that is being removed gets no new reserve until the log's time
+   * reaches `leavingUntil`.
+   */
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
   /** The notes that need somebody's attention, each with the log time at which it was raised. */
   alarms: z.array(z.strictObject({ note: noteSchema, at: z.int().min(0) })),
@@ -139,7 +148,7 @@ export interface LocalReserveView {
   readonly unreported: readonly string[];
   /** How many of the kiosk's offline gate scans are not in the log yet. */
   readonly scans: number;
-  /** By how much those scans change the number of people inside each event. */
+  /** For each event, the net change that the unreported scans make to the number of people inside. */
   readonly inside: readonly { readonly event: string; readonly n: number }[];
   /** The kiosk's latest report of offline sales to the log, or null if it has made none since it started. */
   readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;

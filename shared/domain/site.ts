@@ -50,7 +50,7 @@ const kioskSpecSchema = z.strictObject({
   port: portSchema,
   /** The kiosk's priority in leader elections. The kiosk with the highest priority is the first to take over. */
   priority: z.int().min(0).max(255).default(0),
-  /** The kiosk's pinned keys. A site file of version 0.1.0 has none, and neither has one that only serves as a template. */
+  /** The kiosk's pinned keys. They are absent in site files from version 0.1.0, and in site files that only serve as templates. */
   keys: enrolmentSchema.omit({ kiosk: true }).optional(),
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
@@ -96,7 +96,7 @@ export function pickLocality({ currency, timeZone, place }: Locality): Locality 
   return { currency, timeZone, place };
 }
 
-/** The clerk with whom a site starts, who has all permissions. */
+/** The first clerk of a site, who has all permissions. */
 export const firstManagerSchema = z.strictObject({ id: nameIdSchema, name: z.string().trim().min(1).max(60), pin: pinHashSchema });
 export type FirstManager = z.infer<typeof firstManagerSchema>;
 
@@ -113,9 +113,12 @@ export const siteSchema = z
     events: z.array(eventSchema).min(1).max(200),
     /** Without a manager, the site starts with no clerks, and everybody has full access until one is added. */
     manager: firstManagerSchema.optional(),
-    /** The public keys that signed the tickets of version 0.1.0, if the site was restored from that version. Empty if they are gone. */
+    /**
+     * For a site that was restored from version 0.1.0: the public keys that signed that version's tickets. The list is empty if the keys
+     * were lost.
+     */
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
-    /** The certificates that version 0.1.0 had revoked. It is ignored, and only allowed so that such a file can still be read. */
+    /** The certificates that version 0.1.0 had revoked. The field is ignored, and is allowed only so that old site files still parse. */
     revoked: z.array(z.string()).optional(),
   })
   .superRefine((site, context) => {
@@ -147,7 +150,7 @@ export const siteSchema = z
 /** The site file, which lists the kiosks that sell from one pool. Members, events, manager and locality are used only for bootstrap. */
 export type SiteFile = z.infer<typeof siteSchema>;
 
-/** Returns the enrolments that a site file pins. */
+/** Returns the enrolments of the kiosks whose keys are listed (pinned) in a site file. */
 export function listPins({ kiosks }: SiteFile): readonly Enrolment[] {
   return kiosks.flatMap(({ id, keys }) => (keys === undefined ? [] : [{ kiosk: id, ...keys }]));
 }

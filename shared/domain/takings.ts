@@ -17,8 +17,8 @@ export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'g
 }
 
 /**
- * Computes the refund in cents when the total price of a sale's valid tickets falls from `before` to `after`. Subtracting the takings for
- * the two totals ensures that a sale's refunds add up to exactly what was paid, despite cash rounding.
+ * Computes the refund in cents when the total price of a sale's valid tickets falls from `before` to `after`. The refund is the difference
+ * between the takings for the two totals. This ensures that a sale's refunds add up to exactly what was paid, despite cash rounding.
  */
 export function computeRefund(paid: Pick<PaymentDetails, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
   const [original, remaining] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];

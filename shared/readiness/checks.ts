@@ -1,4 +1,5 @@
-// The checks that the window's "Ready for tonight?" and `doctor` share. They only judge facts that somebody else has measured.
+// The checks that the "Ready for tonight?" screen and the `doctor` command share. They measure nothing themselves, and only evaluate the
+// facts that they are given.
 
 import { BACKUP_OLD_MS } from '../api/backups';
 import type { KioskReport } from '../api/kioskReport';
@@ -11,7 +12,7 @@ import { isCaughtUp, isMember, isOnline } from './members';
 
 export type Texts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
-/** What the checks need of a kiosk's view. */
+/** The parts of a kiosk's view that the checks need. */
 export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'why' | 'reserves' | 'pending'>;
 
 export interface KioskFacts {
@@ -25,12 +26,12 @@ export interface KioskFacts {
 const SPACE_WARNING_MB = 2_000;
 const SPACE_BAD_MB = 200;
 const MB_PER_GB = 1_000;
-/** Thresholds for clock skew. It affects the times in reports and the end of sales at a kiosk that is cut off. */
+/** Thresholds for clock skew. A wrong clock affects the times in reports, and the time at which an offline kiosk stops selling an event. */
 const SKEW_WARNING_MS = 5_000;
 const SKEW_BAD_MS = 300_000;
 const MS_PER_SECOND = 1_000;
 
-/** The checks of one kiosk, in the order in which they are shown. One returns null if the kiosk has not reported what it needs. */
+/** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the facts that the check needs. */
 export const KIOSK_CHECKS = {
   links: checkLinks,
   version: withReport(checkVersion),
@@ -45,7 +46,7 @@ export const KIOSK_CHECKS = {
 
 export type CheckName = keyof typeof KIOSK_CHECKS;
 
-/** Judges a clock that is `offsetMs` ahead of the others. */
+/** Checks a kiosk's clock, which is `offsetMs` ahead of the clocks of the other kiosks. */
 export function checkClock(offsetMs: number, { ready: { clock } }: Texts): Finding {
   if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return good(clock.good);
   const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatMs(offsetMs));
@@ -59,7 +60,7 @@ export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }
   return (freeMb < SPACE_BAD_MB ? bad : warning)(what, disk.fullRemedy);
 }
 
-/** Judges a kiosk's printer, which is null if the kiosk has no window. */
+/** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */
 export function checkPrinter(printer: ChosenPrinter | null, { ready, print }: Texts): Finding {
   if (printer === null) return good(ready.printer.noWindow);
   const { label, state } = printer;
@@ -68,14 +69,14 @@ export function checkPrinter(printer: ChosenPrinter | null, { ready, print }: Te
   return state === 'ready' || state === 'untold' ? good(what) : bad(what, print.remedies[state]);
 }
 
-/** Checks that this kiosk sells together with the others. */
+/** Checks that this kiosk can sell as part of a majority. */
 export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: Texts): Finding {
   const members = kiosks.filter(isMember);
   if (why === null) return good(sales.good(members.filter(isOnline).length, members.length));
   return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
 }
 
-/** Checks that at least one member has a fresh backup. Every backup has the whole site's sales. */
+/** Checks that at least one member has a recent backup. One is enough, because every backup contains the sales of the whole site. */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
   const newest = findNewestBackup(kiosks, now);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
@@ -92,7 +93,10 @@ export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): 
   return backups.sort((a, b) => a.ageMs - b.ageMs)[0] ?? null;
 }
 
-/** A backup from the future was made while the clock was wrong, so it does not count as fresh either. */
+/**
+ * Returns the age of a kiosk's last good backup in ms, or null if it has none. A backup dated in the future was made with a wrong clock, so
+ * its distance from now counts as its age.
+ */
 function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number | null {
   const lastGoodAt = backup?.lastGoodAt ?? null;
   return lastGoodAt === null ? null : Math.abs(now + clockOffMs - lastGoodAt);
@@ -104,7 +108,7 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): F
   if (!isMember(kiosk)) return warning(links.noMember, links.noMemberRemedy);
   const others = site.kiosks.filter((other) => other !== kiosk && isMember(other));
   if (others.length === 0) return good(links.alone);
-  // A kiosk that is switched off is a fault of that kiosk, and not of each of the others.
+  // Check only the links to running kiosks. A kiosk that is switched off is reported once, not as a missing link at every other kiosk.
   const running = others.filter(({ id }) => site.kiosks.some((other) => other.reaches?.includes(id)));
   const missing = running.filter(({ id }) => kiosk.reaches?.includes(id) === false);
   if (missing.length > 0) return warning(links.missing(listIds(missing)), links.missingRemedy);

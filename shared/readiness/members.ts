@@ -1,6 +1,9 @@
 import type { KioskSummary } from '../api/service';
 
-/** While the site sells, a heartbeat is always a few slots old. A kiosk that is further behind than this is still catching up. */
+/**
+ * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal, because heartbeats are always a few slots old
+ * while the site is selling.
+ */
 const LAG_MAX_SLOTS = 100;
 
 /** Whether the kiosk is a member of the cluster according to the latest configuration. */
@@ -8,7 +11,9 @@ export function isMember({ standing }: KioskSummary): boolean {
   return standing === 'member' || standing === 'joining' || standing === 'lost';
 }
 
-/** Whether a kiosk responds. Being linked is not enough: a kiosk that hangs, or whose cable is pulled, stays linked for a while. */
+/**
+ * Whether a kiosk responds. An open connection does not prove that, because it stays open for a while after a kiosk hangs or is unplugged.
+ */
 export function isOnline({ chosen }: KioskSummary): boolean {
   return chosen !== null;
 }

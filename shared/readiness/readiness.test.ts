@@ -13,7 +13,7 @@ function assess(kiosks: readonly Differences[], site?: Partial<SiteFacts>) {
   return assessReadiness(createSite(kiosks, site), NOW, CATALOGUES.en);
 }
 
-/** Returns a line for each fault, after checking that it is counted and has a remedy. */
+/** Returns a line of text for each fault. It also checks that each fault is included in `faultCount` and has a remedy. */
 function listFaults(kiosks: readonly Differences[], facts?: Partial<SiteFacts>): readonly string[] {
   const { site, kiosks: rows, faultCount, state: verdict } = assess(kiosks, facts);
   const current = rows.flatMap(({ kiosk, checks }) =>

@@ -9,7 +9,10 @@ const WORST_FIRST = ['bad', 'warning', 'good'] as const;
 export interface KioskReadiness {
   readonly kiosk: KioskSummary;
   readonly state: Finding['state'];
-  /** `isLastKnown` marks what an unreachable kiosk reported earlier. That does not count as a fault. */
+  /**
+   * `isLastKnown` is true if the check is based on an old report from a kiosk that is now unreachable. Such a check never counts as a
+   * fault.
+   */
   readonly checks: readonly (Check<CheckName> & { readonly isLastKnown: boolean })[];
   readonly switchOff: { readonly kind: SwitchOff['kind']; readonly text: string };
 }
@@ -19,7 +22,7 @@ export interface Readiness {
   readonly state: Finding['state'];
   readonly faultCount: number;
   readonly site: readonly Check<'sales' | 'backups'>[];
-  /** The members, and the other kiosks that are linked. Those with the worst faults come first. */
+  /** The members, and any other kiosks that are connected. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
 

@@ -3,7 +3,10 @@ import type { SiteFacts } from './checks';
 import { AWAY, createSite, type Differences } from './fixtures';
 import { judgeSwitchOff } from './switchOff';
 
-/** Every state that a kiosk can be in, with what it means for the site: a seat among the members, a working vote, and the history. */
+/**
+ * Every state that a kiosk can be in. `seat` means that the kiosk is a member, `vote` that it can vote now, and `history` that it has the
+ * whole log.
+ */
 const STATES: readonly { name: string; kiosk: Differences; seat: boolean; vote: boolean; history: boolean }[] = [
   { name: 'well', kiosk: {}, seat: true, vote: true, history: true },
   { name: 'no history', kiosk: { report: { hasHistory: false } }, seat: true, vote: true, history: false },

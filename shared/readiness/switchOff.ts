@@ -3,29 +3,34 @@ import type { KioskId } from '../ballot';
 import type { SiteFacts } from './checks';
 import { isCaughtUp, isMember, isOnline } from './members';
 
-/** Whether a kiosk can be switched off or updated now and, if not, the most lasting reason. */
+/**
+ * Whether a kiosk can be switched off or updated now and, if not, why. If several reasons apply, this is the one that will last longest.
+ */
 export type SwitchOff =
   | { readonly kind: 'yes' | 'unreachable' | 'onlyKiosk' | 'twoKiosks' | 'changing' | 'onlyHistory' | 'unreported' | 'weakLinks' }
-  /** The others are too few. `awaited` lists the other members that don't count now. */
+  /** The other members could not form a majority. `awaited` lists those that can't vote now. */
   | { readonly kind: 'majority'; readonly awaited: readonly KioskId[] };
 
-/** Decides whether the site sells on, and has all its data, without one kiosk. The answer holds for one kiosk at a time. */
+/**
+ * Decides whether the site would keep selling, and keep all its data, if `kiosk` were switched off. The answer assumes that no other kiosk
+ * is switched off at the same time.
+ */
 export function judgeSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOff {
-  // It may be running, and selling from its reserve.
+  // An unreachable kiosk may still be running and selling from its reserve, so it is not known to be safe to switch off.
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
   const members = kiosks.filter(isMember);
   const others = members.filter(({ id }) => id !== kiosk.id);
-  // A kiosk without a vote is no part of any majority.
+  // Check the majority only if the kiosk has a vote. Switching off any other kiosk can't affect it.
   if (isMember(kiosk) && kiosk.standing !== 'lost') {
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
     const voters = others.filter(canVote);
     if (voters.length < majority) return { kind: 'majority', awaited: others.filter((other) => !canVote(other)).map(({ id }) => id) };
-    // A leader needs a link of its own to each of its voters.
+    // One of the remaining voters must be able to lead, which requires direct links to enough voters for a majority.
     const canLead = (leader: KioskSummary) => voters.filter((voter) => voter === leader || areLinked(leader, voter)).length >= majority;
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
   }
-  // During a change, the majority of the old members or of the next ones may be another.
+  // Wait for a membership change to finish, because the old and the new members may need different majorities.
   if (pending.some(({ op }) => op === 'change') || kiosks.some(isChanging)) return { kind: 'changing' };
   if (kiosk.report?.hasHistory && !others.some((other) => isOnline(other) && other.report?.hasHistory)) return { kind: 'onlyHistory' };
   return { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' };
@@ -40,7 +45,10 @@ function areLinked(a: KioskSummary, b: KioskSummary): boolean {
   return a.reaches?.includes(b.id) === true && b.reaches?.includes(a.id) === true;
 }
 
-/** A kiosk that is enrolled adds itself once it is linked, and a stolen member is removed without anybody asking. */
+/**
+ * Whether a membership change for this kiosk is under way or about to start automatically. An enrolled kiosk adds itself once it is
+ * connected, and a stolen member is removed by the others.
+ */
 function isChanging(kiosk: KioskSummary): boolean {
   return kiosk.standing === 'joining' || (kiosk.joining && kiosk.linked) || (kiosk.stolen !== null && isMember(kiosk));
 }

@@ -11,8 +11,9 @@ import { checkPrints, checkShows } from '../responses';
 export type ReserveCode = 'sold-offline-twice' | 'unsold' | 'idle-offline' | 'no-recall';
 
 /**
- * Checks a run with reserves that ended with the first event sold out. The log must agree with the reference model, and every response must
- * agree with the log, so no number is on two valid tickets. Offline sales enter the log late, so their order is not checked.
+ * Checks a run with reserves, at the end of which the first event was sold out. The log must agree with the reference model, and every
+ * response must agree with the log. Together, these ensure that no two valid tickets have the same number. Offline sales enter the log
+ * late, so their order is not checked.
  */
 export function checkReserveHistory(history: readonly HistoryLine[], dumps: readonly LogDump[], events: readonly EventSpec[]) {
   const findings = new Findings<ReserveCode>();

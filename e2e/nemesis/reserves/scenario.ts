@@ -13,7 +13,10 @@ import { Client, RESERVE_EVENT } from './clients';
 import { GateCheck } from './gates';
 
 const CLIENTS_PER_KIOSK = 2;
-/** The range for how many sales a kiosk must make in a cut, and again after a restart. Over 25 in all take two log entries to report. */
+/**
+ * The range for the number of sales that a kiosk must make while it is cut off, and again after a restart. The total can exceed 25, in
+ * which case the sales are reported in two log entries.
+ */
 const SALE_COUNT_RANGE = [3, 20] as const;
 const KILL_CHANCE = 0.5;
 const DRAIN_CHANCE = 0.3;
@@ -21,9 +24,15 @@ const DRAIN_MS = 300;
 const EXTRA_FAULTS_CHANCE = 0.5;
 /** Extra faults begin within this time after a cut ends, so they can hit a kiosk while it reports its offline sales. */
 const EXTRA_FAULTS_MS = 3_000;
-/** After a cut, the links return for this long and fail again, up to twice. The shortest times interrupt a refill or a report. */
+/**
+ * The range for how long the links stay up after a cut before they fail again, which happens up to twice. The shortest times interrupt a
+ * kiosk while it refills its reserve or reports its sales.
+ */
 const FLAP_MS = [50, 700] as const;
-/** The tickets left for the last phase of the sell-out: few enough for one buy, but enough for a reserve at every kiosk. */
+/**
+ * The number of tickets left for the last phase of the sell-out. It is small enough for one buy, and large enough for a reserve at every
+ * kiosk.
+ */
 const LAST_TICKET_COUNT = 90;
 /** How many recent slots are searched for a recall. Selling all the reserves takes fewer slots than this. */
 const RECENT_SLOT_COUNT = 100;
@@ -39,11 +48,15 @@ interface Round {
   readonly afterwards: readonly PlannedFault[];
 }
 
-/** Cuts off every kiosk in turn, then all at once, and sells the event out. Each step waits for a condition, so load only delays it. */
+/**
+ * Cuts off every kiosk in turn, then all at once, and sells the event out. Each step waits for a condition rather than for a fixed time, so
+ * a busy machine only slows the scenario down.
+ */
 export function reservesScenario(random: Random, kiosks: readonly KioskId[], capabilities: Capabilities): Scenario {
   const firstIndex = random.int(0, kiosks.length - 1);
   const singleCuts = [...kiosks.slice(firstIndex), ...kiosks.slice(0, firstIndex)].map((kiosk) => [kiosk]);
-  // Random isolations are left out: the checker expects a sale during each, and they may be too short. Splits still cover short cuts.
+  // Leave out `isolate` faults, because the checker expects a sale during every isolation and a random one may be too short. Short cuts are
+  // still tested by `split` faults.
   const drawExtraFaults = () => generatePlan(random, kiosks, capabilities, EXTRA_FAULTS_MS).filter(({ fault }) => fault.kind !== 'isolate');
   const rounds = [...singleCuts, kiosks].map((cut) => ({
     cut,
@@ -103,7 +116,10 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
   }
 }
 
-/** Reports whether these kiosks can sell through another cut without a refill, for which the links may not stay up long enough. */
+/**
+ * Reports whether these kiosks have enough tickets in reserve to sell through another cut. The links may not stay up long enough for a
+ * refill.
+ */
 async function haveTicketsLeft(site: TestSite, kiosks: readonly KioskId[]): Promise<boolean> {
   const statuses = await Promise.all(kiosks.map((kiosk) => site.operator.status(kiosk)));
   return statuses.every((status) => (status?.reserve?.left[0]?.n ?? 0) >= RESERVE_EVENT.keep / 4);
@@ -149,7 +165,7 @@ async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void
       }
     }),
   );
-  // Wait until every kiosk holds a reserve again, unless there was a recall: after one, no more tickets are lent to reserves.
+  // Wait until every kiosk holds a reserve again. Skip this if the reserves were recalled, because no more tickets are lent after a recall.
   if (!(await wasRecalled(site))) await waitForReserves(site, site.kiosks.all, 1);
   // Force a recall: every client asks for more tickets than are left outside the reserves. Smaller buys might never need one.
   const recallQuantity = (await showAll(site)) - (site.kiosks.all.length - 1);

@@ -44,7 +44,8 @@ export function ScreenKeyboard() {
         <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={pressEnter} />
       </Keys>
     </section>,
-    // Render the keyboard inside the field's dialog, because a modal dialog makes everything else inert. It then closes with the dialog.
+    // Render the keyboard inside the field's dialog, because a modal dialog makes everything else inert. This also closes the keyboard
+    // together with the dialog.
     field.closest('dialog') ?? field.closest('form, .page') ?? document.body,
   );
 }
@@ -66,7 +67,8 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
     if (isNumber) field.select();
   }, [field]);
 
-  // Only `execCommand` edits as a real key does: at the caret, within the field's length, and with an input event.
+  // Use `execCommand`, because nothing else edits like a real key: it types at the caret, respects the field's maximum length, and fires an
+  // input event.
   const edit = (command: 'insertText' | 'delete', text?: string) => {
     field.focus();
     document.execCommand(command, false, text);

@@ -45,7 +45,7 @@ function holders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1 ? `kiosk ${kiosks[0]} holds ${n} and is cut off` : `kiosks ${kiosks.join(', ')} hold ${n} and are cut off`;
 }
 
-/** The effect that a refused request did not have. It selects a phrase such as "nothing was sold". */
+/** Identifies what did not happen because a request was refused. Each value selects a phrase such as "nothing was sold". */
 export type NotDone = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
 
 export const NOT_DONE: Readonly<Record<NotDone, string>> = {
@@ -105,8 +105,9 @@ const PERMITTED_ACTIONS = {
 } as const;
 
 /**
- * The messages by code. Clients and log files always use the English text. Where it names a command, `windowErrors.ts` has another text.
- * A value named `detail` is text from the operating system, a spooler or a library, and is not translated.
+ * The messages by code. Clients and log files always use the English text. If a message names a command of the client, `windowErrors.ts`
+ * has a separate text for the window. A value named `detail` is text from the operating system, a spooler or a library, and is not
+ * translated.
  */
 export const errors = {
   // Messages about reserves and offline sales.

@@ -1,4 +1,4 @@
-// Texts for "Ready for tonight?". The English ones are also those of `doctor`.
+// Texts for the "Ready for tonight?" screen. The `doctor` command prints these English texts too.
 
 import { ticketCount } from './plurals';
 

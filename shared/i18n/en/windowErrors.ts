@@ -1,4 +1,5 @@
-// The kiosk's messages as the window shows them. Where the client's text in `errors.ts` names a command, the window's names a button.
+// The kiosk's messages as the window shows them. Where a message in `errors.ts` tells the user to run a command, the text here names the
+// button to press instead.
 
 import {
   errors as clientErrors,
