@@ -2,6 +2,7 @@ import { mkdir, readdir, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from './harness/cluster';
 import { countAndClose, goToScreen, openKioskWithShift, press, resize } from './helpers/clerk';
+import { enterManagerPin } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
 
 test('a manager chooses a place once, and a closed shift is backed up there', async ({ soloSite }) => {
@@ -14,6 +15,7 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await press(page, 'Backups');
   await auditScreen(page, 'backups-none');
   await press(dialog, 'Choose a place');
+  await enterManagerPin(page, '4711');
   await expect(dialog).toContainText('stick');
   await auditScreen(page, 'backups-drives');
   await press(dialog, 'Use a folder');
@@ -27,6 +29,7 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await expect(page.getByTestId('backup')).toHaveCount(0);
 
   await press(dialog, 'Recovery sheet');
+  await enterManagerPin(page, '4711');
   await expect(page.getByTestId('sheet-backupCode')).toHaveText(/^(\w{5}-){3}\w{5}$/);
   await auditScreen(page, 'backups-sheet');
   await press(dialog, 'Close', 'Close');

@@ -7,7 +7,7 @@ import { expect } from '../harness/cluster';
 import { scan } from '../helpers/boxOffice';
 import { button, resultPanel, type ScreenName } from '../helpers/clerk';
 import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
-import { addKiosk, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
+import { addKiosk, enterManagerPin, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
 import { scanFirstCode } from '../helpers/paper';
 import { tap, tapButtons } from '../helpers/touch';
 import type { Venue } from './venue';
@@ -110,7 +110,9 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   await test.step('a stick is chosen for the backups, and five kiosks are ready', async () => {
     await venue.plugStickInto(1);
     await showScreen(office, 'Kiosks');
-    await tapButtons(office, 'Backups', 'Choose a place', 'BACKUP');
+    await tapButtons(office, 'Backups', 'Choose a place');
+    await enterManagerPin(office, MANAGER.pin);
+    await tapButtons(office, 'BACKUP');
     await expect(office.getByRole('dialog')).toContainText('Last good backup');
     await expect(office.getByTestId('backup')).toBeHidden();
     await takePicture(office, 'backups');

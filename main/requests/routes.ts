@@ -75,8 +75,8 @@ export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<ty
 const CLERK_ACTOR: Actor = { kind: 'clerk', approval: null };
 
 const noArgument = z.void();
-/** A manager's PIN, or null where none is needed (see `ClerkSession.requireManager`). */
-const approvalSchema = signInSchema.nullable();
+/** The argument of a route that needs a manager's PIN. It is null where none is needed (see `ClerkSession.requireManager`). */
+const approvedSchema = z.strictObject({ approval: signInSchema.nullable() });
 const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
@@ -156,6 +156,24 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
   const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
+  const rejoin = async () => {
+    await kiosk.abandonData();
+    await machine.restart();
+  };
+  /**
+   * Defines a route that also needs a manager's PIN, whoever is signed in. A kiosk without a log can't check one, and everybody has all
+   * permissions there, so it refuses the call unless `isRepair` accepts it. A repair must neither reveal nor destroy anything.
+   */
+  const managerRoute = <Argument extends z.infer<typeof approvedSchema>, Result>(
+    access: Access,
+    schema: z.ZodType<Argument>,
+    handle: (argument: NoInfer<Argument>) => Result | Promise<Result>,
+    { isRepair }: { readonly isRepair?: (argument: NoInfer<Argument>) => boolean } = {},
+  ) =>
+    route(access, schema, async (argument): Promise<Result> => {
+      await session.requireManager(argument.approval, isRepair?.(argument));
+      return handle(argument);
+    });
 
   return {
     /** Signing in also unlocks a locked screen. */
@@ -198,14 +216,9 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
     ledgers: route('clerk', noArgument, () => findLedgers()),
     /** Sets this kiosk's data aside and restarts it, as `--rejoin` does. */
-    rejoin: route('clerk', z.strictObject({ approval: approvalSchema }), async ({ approval }) => {
-      await session.requireManager(approval);
-      await kiosk.abandonData();
-      await machine.restart();
-    }),
-    leaveSite: route('clerk', z.strictObject({ erase: z.boolean(), approval: approvalSchema }), async ({ erase, approval }) => {
-      await session.requireManager(approval);
-      await machine.leaveSite({ erase });
+    rejoin: managerRoute('clerk', approvedSchema, rejoin, { isRepair: () => true }),
+    leaveSite: managerRoute('clerk', approvedSchema.extend({ erase: z.boolean() }), ({ erase }) => machine.leaveSite({ erase }), {
+      isRepair: ({ erase }) => !erase,
     }),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
@@ -286,11 +299,13 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     }),
 
     drives: route(['kiosks'], noArgument, () => kiosk.backups.listDrives()),
-    chooseBackupTarget: route(['kiosks'], backupTargetSchema, (target) => kiosk.backups.choose(target)),
+    chooseBackupTarget: managerRoute(['kiosks'], approvedSchema.extend({ target: backupTargetSchema }), ({ target }) =>
+      kiosk.backups.choose(target),
+    ),
     /** Begins a backup. The view tells how it ends. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
-    recoverySheet: route(['clerks'], noArgument, () => kiosk.recoverySheet),
-    printRecoverySheet: route(['clerks'], noArgument, () => {
+    recoverySheet: managerRoute(['clerks'], approvedSchema, () => kiosk.recoverySheet),
+    printRecoverySheet: managerRoute(['clerks'], approvedSchema, () => {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
       return printPage(drawRecoverySheet(kiosk.recoverySheet, pages().language), { printer, paper });

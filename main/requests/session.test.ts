@@ -359,10 +359,15 @@ describe('the guided flows', () => {
         { op: 'stolen', kiosks: [2], id: 'r3' },
         { op: 'write-off', reserve: '3.1', soldUpTo: [], id: 'r4' },
         { op: 'recover', site: 'x', nothingSince: true },
+        { op: 'backups', target: '/media/stick' },
       ] satisfies Request[]
     ).map((request) => ['approve', { request }] as const),
     ['rejoin', {}],
+    ['leaveSite', { erase: false }],
     ['leaveSite', { erase: true }],
+    ['chooseBackupTarget', { target: '/media/stick' }],
+    ['recoverySheet', {}],
+    ['printRecoverySheet', {}],
   ];
 
   /** Calls the real route of each flow, and returns how many of them have taken effect. */
@@ -372,7 +377,17 @@ describe('the guided flows', () => {
     const handle = async (request: Request, actor: Actor) => {
       if (actor.kind !== 'clerk' || 'request' in (await session.authorize(request, actor.approval))) count++;
     };
-    const deps = { kiosk: { session, service: { handle }, abandonData: takeEffect }, machine: { restart() {}, leaveSite: takeEffect } };
+    const kiosk = {
+      session,
+      service: { handle },
+      abandonData: takeEffect,
+      backups: { choose: takeEffect },
+      get recoverySheet() {
+        return takeEffect();
+      },
+    };
+    const queue = { view: () => ({ choice: { printer: 'front' } }) };
+    const deps = { kiosk, queue, machine: { restart() {}, leaveSite: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),
@@ -389,14 +404,50 @@ describe('the guided flows', () => {
     await kiosk.session.signIn(clerk, clerk === 'mia' ? '1111' : '2222');
     expect(await countEffects(kiosk, null)).toBe(0);
     expect(await countEffects(kiosk, { clerk: 'ann', pin: '2222' })).toBe(0);
-    expect(await countEffects(kiosk, { clerk: 'mia', pin: '1111' })).toBe(calls.length);
+    // The last three routes are closed to a seller, even with a manager's PIN.
+    expect(await countEffects(kiosk, { clerk: 'mia', pin: '1111' })).toBe(calls.length - (clerk === 'ann' ? 3 : 0));
     expect(await countEffects(kiosk, { clerk: 'mia', pin: '9999' })).toBe(0);
   });
 
-  it('let a kiosk without a log rejoin or leave without a PIN, and nothing else', async () => {
+  it('let a kiosk without a log rejoin, or leave and keep its data, without a PIN, and nothing else', async () => {
     const kiosk = await createKiosk();
     kiosk.fake.offline = true;
     expect(await countEffects(kiosk, null)).toBe(2);
+    kiosk.fake.offline = false;
+    expect(await countEffects(kiosk, null)).toBe(calls.length);
+  });
+});
+
+describe("a manager's unlocked screen", () => {
+  const change = (target: string, fields: object): Request => ({ op: 'clerk', action: { kind: 'change', target, ...fields } });
+
+  it("does not let a passer-by get a manager's PIN or permissions", async () => {
+    const { session, run } = await createStaffedKiosk();
+    await session.signIn('mia', '1111');
+    for (const request of [
+      addClerk('eve', '3333', ['kiosks']),
+      addClerk('max', '3333', ['clerks']),
+      change('eve', { active: true }),
+      change('max', { pin: '4444' }),
+      change('ann', { permissions: ['sell', 'kiosks'] }),
+      change('mia', { pin: '4444' }),
+    ]) {
+      expect(await run(request), JSON.stringify(request)).toMatchObject({ ok: false, needs: 'clerks' });
+      expect(await run(request, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
+    }
+    // A manager who may not edit clerks approves the change of their own PIN, but of nobody else's.
+    await session.signIn('eve', '3333');
+    const approval = { clerk: 'eve', pin: '3333' };
+    expect(await run(change('mia', { pin: '5555' }), approval)).toMatchObject({ ok: false });
+    expect(await run(change('eve', { pin: '5555' }))).toMatchObject({ ok: false, needs: 'kiosks' });
+    expect(await run(change('eve', { pin: '5555' }), approval)).toMatchObject({ ok: true });
+  });
+
+  it('needs no PIN for other changes to clerks', async () => {
+    const { session, run } = await createStaffedKiosk();
+    await session.signIn('mia', '1111');
+    for (const request of [addClerk('bob', '3333'), change('ann', { pin: '4444', permissions: ['void'] }), change('mia', { name: 'M' })])
+      expect(await run(request)).toMatchObject({ ok: true });
   });
 });
 
@@ -460,7 +511,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['admit', 'admit'],
     ['admit', 'clerks', { manager: true }],
     ['event', 'events'],
-    ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['clerks'] } }],
+    ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['void'] } }],
     ['shift', 'sell', { action: { kind: 'out' } }],
     ['shift', 'clerks', { action: { kind: 'out', shift: 99 } }],
     ['verify', anyClerk],
@@ -468,8 +519,7 @@ it('every command is checked for every role, and refused when signed out or lock
   ];
   expect(new Set(cases.map(([op]) => op))).toEqual(new Set(COMMANDS.map(({ op }) => op)));
   const { session, run, tickets } = await createKiosk();
-  for (const target of ['boss', 'role'])
-    await run({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: [...PERMISSIONS], pin: '4711' } });
+  for (const target of ['boss', 'role']) await run(addClerk(target, '4711', PERMISSIONS), { clerk: 'boss', pin: '4711' });
   await session.signIn('role', '4711');
   await run({ op: 'shift', action: { kind: 'open', float: 0 } });
   const allowedRoles = cases.map((): string[] => []);

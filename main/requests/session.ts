@@ -113,9 +113,11 @@ export class ClerkSession {
     const permission = this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
-    if (needsFreshPin(request) && !this.deps.demo) {
-      if (approval !== null) return this.checkApproval(clerkRequest, 'kiosks', approval);
-      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs: 'kiosks' };
+    if (needsFreshPin(request, this.clerks) && !this.deps.demo) {
+      // Managers approve the change of their own PIN with the old one, whichever of the managers' permissions they have.
+      const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
+      if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
+      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
     }
     if (permission === 'clerk' || clerk.permissions.includes(permission))
       return this.checkDrawer(request, clerk) ?? { request: clerkRequest };
@@ -127,12 +129,15 @@ export class ClerkSession {
   }
 
   /**
-   * Checks that `approval` is the PIN of somebody who may change the kiosks. This needs no network. A kiosk that knows no clerks, for
-   * example because it has no log, has no PIN that it could check. In the demo, a signed-in manager needs none.
-   * @throws AppError if the PIN is missing or wrong
+   * Checks that `approval` is the PIN of somebody who may change the kiosks. This needs no network if the kiosk knows clerks. No PIN is
+   * needed on a site that has no clerks, or from a signed-in manager in the demo.
+   * @param isRepair lets the call pass at a kiosk that can't tell whether the site has clerks, for example because it has no log
+   * @throws AppError if the PIN is missing or wrong, or can't be checked
    */
-  async requireManager(approval: Approval | null): Promise<void> {
-    if (this.clerks.length === 0 || (this.deps.demo && hasAccess(this.view(), ['kiosks']))) return;
+  async requireManager(approval: Approval | null, isRepair = false): Promise<void> {
+    if (this.clerks.length === 0 && (isRepair || (await this.confirmNoClerks()))) return;
+    if (this.areClerksUnknown) throw appError('no_pin_to_check');
+    if (this.deps.demo && hasAccess(this.view(), ['kiosks'])) return;
     if (approval === null) throw appError('needs_pin');
     const result = await this.checkApproval({ op: 'stop' }, 'kiosks', approval);
     if ('ok' in result) throw new AppError(result.said!);
@@ -265,14 +270,27 @@ const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help'
 /** More operations that are allowed before this kiosk knows whether the site has clerks. They are safe because they need a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
+const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
+
 /**
- * Reports whether a request needs a PIN even from a manager who is signed in. These requests let a machine in, shut one out or risk selling
- * tickets twice, so a passer-by at an unlocked screen must not be able to make them.
+ * Reports whether a request needs a PIN even from a manager who is signed in. These requests let a machine in, shut one out, redirect the
+ * backups or risk selling tickets twice, so a passer-by at an unlocked screen must not be able to make them. Nor must a passer-by be able
+ * to get a PIN that would do.
  */
-function needsFreshPin(request: Request): boolean {
+function needsFreshPin(request: Request, clerks: readonly Clerk[]): boolean {
+  if (request.op === 'clerk') {
+    const { action } = request;
+    const letsIn = action.pin !== undefined || (action.kind === 'change' && action.active === true);
+    return isManager(action) || (letsIn && clerks.some((clerk) => clerk.id === action.target && isManager(clerk)));
+  }
+  if (request.op === 'backups') return request.target !== undefined;
   if (request.op === 'invite') return request.cancel !== true;
   if (request.op === 'change') return request.change === 'remove' || request.change === 'address';
   return request.op === 'stolen' || request.op === 'recover' || request.op === 'write-off';
+}
+
+function isManager({ permissions = [] }: { readonly permissions?: readonly Permission[] | undefined }): boolean {
+  return permissions.some((permission) => MANAGER_PERMISSIONS.includes(permission));
 }
 
 /**

@@ -1,20 +1,21 @@
-import { useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
+import { hasAccess } from '../../shared/api/access';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Approval } from '../../shared/api/session';
 import type { Permission } from '../../shared/constants';
-import { send } from '../api/call';
+import { call, send } from '../api/call';
 import { useRoute } from '../api/queries';
 import { PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { type DisplayError, ErrorLine, refusalError } from '../ui/errors';
+import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 
 interface PinDialogProps {
   /** The permission that the approver must have. */
   readonly needs: Permission;
-  /** The dialog's texts. By default they tell a clerk to ask a manager. */
+  /** The dialog's texts. By default they tell a clerk to ask a manager, and a manager to enter the PIN again. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
   /** Tries a PIN. Resolves with an error to show, or with null. */
   readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
@@ -47,9 +48,34 @@ export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps
   return <PinDialog {...props} onSubmit={submit} onClose={close} />;
 }
 
-/** Asks for the name and the PIN of somebody who has a permission. */
-export function PinDialog({ needs, texts = messages.approval, onSubmit, onClose }: PinDialogProps) {
+interface ManagerGateProps {
+  readonly title: string;
+  /** Set while the content needs no PIN. */
+  readonly isOpen?: boolean;
+  readonly onClose: () => void;
+  /** Renders the content, which must send the PIN with each call. It is undefined where none is needed. */
+  readonly children: (approval: Approval | undefined) => ReactNode;
+}
+
+/** Asks for a manager's PIN, and then shows its content. The PIN is forgotten when the dialog closes or the screen locks. */
+export function ManagerGate({ title, isOpen = false, onClose, children }: ManagerGateProps) {
   const { session } = useRoute('view').data!;
+  const [approval, setApproval] = useState<Approval>();
+  const isExempt = isOpen || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
+  if (approval !== undefined || isExempt) return children(approval);
+  const check = (entered: Approval) =>
+    call('checkManager', entered).then(() => {
+      setApproval(entered);
+      return null;
+    }, toDisplayError);
+  const texts = { title, text: messages.flows.pin, allow: messages.flows.next };
+  return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={onClose} />;
+}
+
+/** Asks for the name and the PIN of somebody who has a permission. */
+function PinDialog({ needs, texts: customTexts, onSubmit, onClose }: PinDialogProps) {
+  const { session } = useRoute('view').data!;
+  const texts = customTexts ?? (hasAccess(session, [needs]) ? messages.approval.own : messages.approval);
   const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
   const [selectedId, setSelectedId] = useState(session.clerk?.id);
   const clerk = (approvers.find(({ id }) => id === selectedId) ?? approvers[0])?.id ?? '';

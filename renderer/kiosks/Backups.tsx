@@ -3,7 +3,9 @@ import { Check, DatabaseBackup, Hourglass, OctagonAlert, Usb } from 'lucide-reac
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import { routeQuery, useCall, useRoute } from '../api/queries';
+import type { Approval } from '../../shared/api/session';
+import { routeQuery, useCall } from '../api/queries';
+import { ManagerGate } from '../features/ApprovalDialog';
 import { RecoverySheetCard } from '../features/RecoverySheetCard';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -18,6 +20,11 @@ const DRIVES_POLL_MS = 3_000;
 
 type Step = 'state' | 'target' | 'sheet';
 
+interface ApprovedDialogProps {
+  readonly approval: Approval | null;
+  readonly onClose: () => void;
+}
+
 /** A button that opens the dialogs for this kiosk's automatic backups and for the recovery sheet. */
 export function BackupsButton({ view }: { view: KioskView }) {
   const [step, setStep] = useState<Step | null>(null);
@@ -28,8 +35,16 @@ export function BackupsButton({ view }: { view: KioskView }) {
         {messages.backups.title}
       </Button>
       {step === 'state' && <StateDialog view={view} onStep={setStep} />}
-      {step === 'target' && <TargetDialog onClose={back} />}
-      {step === 'sheet' && <SheetDialog onClose={back} />}
+      {step === 'target' && (
+        <ManagerGate title={messages.backups.choose} onClose={back}>
+          {(approval) => <TargetDialog approval={approval ?? null} onClose={back} />}
+        </ManagerGate>
+      )}
+      {step === 'sheet' && (
+        <ManagerGate title={messages.recoverySheet.title} onClose={back}>
+          {(approval) => <SheetDialog approval={approval ?? null} onClose={back} />}
+        </ManagerGate>
+      )}
     </>
   );
 }
@@ -71,13 +86,13 @@ function StateDialog({ view, onStep }: { view: KioskView; onStep: (step: Step | 
   );
 }
 
-function TargetDialog({ onClose }: { onClose: () => void }) {
+function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
   const texts = messages.backups;
   const drives = useQuery({ ...routeQuery('drives'), refetchInterval: DRIVES_POLL_MS });
   /** The path that is being typed, or null while the drives are listed. */
   const [folder, setFolder] = useState<string | null>(null);
   const { mutate, isPending, error } = useCall('chooseBackupTarget');
-  const choose = (target: string) => mutate(target, { onSuccess: onClose });
+  const choose = (target: string) => mutate({ target, approval }, { onSuccess: onClose });
   return (
     <Dialog title={texts.choose} onClose={onClose}>
       {folder === null ? (
@@ -105,16 +120,22 @@ function TargetDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-function SheetDialog({ onClose }: { onClose: () => void }) {
+function SheetDialog({ approval, onClose }: ApprovedDialogProps) {
   const texts = messages.recoverySheet;
-  const sheet = useRoute('recoverySheet');
+  // The PIN is checked only once, and neither it nor the sheet stays in the cache.
+  const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
   return (
     <Dialog title={texts.title} onClose={onClose}>
       {sheet.data !== undefined && <RecoverySheetCard sheet={sheet.data} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />
-      <DialogActions close={messages.common.close} confirm={texts.print} disabled={print.isPending} onConfirm={() => print.mutate()} />
+      <DialogActions
+        close={messages.common.close}
+        confirm={texts.print}
+        disabled={print.isPending}
+        onConfirm={() => print.mutate({ approval })}
+      />
     </Dialog>
   );
 }

@@ -1,15 +1,10 @@
-import { useState } from 'react';
-import { hasAccess } from '../../../shared/api/access';
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
-import type { Approval } from '../../../shared/api/session';
-import { call } from '../../api/call';
 import { useRoute } from '../../api/queries';
-import { PinDialog } from '../../features/ApprovalDialog';
+import { ManagerGate } from '../../features/ApprovalDialog';
 import { isMember } from '../../features/members';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
-import { toDisplayError } from '../../ui/errors';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, useFlow } from './FlowDialog';
@@ -25,26 +20,18 @@ interface FlowHostProps {
   readonly onFlow: (flow: Flow | null) => void;
 }
 
-/** Asks for a manager's PIN, and then shows a flow. The PIN is forgotten when the dialog closes or the screen locks. */
+/** Asks for a manager's PIN, and then shows a flow. */
 export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
-  const [approval, setApproval] = useState<Approval>();
   const action = useAction();
-  const { session } = view;
   const title = findTitle(flow, view);
-  const isExempt = flow.kind === 'menu' || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
-  if (approval === undefined && !isExempt) {
-    const check = (entered: Approval) =>
-      call('checkManager', entered).then(() => {
-        setApproval(entered);
-        return null;
-      }, toDisplayError);
-    const texts = { title, text: messages.flows.pin, allow: messages.flows.next };
-    return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onFlow(null)} />;
-  }
   return (
-    <FlowContext.Provider value={{ view, title, approval, action, onFlow }}>
-      <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
-    </FlowContext.Provider>
+    <ManagerGate title={title} isOpen={flow.kind === 'menu'} onClose={() => onFlow(null)}>
+      {(approval) => (
+        <FlowContext.Provider value={{ view, title, approval, action, onFlow }}>
+          <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
+        </FlowContext.Provider>
+      )}
+    </ManagerGate>
   );
 }
 

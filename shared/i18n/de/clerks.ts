@@ -39,6 +39,11 @@ export const approval: Catalogue['approval'] = {
   pin: 'PIN',
   nobody: 'An diesem Standort hat niemand die Berechtigung dafür.',
   allow: 'Genehmigen',
+  own: {
+    title: 'Mit Ihrer PIN bestätigen',
+    text: 'Geben Sie Ihre aktuelle PIN ein, damit das niemand sonst an Ihrem Bildschirm tun kann.',
+    allow: 'Weiter',
+  },
 };
 
 export const leave: Catalogue['leave'] = {

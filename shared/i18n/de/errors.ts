@@ -318,7 +318,9 @@ export const errors: Catalogue['errors'] = {
   signed_out: () => 'an diesem Kiosk ist niemand angemeldet; bitte zuerst anmelden',
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
-  needs_pin: () => 'dafür ist die PIN der Leitung nötig; bitte unter „Kioske“ ausführen, dort wird sie abgefragt',
+  needs_pin: () => 'dafür ist die PIN der Leitung nötig; bitte unter „Kioske“ oder „Mitarbeiter“ ausführen, dort wird sie abgefragt',
+  no_pin_to_check: () =>
+    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder den Standort verlassen und seine Daten behalten',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',

@@ -37,6 +37,11 @@ export const approval = {
   pin: 'PIN',
   nobody: 'Nobody at this site has permission for this.',
   allow: 'Approve',
+  own: {
+    title: 'Confirm with your PIN',
+    text: 'Enter your current PIN, so that nobody else can do this at your screen.',
+    allow: 'Continue',
+  },
 };
 
 export const leave = {

@@ -323,7 +323,9 @@ export const errors = {
   locked: () => 'the screen is locked; enter your PIN',
   not_permitted: (permission: keyof typeof PERMITTED_ACTIONS) =>
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
-  needs_pin: () => "this needs a manager's PIN; do it under Kiosks, which asks for the PIN",
+  needs_pin: () => "this needs a manager's PIN; do it under Kiosks or Clerks, where you are asked for it",
+  no_pin_to_check: () =>
+    "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only rejoin, or leave the site and keep its data",
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
