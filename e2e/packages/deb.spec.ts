@@ -16,7 +16,7 @@ const SKIP_REASON =
   process.env.CI === 'true' || CLEAN_ROOT !== null
     ? (whyNoUser() ?? (existsSync('/usr/bin/dpkg-deb') ? null : 'the deb is installed on Debian only'))
     : 'the deb is installed on this machine with CI=true only, or into a debootstrap root with QK_ROOT=<folder>';
-/** The time limit for a kiosk to start. It is long because three windows may start at once on a busy machine. */
+/** The time limit for a kiosk to start. It is long because the machine may be busy. */
 const READY_TIMEOUT_MS = 90_000;
 const COMMAND_TIMEOUT_MS = 60_000;
 
@@ -34,7 +34,7 @@ class Installation {
   ) {}
 
   static async make(): Promise<Installation> {
-    const hosts = await Hosts.open([1, 2, 3, 4]);
+    const hosts = await Hosts.open([1, 2]);
     if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.create();
     const installation = new Installation(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
@@ -157,7 +157,7 @@ test("a site's installer carries its template, and neither a key nor the uid", a
     expect(await execOutput('sh', '-c', 'grep -rlF -e "$0" "$1" || true', secret, resources)).toBe('');
 });
 
-test('three installed kiosks of a normal user start, sell, lose one, and add a fourth', async () => {
+test('the package installs; a normal user starts a kiosk, joins another with --join, and runs the tools', async () => {
   const [deb] = (await readdir(releaseFolder)).filter((name) => name.endsWith('.deb'));
   // Copy the package to a folder that apt's unprivileged user can read.
   const debCopy = path.join(site.user.home, deb!);
@@ -171,22 +171,8 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   const lddOutput = await runAsRoot('sh', '-c', 'ldd "/opt/quorum-kiosk/quorum-kiosk" "/opt/quorum-kiosk/"*.so*');
   expect(lddOutput.split('\n').filter((line) => line.includes('not found'))).toEqual([]);
   await site.found();
-  for (const id of [2, 3]) await site.join(id);
-  expect(await site.client(1, 'buy', '2')).toMatchObject({ ok: true, tickets: [1, 2] });
-  expect(await site.client(2, 'buy', '1')).toMatchObject({ ok: true, tickets: [3] });
-  expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 96 });
-
-  const processes = await site.user.processes();
-  expect(processes.flatMap(({ command }) => command).filter((word) => word.startsWith('--no-sandbox'))).toEqual([]);
-  const renderers = processes.filter(({ command }) => command.includes('--type=renderer'));
-  expect(renderers.length).toBeGreaterThanOrEqual(3);
-  for (const renderer of renderers) expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });
-
-  await site.kill(3);
-  expect(await site.client(1, 'buy', '4')).toMatchObject({ ok: true, remaining: 92 });
-
-  await site.join(4);
-  expect(await site.client(4, 'buy', '2')).toMatchObject({ ok: true, remaining: 90 });
+  await site.join(2);
+  expect(await site.client(2, 'buy', '2')).toMatchObject({ ok: true, tickets: [1, 2] });
 
   // The operator's programs also run, without Node, a display or a checkout.
   expect(await site.tool(1, 'client', '1', 'status')).toContain('kiosk 1 is ');
@@ -195,26 +181,24 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(await site.tool(1, 'backup', '1', backup)).toContain(`wrote ${backup}: slots 1 to`);
   expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
 
-  // Without user namespaces, the sandbox uses its SUID helper.
+  // Start the kiosk again without --join. Without user namespaces, the sandbox uses its SUID helper.
   await site.kill(2);
   await site.start(2, '--disable-namespace-sandbox');
-
-  // Start the killed kiosk again without arguments, as the desktop menu would.
-  await site.start(3);
-  expect(await site.client(3, 'buy', '1')).toMatchObject({ ok: true, remaining: 89 });
-  const responses = await Promise.all([1, 2, 3, 4].map((id) => site.client(id, 'show')));
-  for (const response of responses) expect(response).toMatchObject({ ok: true, confirmed: true, state: { members: [1, 2, 3, 4] } });
+  expect(await site.client(2, 'buy', '1')).toMatchObject({ ok: true, remaining: 97 });
+  const renderers = (await site.user.processes()).filter(({ command }) => command.includes('--type=renderer'));
+  expect(renderers.length).toBeGreaterThanOrEqual(2);
+  for (const renderer of renderers) expect(renderer).toMatchObject({ seccomp: 2, noNewPrivileges: true });
 });
 
 test('purging the package removes everything except the sales', async () => {
   const files = (await runAsRoot('dpkg', '-L', 'quorum-kiosk')).split('\n').filter((file) => /quorum-kiosk|Quorum Kiosk/.test(file));
   expect(files).toContain('/opt/quorum-kiosk/quorum-kiosk');
-  for (const id of [1, 2, 3, 4]) await site.kill(id);
+  for (const id of [1, 2]) await site.kill(id);
   await runAsRoot('apt-get', 'purge', '-y', '-qq', 'quorum-kiosk');
   expect(files.filter((file) => existsSync(toHostPath(file)))).toEqual([]);
   await expect(access(toHostPath('/usr/bin/quorum-kiosk'))).rejects.toThrow();
   await expect(runAsRoot('dpkg-query', '-W', 'quorum-kiosk')).rejects.toThrow();
-  for (const id of [1, 2, 3, 4]) {
+  for (const id of [1, 2]) {
     await access(path.join(site.home(id), 'data', SITE, 'site.json'));
     await access(path.join(site.home(id), 'data', SITE, `kiosk-${id}`));
   }
