@@ -4,10 +4,13 @@ import path from 'node:path';
 import { Site } from '../../../e2e/harness/site';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
+import type { OpenInvitation } from '../../../shared/commands/invite';
 import type { RefundsResponse } from '../../../shared/commands/refunds';
 import { PERMISSIONS } from '../../../shared/constants';
+import { unwrap } from '../../cli/command';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import { commandsIn } from '../../log/values';
+import { joinSite } from '../../pairing/joiner';
 import { readArchive } from '../../storage';
 import { bundleCli } from './bundle';
 import { encodeTicket, readSaleSecret } from './codes';
@@ -47,6 +50,7 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await runOfficeDay(site, 1, 'first');
+  await enrolStranger(site);
   await runOfficeDay(site, 2, 'second');
   await site.start(TEMPORARY_KIOSK);
   await site.askUntilOk(1, { op: 'add_kiosk', kiosk: TEMPORARY_KIOSK, id: 'add' });
@@ -58,6 +62,7 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   // The remaining commands come after the last snapshot, so they are replayed from the journal.
   site.programs = releaseBuild;
   await site.startAll(MEMBERS);
+  await enrolStranger(site);
   await runOfficeDay(site, 3, 'third');
   await site.askUntilOk(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
   const { sale, requestId, event, tickets } = await site.askUntilOk<BuyResponse>(1, {
@@ -74,6 +79,14 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   await site.killKiosks(MEMBERS, 'SIGTERM');
   await checkCommands(site.dataFolder(1));
   return { show: { state, log }, refunds, code };
+}
+
+/** Enrols a machine that never starts, and enters it as stolen. */
+async function enrolStranger(site: Site): Promise<void> {
+  const { host, port } = (await site.readSite()).kiosks[0]!;
+  const { code } = (await site.askUntilOk(1, { op: 'invite' })) as unknown as OpenInvitation;
+  const { kiosk } = unwrap(await joinSite({ code, address: `${host}:${port}`, name: null, expectedSite: null }));
+  await site.askUntilOk(1, { op: 'stolen', kiosks: [kiosk], id: `stolen-${kiosk}` });
 }
 
 /** Prints the schema fields that no logged command uses. @throws if a whole command is unused */
