@@ -10,7 +10,7 @@ import { FOLDER_MODE, fileSize, makeFolder, retryWhileBusy, syncFolder, writeDur
 import { type KioskFiles, writeKioskFiles } from './create';
 import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
 import { deleteKeys } from './keyFiles';
-import { type Result, refused } from './load';
+import { type Result, refused, unreadable } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
 const installationSchema = z.object({
@@ -90,6 +90,7 @@ export async function writeInstallation(installation: Installation, home: string
  */
 export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = homeFolder()): Promise<void> {
   const saved = await readInstallationFile(home);
+  if (!saved.ok && saved.isUnreadable) throw new Error(saved.message);
   if (!saved.ok || saved.value === null) return rm(installationFile(home), { force: true });
   await writeInstallation({ ...saved.value, left: erase ? 'erase' : 'keep' }, home);
   await deleteKeys(path.join(home, saved.value.site), saved.value.kiosk);
@@ -137,6 +138,6 @@ async function readInstallationFile(home: string): Promise<Result<Installation |
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };
-    return refused(`${file} can't be read (${code ?? String(error)}): give this user the right to read it`);
+    return unreadable(`${file} can't be read (${code ?? String(error)}): give this user the right to read it`);
   }
 }

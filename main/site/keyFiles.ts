@@ -10,7 +10,7 @@ import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './keys';
-import { type Result, refused } from './load';
+import { type Result, refused, unreadable } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
 export const KEYS_FILE = 'keys.json';
@@ -58,7 +58,7 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
     if (!new X509Certificate(certificate).checkPrivateKey(keys.link)) throw new Error('the certificate is for another key');
     return { ok: true, value: { ...keys, certificate, backupCode } };
   } catch (error) {
-    return refused(`the keys of kiosk ${kiosk} in ${file} ${describeFault(error)}`);
+    return describeFault(`the keys of kiosk ${kiosk} in ${file}`, error);
   }
 }
 
@@ -82,7 +82,7 @@ export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKey
     return { ok: true, value: savedKeyringSchema.parse(tryParseJson(readFileSync(file, 'utf8'))) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { ok: true, value: EMPTY_KEYRING };
-    return refused(`the other kiosks' keys in ${file} ${describeFault(error)}`);
+    return describeFault(`the other kiosks' keys in ${file}`, error);
   }
 }
 
@@ -100,11 +100,15 @@ export function loadKeys(
   }
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
   const keys = readKeys(siteFolder, kiosk);
-  if (!keys.ok) return refused(`${keys.message}; ${remedy}`);
+  if (!keys.ok) return { ...keys, ...refused(`${keys.message}; ${remedy}`) };
   if (!isPinned(site, kiosk, keys.value))
     return refused(`the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`);
   const saved = readKeyring(siteFolder, kiosk);
-  if (!saved.ok) return refused(`${saved.message}; ${replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`)}`);
+  if (!saved.ok)
+    return {
+      ...saved,
+      ...refused(`${saved.message}; ${replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`)}`),
+    };
   return { ok: true, value: { keys: keys.value, keyring: new Keyring(site.uid, pins, saved.value) } };
 }
 
@@ -114,8 +118,8 @@ export function isPinned(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): boo
   return listPins(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
-function describeFault(error: unknown): string {
+function describeFault(what: string, error: unknown): Result<never> {
   const { code, syscall } = error as NodeJS.ErrnoException;
-  if (syscall === undefined) return 'are damaged';
-  return code === 'ENOENT' ? 'are missing' : `can't be read (${code})`;
+  if (syscall === undefined) return refused(`${what} are damaged`);
+  return code === 'ENOENT' ? refused(`${what} are missing`) : unreadable(`${what} can't be read (${code})`);
 }

@@ -6,16 +6,23 @@ import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i1
 import { isInstalled, replacementRemedy, toolCommand } from './remedies';
 
 /** A value or an error. `message` is the error in English, and `said` is the same error in a form that can be translated. */
-export type Result<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string; readonly said: LocalizedMessage };
+export type Result<T> = { readonly ok: true; readonly value: T } | Failure;
 
-export function refused(reason: string | LocalizedMessage): {
+interface Failure {
   readonly ok: false;
   readonly message: string;
   readonly said: LocalizedMessage;
-} {
+  /** Set if the system could not read a file that exists. The file may be intact, and the error may pass. */
+  readonly isUnreadable?: true;
+}
+
+export function refused(reason: string | LocalizedMessage): Failure {
   const said = typeof reason === 'string' ? describeError(reason) : reason;
   return { ok: false, message: toEnglish(said), said };
+}
+
+export function unreadable(reason: string): Failure {
+  return { ...refused(reason), isUnreadable: true };
 }
 
 export function siteFileIn(folder: string): string {
@@ -54,6 +61,6 @@ function readText(file: string, what: string, remedy: string): Result<string> {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return refused(`there is no ${what} ${file}; ${remedy}`);
     if (code === 'EISDIR') return refused(`the ${what} ${file} is a folder; name the file in it`);
-    return refused(`the ${what} ${file} can't be read (${code ?? String(error)})`);
+    return unreadable(`the ${what} ${file} can't be read (${code ?? String(error)})`);
   }
 }

@@ -28,10 +28,12 @@ export function createFailureRouter(reason: LocalizedMessage, relaunch: () => vo
     typeof name === 'string' && Object.hasOwn(routes, name) ? router(name, argument) : { ok: false, error: reason };
 }
 
-/** Reports whether the files that make this machine a kiosk are missing or damaged. A full disk or a busy port is another matter. */
+/** Reports whether the files that make this machine a kiosk are missing or damaged. Any other fault, even a read error, may pass. */
 async function isBeyondRepair(): Promise<boolean> {
   const installation = await readInstallation();
-  if (!installation.ok || installation.value === null) return !installation.ok;
+  if (!installation.ok) return !installation.isUnreadable;
+  if (installation.value === null) return false;
   const { sitePath, kiosk } = locateKiosk(installation.value);
-  return !(await readSiteFiles(sitePath, kiosk)).ok;
+  const files = await readSiteFiles(sitePath, kiosk);
+  return !files.ok && !files.isUnreadable;
 }
