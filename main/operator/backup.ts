@@ -31,7 +31,7 @@ export async function writeBackup(
   file: string,
   code: string | null,
 ): Promise<Result<WrittenBackup>> {
-  const { uid, oldTicketKeys } = site;
+  const { uid, oldTicketKeys, oldTicketsBefore } = site;
   const owner = await readOwner(data);
   if (owner === null) return refused(`${data} is not a kiosk's data folder: add --data DIR if kiosk ${kiosk} has its data elsewhere`);
   if (owner.uid !== uid || owner.kiosk !== kiosk)
@@ -50,7 +50,7 @@ export async function writeBackup(
   const keyring = new Keyring(uid, listPins(site), saved.ok ? saved.value : undefined).export();
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
-    const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys };
+    const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
     const result = await writeBackupFile(file, head, readFullHistory(data), keys.ok ? keys.value.signing : null, code, offlineSales.value);
     if (!result.ok) return notWritten(result.message);
     const { slots, hash } = result.tail;

@@ -44,6 +44,7 @@ const headSchema = z.object({
   keyring: savedKeyringSchema.optional(),
   /** The public keys that verify tickets printed by version 0.1.0, copied from the site file. */
   oldTicketKeys: z.array(publicKeySchema).optional(),
+  oldTicketsBefore: z.int().min(1).optional(),
 });
 export type BackupHeader = z.infer<typeof headSchema>;
 

@@ -2,10 +2,11 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
 import { homeFolder } from '../site/folders';
+import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { listFolder, listMountPoints, lookAtDrive, mediaFolders, nameDrive } from './drives';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
 import { isSealed } from './sealedFile';
-import { isUnfinished, readOwner } from './source';
+import { findSiteFolder, isUnfinished, readOwner } from './source';
 
 /** The maximum number of backups that are listed per folder. */
 const FILES_MAX = 300;
@@ -43,14 +44,20 @@ async function describeFile(file: string, drive: string): Promise<readonly Found
   return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isSealed(file) }];
 }
 
+/** Finds the data folders at most `depth` levels below a folder, and the data that their kiosks have set aside in order to rejoin. */
 async function findDataFolders(folder: string, depth: number): Promise<readonly FoundBackup[]> {
-  if ((await readOwner(folder)) === null) {
-    const names = depth === 0 ? [] : await listFolder(folder);
-    return (await Promise.all(names.map((name) => findDataFolders(path.join(folder, name), depth - 1)))).flat();
-  }
+  const aside = path.join(folder, QUARANTINE_FOLDER);
+  const candidates = [folder, ...(await listFolder(aside)).map((name) => path.join(aside, name))];
+  const names = depth === 0 || (await readOwner(folder)) !== null ? [] : await listFolder(folder);
+  const below = names.filter((name) => name !== QUARANTINE_FOLDER).map((name) => findDataFolders(path.join(folder, name), depth - 1));
+  return (await Promise.all([...candidates.map(describeDataFolder), ...below])).flat();
+}
+
+async function describeDataFolder(folder: string): Promise<readonly FoundBackup[]> {
+  if ((await readOwner(folder)) === null) return [];
   const archive = path.join(folder, 'archive');
   const newest = [...(await listFolder(archive))].sort().at(-1);
   if (newest === undefined || (await isUnfinished(folder))) return [];
   const at = Math.round((await stat(path.join(archive, newest))).mtimeMs);
-  return [{ path: folder, name: path.relative(path.join(folder, '..', '..'), folder), drive: null, at, isEncrypted: false }];
+  return [{ path: folder, name: path.relative(path.dirname(findSiteFolder(folder)), folder), drive: null, at, isEncrypted: false }];
 }

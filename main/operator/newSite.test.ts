@@ -13,6 +13,7 @@ import { Keyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { loadSite, siteFileIn } from '../site/load';
 import { SnapshotFolder } from '../storage';
+import { quarantine } from '../storage/quarantine';
 import { Tickets } from '../tickets';
 import { writeBackup } from './backup';
 import { findBackups } from './findBackups';
@@ -102,6 +103,12 @@ describe('a site whose keys are lost', () => {
     expect(await readFile(sheet.file)).toEqual(contents);
   });
 
+  it('is restored from the data that a rejoin has set aside', async () => {
+    const aside = await quarantine(inRoot('old/one/kiosk-1'));
+    expect(await findBackups(inRoot('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
+    expect(await restoreIn('a', aside, null)).toMatchObject({ site: { site: 'one' }, keyring: { lost: [1, 2] } });
+  });
+
   it('is restored from the command line only with its fingerprint, and under an unused number', async () => {
     await writeFile(inRoot('code'), sheet.code);
     const paths = ['--site', inRoot('new/site.json'), '--data', inRoot('new/data'), '--code-file', inRoot('code')];
@@ -133,6 +140,8 @@ describe('the data of version 0.1.0', () => {
     const files = { site, keyring: new Keyring(uid, listPins(site), saved) };
     const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
     expect(readCodeAtGate(said.code, files, tickets)).toMatchObject({ ok: true, event: 'match' });
+    // The limit is the slot of the first restore, not of the second.
+    expect(site.oldTicketsBefore).toBe(tickets.memberships.at(-2)!.slot);
     expect(readCodeAtGate(said.code, files, new Tickets())).toMatchObject({ ok: false });
     expect(readCodeAtGate(said.code, { ...files, site: {} }, tickets)).toMatchObject({ ok: false });
   });

@@ -16,7 +16,7 @@ import { type Anchor, loadAnchor, NO_ANCHOR, readOldTicketKeys, traceSigner, UNA
 import { type AuditResult, auditOne } from './audit';
 import type { SiteFacts } from './historyVerifier';
 import { type Generation, writeDataFolder } from './restore';
-import { isUnfinished, openSource, UNFINISHED_FILE } from './source';
+import { findSiteFolder, isUnfinished, openSource, UNFINISHED_FILE } from './source';
 
 /**
  * Restores a site on a machine that has none of the site's keys. The machine makes new keys, which become the root of the site's chain of
@@ -35,6 +35,7 @@ export interface InspectedBackup {
   readonly facts: SiteFacts;
   readonly keyring: Keyring;
   readonly oldTicketKeys: SiteFile['oldTicketKeys'];
+  readonly oldTicketsBefore: SiteFile['oldTicketsBefore'];
 }
 
 /**
@@ -47,7 +48,7 @@ export async function inspectBackup(
   backup: string,
   code: string | null,
   anchor: Anchor = NO_ANCHOR,
-  oldSiteFolder: string = path.dirname(backup),
+  oldSiteFolder: string = findSiteFolder(backup),
 ): Promise<Result<InspectedBackup>> {
   const source = await openSource(backup, code);
   if (!source.ok) return source;
@@ -69,8 +70,9 @@ export async function inspectBackup(
   const oldTicketKeys = head?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
   // A data folder is not signed, so anybody could have written the keys in it.
   const isSigned = head !== null && fingerprint !== null;
+  const oldTicketsBefore = head?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
   const summary: BackupSummary = {
-    site: siteIdSchema.safeParse(head?.site ?? oldSite?.site ?? path.basename(path.dirname(backup))).data ?? FALLBACK_SITE,
+    site: siteIdSchema.safeParse(head?.site ?? oldSite?.site ?? path.basename(findSiteFolder(backup))).data ?? FALLBACK_SITE,
     uid,
     timeZone: facts.bootstrap.locality.timeZone,
     at: head?.at ?? facts.at,
@@ -83,7 +85,7 @@ export async function inspectBackup(
     sales: result.totals.sales,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, facts, keyring, oldTicketKeys } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, facts, keyring, oldTicketKeys, oldTicketsBefore } };
 }
 
 export interface NewSiteOptions {
@@ -102,7 +104,7 @@ export interface NewSiteOptions {
  * nothing refers to the data folder, so the restore can simply be repeated after a crash or an error. Old data are never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, facts, keyring, oldTicketKeys }: InspectedBackup,
+  { summary, path: backup, code, audit, facts, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,
   { self, soldUpTo, home = homeFolder(), data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & Generation>> {
   const { site: siteId, uid } = summary;
@@ -138,7 +140,8 @@ export async function restoreAsNewSite(
       ok: true,
       value: {
         ...generation,
-        site: oldTicketKeys === undefined ? site : { ...site, oldTicketKeys },
+        site:
+          oldTicketKeys === undefined ? site : { ...site, oldTicketKeys, oldTicketsBefore: Math.min(oldTicketsBefore, generation.slot) },
         kiosk,
         keys,
         keyring: { enrolments: [...enrolments, root], stolen, lost: oldKiosks },

@@ -6,6 +6,7 @@ import { tryParseJson } from '../json';
 import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { fileSize } from '../storage/files';
+import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './exportFile';
 import { readOfflineSales } from './offlineSales';
 
@@ -63,6 +64,12 @@ export async function openSourceOfSite(name: string, code: string | null, siteCo
 export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
   const text = await readFile(path.join(data, 'journal.exists'), 'utf8').catch(() => '');
   return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
+}
+
+/** Returns the folder in which the site's files are if they are beside a backup or a data folder, also one that a rejoin has set aside. */
+export function findSiteFolder(source: string): string {
+  const parent = path.dirname(source);
+  return path.basename(parent) === QUARANTINE_FOLDER ? path.join(parent, '..', '..') : parent;
 }
 
 export async function isUnfinished(data: string): Promise<boolean> {

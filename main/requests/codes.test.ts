@@ -24,6 +24,16 @@ function sign(ticket: TicketCode, kiosk: number): string {
   return signTicketCode(ticket, { uid, kiosk, key: KEYS.get(kiosk)!.signing });
 }
 
+it.each([[[]], [[OLD_TICKET.key]]])('accepts a code of version 0.1.0 only for a sale from before the restore, with the keys %j', (keys) => {
+  const office = new TestBoxOffice();
+  office.execute({ ...buy('sale', '1 match'), secret: LOGGED.secret });
+  const read = (oldTicketsBefore: number) => {
+    const site = { oldTicketKeys: keys, oldTicketsBefore };
+    return readCodeAtGate(OLD_TICKET.sign(LOGGED), { keyring: new Keyring(uid, PINS), site }, office.tickets).ok;
+  };
+  expect([read(5), read(4)]).toEqual([true, false]);
+});
+
 describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   /** Returns a site, and a function that scans a code and returns "admitted" or the code of the refusal. */
   function openGate(stolen: number[] = [], lost: number[] = []) {

@@ -6,7 +6,7 @@ import { type CodeVerification, signTicketCode, verifyCode } from '../signing/co
 import type { SiteFiles } from '../site/siteFiles';
 import { reserveOfSale, type Tickets } from '../tickets';
 
-type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys'> };
+type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
 /** Like `verifyCode`, but passes a code of version 0.1.0 whose key is gone. Such a code is only ever valid with its sale's secret. */
 function verifyForLog(text: string, { keyring, site }: Verifier): CodeVerification {
@@ -29,6 +29,9 @@ export function readCodeAtGate(text: string, { keyring, site }: Verifier, ticket
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;
+  // Otherwise one ticket's secret would be enough to forge the other tickets of a later sale. A sale's id starts with its slot.
+  if (signer === null && Number.parseInt(ticket.sale, 10) >= (site.oldTicketsBefore ?? Infinity))
+    return refuse(localized('old_ticket_unknown', ticket.sale));
   if (tickets.sales.find(ticket.sale) === null) {
     if (signer === null) return refuse(localized('old_ticket_unknown', ticket.sale));
     if (keyring.trust(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));

@@ -118,6 +118,8 @@ export const siteSchema = z
      * were lost.
      */
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
+    /** The slot of that restore. A code of version 0.1.0 is valid only for an earlier sale. */
+    oldTicketsBefore: z.int().min(1).optional(),
     /** The certificates that version 0.1.0 had revoked. The field is ignored, and is allowed only so that old site files still parse. */
     revoked: z.array(z.string()).optional(),
   })
