@@ -83,6 +83,17 @@ it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', asyn
   expect(setUnplugged).toHaveBeenCalledTimes(mode === 'demo' ? 1 : 0);
 });
 
+it.each([
+  ['is damaged', localized('snapshot_damaged', 'file'), false],
+  ['was overtaken by a recovery at another kiosk', localized('recovered_twice', 2, 1), true],
+])('lets the only member rejoin only if another kiosk has the sales: it %s', async (_, said, isAllowed) => {
+  const view = () => ({ memberCount: 1, kiosks: [{ self: true, standing: 'member' }], why: { kind: 'problem', said } });
+  const kiosk = { service: { view }, session: { requireManager() {} }, abandonData: vi.fn() };
+  const routes = createRunningRoutes({ kiosk, machine: { restart() {} } } as unknown as RouteDeps);
+  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
+  expect(kiosk.abandonData).toHaveBeenCalledTimes(Number(isAllowed));
+});
+
 describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
   it(`is for: ${routeCase.roles}`, async () => {
     expect(await allowedRoles(name, routeCase.validArgument)).toBe(routeCase.roles);

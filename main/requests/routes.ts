@@ -15,6 +15,7 @@ import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
+import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
 import { drawRecoverySheet, type PageDeps, type PrintQueue, renderTicketPreviews } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
@@ -157,6 +158,7 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
   };
   const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
   const rejoin = async () => {
+    if (isOnlyMember(service.view())) throw appError('only_member_rejoins');
     await kiosk.abandonData();
     await machine.restart();
   };

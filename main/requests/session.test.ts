@@ -379,7 +379,7 @@ describe('the guided flows', () => {
     };
     const kiosk = {
       session,
-      service: { handle },
+      service: { handle, view: () => ({ memberCount: 0 }) },
       abandonData: takeEffect,
       backups: { choose: takeEffect },
       get recoverySheet() {

@@ -59,6 +59,7 @@ export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
     memberCount: replica.members.length,
     events,
     kiosks: listKiosks(sources),
+    lostKiosks: sources.keyring.save().lost,
     session: sources.session,
     applied: replica.applied,
     runtime: RUNTIME,

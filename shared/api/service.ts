@@ -89,6 +89,8 @@ export interface KioskView {
   readonly memberCount: number;
   readonly events: readonly EventState[];
   readonly kiosks: readonly KioskSummary[];
+  /** The kiosks from before a restore. They never link with this site, so nothing here can stop them from selling. */
+  readonly lostKiosks: readonly KioskId[];
   /** Who is signed in at this kiosk's window. */
   readonly session: SessionView;
   /** The last slot that this kiosk has applied. */

@@ -1,4 +1,4 @@
-import type { KioskSummary } from '../api/service';
+import type { KioskSummary, KioskView } from '../api/service';
 
 /**
  * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal, because heartbeats are always a few slots old
@@ -20,4 +20,16 @@ export function isOnline({ chosen }: KioskSummary): boolean {
 
 export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
+}
+
+/** The reasons for not selling which show that another kiosk has gone on with the site, although it is no member in this kiosk's log. */
+const OVERTAKEN: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
+
+export function isOvertaken({ why }: KioskView): boolean {
+  return why !== null && 'said' in why && OVERTAKEN.includes(why.said.code);
+}
+
+/** Whether this kiosk is the site's only member. If it set its data aside, nobody could give it the sales back or readmit it. */
+export function isOnlyMember(view: KioskView): boolean {
+  return view.memberCount === 1 && view.kiosks.some(({ self, standing }) => self && standing === 'member') && !isOvertaken(view);
 }

@@ -55,7 +55,7 @@ function CurrentFlow({ flow }: { flow: Flow }) {
     case 'replace':
       return <ReplaceFlow kiosk={findKiosk(view, flow.kiosk)} />;
     case 'retire':
-      return <RetireFlow kiosk={findKiosk(view, flow.kiosk)} />;
+      return <RetireFlow kiosk={findKiosk(view, flow.kiosk)} isStolen={flow.isStolen ?? false} />;
     case 'menu':
       return <Menu kiosk={findKiosk(view, flow.kiosk)} />;
   }

@@ -1,8 +1,11 @@
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
+import { localized } from '../../../shared/i18n/messages';
+import { isOnlyMember, isOvertaken } from '../../../shared/readiness/members';
 import { useCall } from '../../api/queries';
 import { isMember } from '../../features/members';
 import { messages } from '../../messages';
+import { messageError } from '../../ui/errors';
 import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
 import { FlowDialog, useFlow, Warning } from './FlowDialog';
 import { findRemedy, isIndispensable } from './flow';
@@ -17,13 +20,18 @@ export function RejoinFlow() {
   const { mutate, isPending, isSuccess, error } = useCall('rejoin');
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <Restarting />;
+  if (isOnlyMember(view))
+    return (
+      <FlowDialog done error={messageError(localized('only_member_rejoins'))}>
+        {null}
+      </FlowDialog>
+    );
   if (isIndispensable(view))
     return (
       <FlowDialog done>
         <Warning text={texts.needed} />
       </FlowDialog>
     );
-  const code = view.why !== null && 'said' in view.why ? view.why.said.code : null;
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
       <ol className="flow-list">
@@ -31,7 +39,7 @@ export function RejoinFlow() {
         <li>{texts.load}</li>
         <li>{texts.readmit(view.kiosk.id)}</li>
       </ol>
-      {(code === 'recovery_was_needless' || code === 'recovered_twice' || code === 'older_generation') && <Warning text={texts.ownSales} />}
+      {isOvertaken(view) && <Warning text={texts.ownSales} />}
       <Warning text={describeUnreported(view)} />
       <Checkbox label={texts.othersHaveSales} checked={isConfirmed} onChecked={setIsConfirmed} />
     </FlowDialog>

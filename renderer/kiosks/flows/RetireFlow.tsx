@@ -19,8 +19,15 @@ import { describeFailureCost, describeKiosk } from './flow';
 /** How often the drives are searched for a ledger. */
 const LEDGER_POLL_MS = 2_000;
 
+interface RetireFlowProps {
+  readonly kiosk: KioskSummary;
+  readonly intro?: string | null;
+  /** Set if the kiosk is to be entered as stolen afterwards. */
+  readonly isStolen?: boolean;
+}
+
 /** Removes a kiosk from the members. If it could not return its reserve, this leads on to the write-off. */
-export function RetireFlow({ kiosk, intro = null }: { kiosk: KioskSummary; intro?: string | null }) {
+export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlowProps) {
   const { view, approval, onFlow } = useFlow();
   const { retire, writeOff } = messages.flows;
   const change = useMembershipChange(true);
@@ -30,6 +37,13 @@ export function RetireFlow({ kiosk, intro = null }: { kiosk: KioskSummary; intro
     return (
       <FlowDialog done>
         <ChangeStatus change={change} />
+      </FlowDialog>
+    );
+  if (!isMember(kiosk) && isStolen)
+    return (
+      <FlowDialog action={{ label: messages.flows.next, run: () => onFlow({ kind: 'stolen', kiosk: kiosk.id }) }}>
+        <Success text={retire.done(name)} />
+        <Warning text={messages.flows.stolen.afterRetiring} />
       </FlowDialog>
     );
   if (!isMember(kiosk)) {

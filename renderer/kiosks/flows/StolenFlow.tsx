@@ -1,17 +1,21 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
+import { isMember, isOnline } from '../../features/members';
 import { messages } from '../../messages';
+import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';
 import { formatTimestamp } from '../../ui/format';
 import { FlowDialog, MajorityWarning, Success, useFlow, useTickedKiosks, Warning } from './FlowDialog';
-import { describeKiosk } from './flow';
+import { describeKiosk, holdsMajority } from './flow';
 
 /** Locks a kiosk out. Before and after, it lists the kiosks that this one has enrolled, because a thief may add more meanwhile. */
 export function StolenFlow({ id }: { id: number }) {
-  const { view, approval, action } = useFlow();
+  const { view, approval, action, onFlow } = useFlow();
   const texts = messages.flows.stolen;
   const [ticked, checkbox] = useTickedKiosks();
   const [wasEntered, setWasEntered] = useState(false);
+  const [isGone, setIsGone] = useState(false);
+  const isLost = view.lostKiosks.includes(id);
   // A kiosk from before a restore may have no card.
   const kiosk = view.kiosks.find((other) => other.id === id);
   const stolen = kiosk?.stolen ?? (wasEntered ? 'logged' : null);
@@ -25,21 +29,27 @@ export function StolenFlow({ id }: { id: number }) {
     const at = other.enrolment?.at ?? null;
     return at === null ? describeKiosk(other) : texts.addedAt(describeKiosk(other), formatTimestamp(at, view.site.timeZone));
   };
+  const members = view.kiosks.filter((other) => kiosks.includes(other.id) && isMember(other));
+  const stopsSales = members.length > 0 && holdsMajority(view, kiosks);
+  const toRetire = stopsSales ? members.find(isOnline) : undefined;
+  const disabled = kiosks.length === 0 || (isLost && stolen === null && !isGone);
+  const doneText = isLost ? texts.lostDone : stolen === 'logged' ? texts.done : texts.onlyHere;
   const label = stolen === null ? texts.confirm : texts.confirmMore;
   return (
     <FlowDialog
       done={stolen !== null}
-      action={stolen === null || enrolled.length > 0 ? { label, run, disabled: kiosks.length === 0, danger: true } : null}
+      action={stolen === null || enrolled.length > 0 ? { label, run, disabled, danger: true } : null}
       error={action.error?.code === 'stolen_only_here' ? null : action.error}
     >
       {stolen === null ? (
         <>
-          <p>{texts.text(name)}</p>
+          {isLost ? <Warning text={texts.lost(name)} /> : <p>{texts.text(name)}</p>}
           <Warning text={texts.final} />
+          {isLost && <Checkbox label={texts.notInOurHands} checked={isGone} onChecked={setIsGone} />}
         </>
       ) : (
         <>
-          <Success text={stolen === 'logged' ? texts.done(name) : texts.onlyHere(name)} />
+          <Success text={doneText(name)} />
           <MajorityWarning />
           <p>{texts.pins}</p>
         </>
@@ -48,6 +58,10 @@ export function StolenFlow({ id }: { id: number }) {
       {enrolled.map((other) => (
         <Checkbox key={other.id} label={describeEnrolled(other)} {...checkbox(other.id)} />
       ))}
+      {stopsSales && <Warning text={texts.stopsSales} />}
+      {toRetire && (
+        <Button onClick={() => onFlow({ kind: 'retire', kiosk: toRetire.id, isStolen: true })}>{texts.retireFirst(toRetire.id)}</Button>
+      )}
     </FlowDialog>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
-import { canWriteOff, findJoinProgress, findKioskAhead, findRemedy, findSuccessor, isIndispensable } from './flow';
+import { canWriteOff, findJoinProgress, findKioskAhead, findRemedy, findSuccessor, holdsMajority, isIndispensable } from './flow';
 
 function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
   return {
@@ -41,6 +41,14 @@ it('keeps a kiosk from rejoining while the majority depends on it', () => {
   expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] }))).toBe(true);
   expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1 }))).toBe(true);
   expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }))).toBe(false);
+});
+
+it('knows when locking kiosks out would take the majority away', () => {
+  const three = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3), kiosk(4, { standing: 'learner' })] });
+  expect([[2], [4], [2, 3]].map((ids) => holdsMajority(three, ids))).toEqual([false, false, true]);
+  const oneOff = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] });
+  expect([[2], [3]].map((ids) => holdsMajority(oneOff, ids))).toEqual([true, false]);
+  expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2, { standing: 'joining' })], memberCount: 2 }), [2])).toBe(true);
 });
 
 it('finds the machine that replaces a kiosk by its name, so that a replacement can be resumed', () => {

@@ -12,7 +12,8 @@ import type { Progress } from '../useChange';
  */
 export type Flow =
   | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' }
-  | { readonly kind: 'menu' | 'replace' | 'retire' | 'stolen' | 'address'; readonly kiosk: KioskId }
+  | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
+  | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
   | { readonly kind: 'writeOff'; readonly reserve: string };
 
 /** Returns the flow that remedies a message, or null. */
@@ -59,8 +60,16 @@ export function lacksMajority({ connection, problem, role, reached, memberCount 
 }
 
 /** Reports whether the site sells, but would stop if this kiosk lost its vote. */
-export function isIndispensable({ connection, kiosks, memberCount }: KioskView): boolean {
-  const otherVoters = kiosks.filter((kiosk) => !kiosk.self && kiosk.standing === 'member' && isOnline(kiosk));
+export function isIndispensable(view: KioskView): boolean {
+  return holdsMajority(
+    view,
+    view.kiosks.filter(({ self }) => self).map(({ id }) => id),
+  );
+}
+
+/** Reports whether the site sells, but would stop if these kiosks lost their votes. */
+export function holdsMajority({ connection, kiosks, memberCount }: KioskView, ids: readonly KioskId[]): boolean {
+  const otherVoters = kiosks.filter((kiosk) => !ids.includes(kiosk.id) && kiosk.standing === 'member' && isOnline(kiosk));
   return connection === 'selling' && !isMajority(otherVoters.length, memberCount);
 }
 

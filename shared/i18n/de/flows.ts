@@ -86,6 +86,15 @@ export const flows: Catalogue['flows'] = {
     enrolled: 'Er hat diese Kioske aufgenommen. Das kann auch ein Dieb, kreuzen Sie also jeden an, der nicht bei Ihnen steht.',
     addedAt: (kiosk, time) => `${kiosk}, aufgenommen ${time}`,
     confirm: 'Als gestohlen eintragen',
+    lost: (kiosk) =>
+      `${kiosk} stammt aus der Zeit vor der Wiederherstellung, dieser Standort kann ihn nicht anhalten. Er verkauft weiter dieselben Plätze, und der Einlass weist seine neuen Tickets ab. Wenn Sie ihn erreichen, schalten Sie ihn stattdessen aus.`,
+    notInOurHands: 'Er ist nicht in unseren Händen',
+    lostDone: (kiosk) =>
+      `${kiosk} ist als gestohlen eingetragen und hält den Verkauf hier nicht mehr auf. Jener Rechner verkauft vielleicht weiter.`,
+    stopsSales:
+      'Der Standort verlöre seine Mehrheit, und der Verkauf stünde still, bis Sie andere Kioske einschalten oder den Standort wiederherstellen. Das vermeiden Sie, wenn Sie den Kiosk zuerst stilllegen.',
+    retireFirst: (id) => `Kiosk ${id} zuerst stilllegen`,
+    afterRetiring: 'Er ist noch nicht ausgesperrt. Wählen Sie „Weiter“ und tragen Sie ihn als gestohlen ein.',
     confirmMore: 'Auch diese als gestohlen eintragen',
     done: (kiosk) => `${kiosk} ist ausgesperrt.`,
     onlyHere: (kiosk) => `${kiosk} ist an diesem Kiosk ausgesperrt. Die anderen folgen, sobald eine Mehrheit verbunden ist.`,

@@ -81,6 +81,15 @@ export const flows = {
     enrolled: 'It has let these kiosks in. A thief can do that too, so tick each one that is not standing in your ticket office.',
     addedAt: (kiosk: string, time: string) => `${kiosk}, added ${time}`,
     confirm: 'Enter as stolen',
+    lost: (kiosk: string) =>
+      `${kiosk} is from before the restore, so this site can’t stop it. It goes on selling the same seats, and the gates refuse its new tickets. If you can get to it, switch it off instead.`,
+    notInOurHands: 'It is not in our hands',
+    lostDone: (kiosk: string) =>
+      `${kiosk} is entered as stolen, and no longer holds up sales here. That machine itself may still be selling.`,
+    stopsSales:
+      'The site would lose its majority, and sales would stop until you switch other kiosks on or recover. Retiring first avoids that.',
+    retireFirst: (id: number) => `Retire kiosk ${id} first`,
+    afterRetiring: 'It is not locked out yet. Continue, and enter it as stolen.',
     confirmMore: 'Enter these as stolen too',
     done: (kiosk: string) => `${kiosk} is locked out.`,
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
