@@ -2,5 +2,4 @@ import { runnerImport } from 'vite';
 import './test/state.mjs';
 
 /** Saves this release's program and sample data for the compatibility tests. See main/kiosk/testing/releases/README.md. */
-const { module } = await runnerImport('/main/kiosk/testing/keepRelease.ts', { configFile: false });
-await module.keepRelease();
+await runnerImport('/main/kiosk/testing/keepRelease.ts', { configFile: false });

@@ -21,8 +21,11 @@ import { schemaFieldPaths, valueFieldPaths } from './schemaFields';
 const MEMBERS = [1, 2, 3];
 const TEMPORARY_KIOSK = 4;
 
+// This runs during the import, because Vite's module runner can't serve dynamic imports afterwards.
+await keepRelease();
+
 /** Builds the current sources, runs a workload, and saves the program and its data as the release that upgrade tests start from. */
-export async function keepRelease(): Promise<void> {
+async function keepRelease(): Promise<void> {
   const buildsFolder = await mkdtemp(path.join(os.tmpdir(), 'qk-release-'));
   const releaseBuild = path.join(buildsFolder, 'release');
   // A second build that takes snapshots much more often, so that the saved data include one.
