@@ -254,7 +254,7 @@ function isAddition(command: Command): command is ChangeCommand {
   return command.op === 'change' && command.change.kind === 'add';
 }
 
-/** Reports whether the log refused a command only because of its id or its age. Such a cancel has no effect on its target. */
+/** Reports whether the log refused a command without executing it, because its id was reused or it had expired. */
 function wasNotExecuted(result: CommandResult | null): boolean {
   return result !== null && !result.ok && (result.reason === 'id_reused' || result.reason === 'expired');
 }

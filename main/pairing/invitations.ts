@@ -3,7 +3,7 @@ import type { Refusal, Response } from '../../shared/api/responses';
 import type { InviteRequest } from '../../shared/commands/invite';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { KioskSpec } from '../../shared/domain/site';
-import { type MessageFields, messageFields } from '../../shared/i18n/messages';
+import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/messages';
 import type { PeerAddress } from '../mesh';
 import { isLoopback, listenHost } from '../mesh/addresses';
 import { MEMBERS_MAX } from '../paxos';
@@ -64,7 +64,10 @@ async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'a
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
   const result = await enrolKiosk({ link, signing, name, host, port, ...inviting }, deps);
-  if (!result.ok) return result.why.code === 'site_full' ? 'full' : 'unconfirmed';
+  if (!result.ok) {
+    deps.log(`the machine at ${address} was not enrolled: ${toEnglish(result.why)}`);
+    return result.why.code === 'site_full' ? 'full' : 'unconfirmed';
+  }
   const { kiosk } = result.enrolment;
   return buildWelcome({ kiosk, name: engine.tickets.roster.get(kiosk)!.name, host, port }, deps);
 }

@@ -9,7 +9,7 @@ import { tryParseJson } from '../json';
 import { type KioskFiles, writeKioskFiles } from '../site/create';
 import { homeFolder, installedSiteFile, joinedFile, readJoinedKiosk } from '../site/folders';
 import { type Installation, type InstallationChoices, install, readInstallation } from '../site/installation';
-import { loadSite, type Result, refused } from '../site/load';
+import { loadSite, parseSiteText, type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
 import { type JoinOptions, joinSite } from './joiner';
@@ -98,6 +98,9 @@ export async function joinCheckout(args: JoinArguments, home: string = homeFolde
       return refused(`${sitePath} belongs to another site of the same name; ${otherHome}, and join with a new code`);
     const self = kiosks.filter(({ id }) => id === files.kiosk);
     const site = shared?.ok ? { ...shared.value, kiosks: [...shared.value.kiosks, ...self] } : files.site;
+    // The other kiosks read this file too, so it must stay valid.
+    const checked = parseSiteText(sitePath, JSON.stringify(site));
+    if (!checked.ok) return refused(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
     await writeKioskFiles(path.dirname(sitePath), { ...files, site });
     await writeDurably(joinedFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
     return { ok: true, value: files.kiosk };

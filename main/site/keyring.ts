@@ -102,7 +102,7 @@ export class Keyring {
   /**
    * Pins the enrolments from the log, which must be in log order, and returns whether any was new. An enrolment without a valid signature
    * is skipped. A new enrolment replaces an earlier one with the same kiosk number, which can happen after a recovery has discarded part of
-   * the log.
+   * the log. A theft that was recorded for that number is then forgotten, because it concerned the earlier keys, which are no longer pinned.
    */
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;

@@ -16,6 +16,7 @@ const NO_TOTALS: ShiftTotals = { sold: NO_SUMS, back: NO_SUMS, cashIn: 0, cashOu
 
 /** A sale, or a refund of some of its tickets. */
 export interface Transaction {
+  /** How the customer paid. */
   readonly kind: PaymentKind;
   readonly tickets: number;
   readonly takings: Takings;

@@ -57,7 +57,7 @@ export const offlineFields = {
   offline: requestIdSchema.optional(),
 };
 
-/** Fields of a command that is restricted unless it comes from the kiosk that owns the sale. See "Printing" in docs/reserves.md. */
+/** Fields that identify a sale's owner. Only the owner may print its originals or cancel it. See "Printing" in docs/reserves.md. */
 export const ownerFields = {
   /**
    * The issuing kiosk's incarnation, which proves that the kiosk owns the sale. A kiosk that may have lost some of the sale's print claims
