@@ -29,7 +29,7 @@ export const ready = {
     remedy: 'More than half of the kiosks must be on and linked. Correct the faults below.',
   },
   links: {
-    good: (kiosks: string) => `Linked with ${kiosks.includes(',') ? 'kiosks' : 'kiosk'} ${kiosks}`,
+    good: (kiosks: string) => `Linked with ${/,/.test(kiosks) ? 'kiosks' : 'kiosk'} ${kiosks}`,
     alone: 'The only kiosk of this site',
     away: (age: string) => `Can’t be reached; last heard ${age} ago`,
     unseen: 'Can’t be reached; not heard since this kiosk started',
