@@ -11,8 +11,8 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   const dialog = page.getByRole('dialog');
   await resize(app, page, 1024, 720);
   await expect(page.getByTestId('backup')).toContainText('No backup');
-  await goToScreen(page, 'Kiosks');
-  await press(page, 'Backups');
+  await page.locator('.notices-open').click();
+  await expect(dialog).toContainText('makes no backups yet');
   await auditScreen(page, 'backups-none');
   await press(dialog, 'Choose a place');
   await enterManagerPin(page, '4711');
@@ -26,6 +26,7 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await mkdir(stick);
   await press(dialog, 'Save');
   await expect(dialog).toContainText('Last good backup');
+  await expect(dialog).toContainText('on this kiosk’s own disk');
   await expect(page.getByTestId('backup')).toHaveCount(0);
 
   await press(dialog, 'Recovery sheet');

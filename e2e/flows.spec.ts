@@ -118,6 +118,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(dialog).toContainText('Kiosk 2 (North) has used the code');
       await newcomers.start(2, newcomers.dataFolder(2));
       await expect(dialog).toContainText('With two kiosks, both are needed');
+      await expect(button(dialog, 'Close')).toBeFocused();
       await finishFlow(page, 'Kiosk 2 (North) is a member');
       await site.kill(2);
       await expect(page.getByTestId('why')).toContainText('needs a majority');
@@ -148,6 +149,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(page.getByText('Kiosk 3 holds 5 tickets')).toBeVisible();
       await site.kill(3);
       await openFlow(page, 3, 'Replace', PIN);
+      await expect(dialog).toContainText('takes the name “South”');
       await newcomers.enrol(await readInvitation(page), 'Some other name');
       await expect(dialog).toContainText('Kiosk 4 (South) has used the code');
       await tapInFlow(page, 'Close');
@@ -157,6 +159,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(button(dialog, 'Retire')).toBeDisabled();
       await confirmRetirement(page, { isOff: true, soldUpTo: { Match: 0 } });
       await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
+      await expect(card(3)).toContainText(/Retired.*Add again/);
     });
 
     await test.step('a stolen kiosk is locked out, and so is the one that its thief has enrolled', async () => {

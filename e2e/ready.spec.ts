@@ -48,7 +48,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await auditScreen(page, 'faults');
 
     await cluster.kill(3);
-    await expect(kiosk(3)).toContainText(/Can’t be reached.*Switch it on.*Last known.*MB free/);
+    await expect(kiosk(3)).toContainText(/Can’t be reached.*Switch it on.*Last known.*MB free.*Off or not linked/);
     await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
     await expect(site).toContainText('Kiosks running: 2 of 3');
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));

@@ -109,7 +109,8 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('up to date');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
-  await expect(page.getByRole('button', { name: 'Make kiosk 1 the leader' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Make kiosk 1 the leader' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Add kiosk 4' })).toBeDisabled();
   const dialog = await openFlow(page, 3, 'Retire', null);
   await expect(dialog.getByRole('button', { name: 'Retire' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'Cancel' }).click();

@@ -68,7 +68,8 @@ export async function runInConsole(page: Page, line: string): Promise<string> {
 
 export async function openMessages(page: Page) {
   // Dispatch the click directly, because the dialog may open by itself at any moment and would then cover the button.
-  await page.locator('.notices-open').dispatchEvent('click');
+  // Wait for a notice other than the one about backups, which leads to Backups if it is alone.
+  await page.locator('.notices:has(li:not([data-testid=backup])) .notices-open').dispatchEvent('click');
   return page.getByRole('dialog', { name: 'Messages' });
 }
 

@@ -28,7 +28,11 @@ export async function tapInFlow(page: Page, name: string | RegExp): Promise<void
 /** Waits for a flow's message of success, and closes its dialog. */
 export async function finishFlow(page: Page, text: string | RegExp): Promise<void> {
   await expect(page.getByTestId('flow-done')).toContainText(text);
-  await tapInFlow(page, 'Close');
+  // Tap again if the dialog stays open, which has happened on a busy machine. It would block the next step until the test times out.
+  await expect(async () => {
+    if (await flowDialog(page).isVisible()) await tapInFlow(page, 'Close');
+    await expect(flowDialog(page)).toBeHidden({ timeout: 10_000 });
+  }).toPass({ timeout: 90_000 });
 }
 
 export async function enterManagerPin(page: Page, pin: Pin): Promise<void> {
@@ -119,10 +123,15 @@ export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }:
 
 /** Enters a kiosk as stolen, and afterwards those of the kiosks that it has enrolled that are in `enrolled`. The dialog stays open. */
 export async function enterAsStolen(page: Page, kiosk: number, pin: Pin, enrolled: readonly number[] = []): Promise<void> {
-  await openFlow(page, kiosk, 'Stolen', pin);
+  const dialog = await openFlow(page, kiosk, 'Stolen', pin);
+  for (const id of enrolled) await expect(dialog).toContainText(`Kiosk ${id}`);
   await tapInFlow(page, 'Enter as stolen');
   await expect(page.getByTestId('flow-done')).toContainText('is locked out');
   if (enrolled.length === 0) return;
+  // The question is not repeated until the flow is opened again.
+  await expect(dialog.getByRole('checkbox')).toHaveCount(0);
+  await tapInFlow(page, 'Close');
+  await openFlow(page, kiosk, 'Stolen', pin);
   for (const id of enrolled) await tick(page, new RegExp(`^Kiosk ${id}\\b`));
   await tapInFlow(page, 'Enter these as stolen too');
   for (const id of enrolled) await expect(page.getByTestId(`kiosk-${id}`)).toContainText('Stolen');

@@ -68,8 +68,8 @@ export class AutomaticBackups {
   }
 
   get state(): BackupState {
-    const { target, good } = this.record;
-    return { target, lastGoodAt: good.at(-1)?.at ?? null, error: this.error, isRunning: this.running !== null };
+    const { target, isOnOwnDisk, good } = this.record;
+    return { target, isOnOwnDisk, lastGoodAt: good.at(-1)?.at ?? null, error: this.error, isRunning: this.running !== null };
   }
 
   /** Begins a backup if one is due. Call it regularly. */
@@ -92,9 +92,9 @@ export class AutomaticBackups {
    * @throws AppError if `target` can't be used. The previous target is then kept
    */
   async choose(target: string): Promise<void> {
-    await this.deps.runJob('prepare', target, LOOK_LIMIT_MS);
+    const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, LOOK_LIMIT_MS);
     await this.abort();
-    await this.save({ ...this.record, target, closedShifts: null });
+    await this.save({ ...this.record, target, isOnOwnDisk, closedShifts: null });
     this.error = null;
     void this.backUp();
   }

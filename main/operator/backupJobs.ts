@@ -1,4 +1,4 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
@@ -28,8 +28,9 @@ export type BackupJobs = typeof BACKUP_JOBS;
 /**
  * Creates the backups folder in `target`, and checks that it is writable. No other code creates that folder. So when a USB stick is
  * unplugged, the folder is missing and backups fail, instead of being written to the empty mount point on the main disk.
+ * `isOnOwnDisk` is true if the target is on the same file system as the data folder, `data`.
  */
-async function prepareTarget(target: string): Promise<Result<null>> {
+async function prepareTarget({ target, data }: Pick<BackupOrder, 'target' | 'data'>): Promise<Result<{ readonly isOnOwnDisk: boolean }>> {
   if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return refused(localized('backup_folder_unknown', target));
   const folder = path.join(target, BACKUPS_FOLDER);
   const probe = path.join(folder, `probe-${process.pid}`);
@@ -37,7 +38,7 @@ async function prepareTarget(target: string): Promise<Result<null>> {
     await mkdir(folder).catch((error: NodeJS.ErrnoException) => (error.code === 'EEXIST' ? null : Promise.reject(error)));
     await writeDurably(probe, '');
     await rm(probe);
-    return { ok: true, value: null };
+    return { ok: true, value: { isOnOwnDisk: (await stat(folder)).dev === (await stat(data)).dev } };
   } catch (error) {
     const said = describeTargetError(error);
     return refused(said.code === 'backup_target_missing' ? localized('backup_folder_unknown', target) : said);

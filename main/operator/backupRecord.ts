@@ -19,6 +19,7 @@ export type GoodBackup = z.infer<typeof goodBackupSchema>;
 
 const recordSchema = z.object({
   target: z.string().nullable(),
+  isOnOwnDisk: z.boolean().default(false),
   /**
    * The verified backups, in the order in which they were made. That differs from the order of `at` if the clock was set back. Only backups
    * in this list are ever deleted as surplus.
@@ -40,7 +41,7 @@ export function readRecord(file: string): BackupRecord {
   try {
     return recordSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
   } catch {
-    return { target: null, good: [], closedShifts: null };
+    return { target: null, isOnOwnDisk: false, good: [], closedShifts: null };
   }
 }
 

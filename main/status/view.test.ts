@@ -107,7 +107,7 @@ describe('the list of kiosks', () => {
       warnings: [],
       reserves: [],
       reserve: null,
-      backup: { target: null, lastGoodAt: null, error: null, isRunning: false },
+      backup: { target: null, isOnOwnDisk: false, lastGoodAt: null, error: null, isRunning: false },
       unplugged: false,
       ...overrides,
     });

@@ -95,7 +95,7 @@ function PinDialog({ needs, texts: customTexts, onSubmit, onClose }: PinDialogPr
         <p>{messages.approval.nobody}</p>
       ) : (
         <DialogForm onSubmit={submit}>
-          <div className="form-pair">
+          <div className="form-pair form-pair-top">
             <div className="stack-wide">
               <p>{texts.text}</p>
               <SelectField

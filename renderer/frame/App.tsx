@@ -222,7 +222,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openSalesNotices(openSales),
-    ...backupNotices(view, siteTime()),
+    ...backupNotices(view, siteTime(), setFlow),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (
@@ -235,7 +235,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
           view={view}
           ticketsLeft={!order.event?.open ? 0 : lacksReserve(view, order.event.id) ? null : order.event.remaining}
           notices={notices}
-          onOpenMessages={() => setMessagesOpen(true)}
+          onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? setFlow({ kind: 'backups' }) : setMessagesOpen(true))}
           onSetUp={onSetUp}
           onScreen={setScreen}
         />

@@ -84,14 +84,15 @@ export function stateNotices(
 }
 
 /** Warns a manager if the site has no recent backup. `now` is the site's time, in ms since 1970. */
-export function backupNotices(view: KioskView, now: number): readonly NoticeItem[] {
+export function backupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void): readonly NoticeItem[] {
   const { session, kiosks, site } = view;
   if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
   if (ageMs !== null && ageMs < BACKUP_OLD_MS) return [];
   const { none, noneText, old, oldText } = messages.backups;
   const [title, text] = ageMs === null ? [none, noneText] : [old(formatDate(now - ageMs, site.timeZone)), oldText];
-  return [{ id: 'backup', kind: 'note', title, text }];
+  const flow = { kind: 'backups' } as const;
+  return [{ id: 'backup', kind: 'note', title, text, action: { label: offerText(flow), run: () => onFlow(flow) } }];
 }
 
 /**

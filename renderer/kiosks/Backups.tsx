@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { Check, DatabaseBackup, Hourglass, OctagonAlert, Usb } from 'lucide-react';
+import { Check, Hourglass, OctagonAlert, Usb } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
@@ -25,16 +25,13 @@ interface ApprovedDialogProps {
   readonly onClose: () => void;
 }
 
-/** A button that opens the dialogs for this kiosk's automatic backups and for the recovery sheet. */
-export function BackupsButton({ view }: { view: KioskView }) {
-  const [step, setStep] = useState<Step | null>(null);
+/** The dialogs for this kiosk's automatic backups and for the recovery sheet. */
+export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+  const [step, setStep] = useState<Step>('state');
   const back = () => setStep('state');
   return (
     <>
-      <Button icon={DatabaseBackup} onClick={back}>
-        {messages.backups.title}
-      </Button>
-      {step === 'state' && <StateDialog view={view} onStep={setStep} />}
+      {step === 'state' && <StateDialog view={view} onStep={setStep} onClose={onClose} />}
       {step === 'target' && (
         <ManagerGate title={messages.backups.choose} onClose={back}>
           {(approval) => <TargetDialog approval={approval ?? null} onClose={back} />}
@@ -49,13 +46,14 @@ export function BackupsButton({ view }: { view: KioskView }) {
   );
 }
 
-function StateDialog({ view, onStep }: { view: KioskView; onStep: (step: Step | null) => void }) {
+function StateDialog({ view, onStep, onClose }: { view: KioskView; onStep: (step: Step) => void; onClose: () => void }) {
   const texts = messages.backups;
-  const { target, lastGoodAt, error, isRunning } = view.backup;
+  const { target, isOnOwnDisk, lastGoodAt, error, isRunning } = view.backup;
   const backUp = useCall('backUpNow');
   return (
-    <Dialog title={texts.title} onClose={() => onStep(null)}>
+    <Dialog title={texts.title} onClose={onClose}>
       <p className="backups-target">{target === null ? texts.noTarget : texts.target(target)}</p>
+      {isOnOwnDisk && <p className="dialog-warning">{texts.ownDisk}</p>}
       {lastGoodAt !== null && (
         <StatusLine tone={error === null ? 'good' : undefined} icon={Check}>
           <span>{texts.lastGood(formatFullDate(new Date(lastGoodAt).toISOString(), view.site.timeZone))}</span>

@@ -13,6 +13,8 @@ interface KioskCardProps {
   readonly kiosk: KioskSummary;
   /** The kiosk that has joined in order to replace this one, or null. */
   readonly successor: number | null;
+  /** True for a former member that is not connected. */
+  readonly isRetired: boolean;
   /** True while the membership can't be changed. */
   readonly blocked: boolean;
   readonly onAdd: () => void;
@@ -46,7 +48,9 @@ export function KioskCard(props: KioskCardProps) {
             {messages.kiosks.leads}
           </span>
         ) : (
-          <span className={`chip chip-${kiosk.standing}`}>{messages.kiosks.standing[kiosk.standing]}</span>
+          <span className={`chip chip-${kiosk.standing}`}>
+            {props.isRetired ? messages.kiosks.retired : messages.kiosks.standing[kiosk.standing]}
+          </span>
         )}
       </div>
       <KioskDetails kiosk={kiosk} successor={props.successor} />
@@ -60,7 +64,7 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-function MainAction({ kiosk: { id, standing, leader, linked, stolen }, blocked, onAdd, onReadmit, onLead }: KioskCardProps) {
+function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired, blocked, onAdd, onReadmit, onLead }: KioskCardProps) {
   const changeProps = (label: string, onClick: () => void) => ({
     disabled: blocked,
     'aria-label': label,
@@ -68,6 +72,12 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, blocked, 
     onClick,
   });
   if (stolen !== null) return null;
+  if (isRetired)
+    return (
+      <Button kind="quiet" {...changeProps(messages.kiosks.addThis(id), onAdd)}>
+        {messages.kiosks.addAgain}
+      </Button>
+    );
   switch (standing) {
     case 'member':
     case 'joining':
@@ -77,7 +87,7 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, blocked, 
             {messages.kiosks.start}
           </Button>
         );
-      return leader ? null : <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>;
+      return leader || !linked ? null : <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>;
     case 'lost':
       return (
         <Button kind="primary" {...changeProps(messages.kiosks.readmitThis(id), onReadmit)}>

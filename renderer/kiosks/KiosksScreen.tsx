@@ -1,4 +1,4 @@
-import { ClipboardCheck, Plus } from 'lucide-react';
+import { ClipboardCheck, DatabaseBackup, Plus } from 'lucide-react';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
@@ -11,13 +11,13 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatTime, formatTimestamp } from '../ui/format';
-import { BackupsButton } from './Backups';
 import { ChangeStatus, OtherChanges } from './ChangeLine';
 import { canWriteOff, describeFailureCost, type Flow, findSuccessor, lacksMajority } from './flows/flow';
 import { KioskCard } from './KioskCard';
 import { MeshDiagram } from './MeshPicture';
 import type { KioskActivity } from './news';
 import { type ChangeController, findBlockedReason } from './useChange';
+import { useIsRetired } from './useIsRetired';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
@@ -34,6 +34,7 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
   };
   const siteActions = <SiteActions view={view} onFlow={onFlow} onReady={onReady} />;
   const blockedReason = findBlockedReason(view, change);
+  const isRetired = useIsRetired();
   return (
     <div className="page kiosks">
       <div className="kiosks-head flex-row">
@@ -59,6 +60,7 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
                 key={kiosk.id}
                 kiosk={kiosk}
                 successor={findSuccessor(view, kiosk)?.id ?? null}
+                isRetired={isRetired(kiosk)}
                 blocked={blockedReason !== null}
                 onAdd={() => {
                   if (!kiosk.linked) notify('startKiosk', kiosk.id);
@@ -116,7 +118,9 @@ function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' |
       <Button icon={ClipboardCheck} onClick={onReady}>
         {messages.ready.title}
       </Button>
-      <BackupsButton view={view} />
+      <Button icon={DatabaseBackup} onClick={() => onFlow({ kind: 'backups' })}>
+        {messages.backups.title}
+      </Button>
       {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
     </section>
   );

@@ -47,6 +47,7 @@ function KioskChecks({ kiosk, state, checks, switchOff }: KioskReadiness) {
   const lastKnown = checks.filter(({ isLastKnown }) => isLastKnown);
   const canSwitchOff = switchOff.kind === 'yes';
   const PowerIcon = canSwitchOff ? Power : Hand;
+  const advice = switchOff.kind === 'unreachable' ? texts.maybeOff : texts.keepOn;
   return (
     <li className="card ready-kiosk flex-column" data-testid={`ready-${kiosk.id}`} data-state={state}>
       <div className="ready-kiosk-head flex-row">
@@ -68,7 +69,7 @@ function KioskChecks({ kiosk, state, checks, switchOff }: KioskReadiness) {
       )}
       <div className="ready-switch" data-switch-off={switchOff.kind}>
         <PowerIcon aria-hidden="true" />
-        <strong>{canSwitchOff ? texts.canSwitchOff : texts.keepOn}</strong>
+        <strong>{canSwitchOff ? texts.canSwitchOff : advice}</strong>
         <p>{switchOff.text}</p>
       </div>
     </li>

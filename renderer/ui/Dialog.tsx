@@ -2,7 +2,7 @@ import { createContext, type FormEvent, type MouseEvent, type ReactNode, useCont
 import { flushSync } from 'react-dom';
 import { messages } from '../messages';
 import { Button } from './Button';
-import { useLayoutEffect } from './effects';
+import { useEffect, useLayoutEffect } from './effects';
 
 const DialogContext = createContext({ formId: '', onClose: () => {} });
 
@@ -72,6 +72,8 @@ export function DialogForm({ className = '', onSubmit, children }: { className?:
 interface DialogActionsProps {
   /** The label of the button that closes the dialog without changing anything. The default is "Cancel". */
   readonly close?: string;
+  /** Gives the focus to the button that closes the dialog. Set this if the dialog's first button is a risky one. */
+  readonly focusClose?: boolean;
   /** The label of the confirm button. Without it, there is no such button. */
   readonly confirm?: string | undefined;
   readonly danger?: boolean;
@@ -82,12 +84,26 @@ interface DialogActionsProps {
   readonly children?: ReactNode;
 }
 
-export function DialogActions({ close = messages.common.cancel, confirm, danger, disabled, onConfirm, children }: DialogActionsProps) {
+export function DialogActions({
+  close = messages.common.cancel,
+  focusClose,
+  confirm,
+  danger,
+  disabled,
+  onConfirm,
+  children,
+}: DialogActionsProps) {
   const { formId, onClose } = useContext(DialogContext);
+  const closeButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (focusClose) closeButton.current?.focus();
+  }, [focusClose]);
   const action = onConfirm === undefined ? ({ type: 'submit', form: formId } as const) : { onClick: onConfirm };
   return (
     <div className="dialog-actions">
-      <Button onClick={onClose}>{close}</Button>
+      <Button ref={closeButton} onClick={onClose}>
+        {close}
+      </Button>
       {children}
       {confirm !== undefined && (
         <Button kind={danger ? 'danger' : 'primary'} disabled={disabled} {...action}>

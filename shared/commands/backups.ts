@@ -7,6 +7,8 @@ import { requireOneArgument } from './parsing';
 export interface BackupState {
   /** The drive or folder that a manager has chosen, or null if this kiosk makes no backups. */
   readonly target: string | null;
+  /** True if the target was on the same file system as this kiosk's data when it was chosen. */
+  readonly isOnOwnDisk: boolean;
   /** When the last verified backup was started, in ms since 1970 by this kiosk's clock, or null if there is none. */
   readonly lastGoodAt: number | null;
   /** Why the last attempt failed, or null if it did not fail. */

@@ -61,7 +61,7 @@ function Invitation({ name, onNewCode }: { name: string | undefined; onNewCode: 
         <MajorityWarning />
       </FlowDialog>
     );
-  return <FlowDialog>{invitation === undefined ? <p>{messages.common.wait}</p> : <Code invitation={invitation} />}</FlowDialog>;
+  return <FlowDialog>{invitation === undefined ? <p>{messages.common.wait}</p> : <Code invitation={invitation} name={name} />}</FlowDialog>;
 }
 
 let lastRequest: Promise<unknown> = Promise.resolve();
@@ -73,7 +73,7 @@ const enqueue: typeof send = (...request) => {
   return response;
 };
 
-function Code({ invitation: { code, addresses, expiresAt } }: { invitation: OpenInvitation }) {
+function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
   // The expiry is by this machine's clock, not the site's.
   const now = useNow(MS_PER_SECOND) + useFlow().view.clockOffMs;
@@ -96,6 +96,7 @@ function Code({ invitation: { code, addresses, expiresAt } }: { invitation: Open
           {address}
         </p>
       ))}
+      {name !== undefined && <p>{messages.flows.replace.takesName(name)}</p>}
       <p className="quiet">{add.timeLeft(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}</p>
     </>
   );
@@ -111,7 +112,7 @@ function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode
     view.kiosks.find((other) => other.id === id),
   );
   return (
-    <FlowDialog done action={progress === null ? { label: add.another, run: onNewCode } : null}>
+    <FlowDialog done focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
         <>
           <Success text={add.joined(kiosk)} />

@@ -36,12 +36,14 @@ interface FlowDialogProps {
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean; readonly danger?: boolean } | null;
   /** Set if closing the dialog no longer cancels anything. */
   readonly done?: boolean;
+  /** See `DialogActions`. */
+  readonly focusClose?: boolean;
   readonly error?: DisplayError | Error | null;
   readonly children: ReactNode;
 }
 
 /** One step of a flow. */
-export function FlowDialog({ action = null, done = false, error = null, children }: FlowDialogProps) {
+export function FlowDialog({ action = null, done = false, focusClose = false, error = null, children }: FlowDialogProps) {
   const { title, onFlow } = useFlow();
   const { close, cancel } = messages.common;
   // The key gives each step a dialog of its own, so that the second half of a double tap is ignored (see `useTouchInput`).
@@ -51,6 +53,7 @@ export function FlowDialog({ action = null, done = false, error = null, children
       <ErrorLine error={error} />
       <DialogActions
         close={done ? close : cancel}
+        focusClose={focusClose}
         confirm={action?.label}
         danger={action?.danger ?? false}
         disabled={action?.disabled ?? false}

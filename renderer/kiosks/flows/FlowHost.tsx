@@ -5,6 +5,7 @@ import { isMember } from '../../features/members';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
+import { BackupsDialog } from '../Backups';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, useFlow } from './FlowDialog';
@@ -13,6 +14,8 @@ import { RecoverFlow } from './RecoverFlow';
 import { LeaveFlow, RejoinFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
 import { StolenFlow } from './StolenFlow';
+
+type GatedFlow = Exclude<Flow, { kind: 'backups' }>;
 
 interface FlowHostProps {
   readonly flow: Flow;
@@ -23,6 +26,8 @@ interface FlowHostProps {
 /** Asks for a manager's PIN, and then shows a flow. */
 export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
   const action = useAction();
+  // Backups asks for the PIN itself, and only for the steps that need it.
+  if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlow(null)} />;
   const title = findTitle(flow, view);
   return (
     <ManagerGate title={title} isOpen={flow.kind === 'menu'} onClose={() => onFlow(null)}>
@@ -35,7 +40,7 @@ export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
   );
 }
 
-function CurrentFlow({ flow }: { flow: Flow }) {
+function CurrentFlow({ flow }: { flow: GatedFlow }) {
   const { view } = useFlow();
   switch (flow.kind) {
     case 'add':
@@ -87,7 +92,7 @@ function Menu({ kiosk }: { kiosk: KioskSummary }) {
   );
 }
 
-function findTitle(flow: Flow, view: KioskView): string {
+function findTitle(flow: GatedFlow, view: KioskView): string {
   switch (flow.kind) {
     case 'add':
     case 'recover':

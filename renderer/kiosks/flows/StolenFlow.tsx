@@ -5,29 +5,35 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';
 import { formatTimestamp } from '../../ui/format';
+import { useIsRetired } from '../useIsRetired';
 import { FlowDialog, MajorityWarning, Success, useFlow, useTickedKiosks, Warning } from './FlowDialog';
 import { describeKiosk, holdsMajority } from './flow';
 
-/** Locks a kiosk out. Before and after, it lists the kiosks that this one has enrolled, because a thief may add more meanwhile. */
+/** Locks a kiosk out, and asks about the kiosks that it has enrolled. Afterwards it asks about any that a thief has added meanwhile. */
 export function StolenFlow({ id }: { id: number }) {
   const { view, approval, action, onFlow } = useFlow();
   const texts = messages.flows.stolen;
   const [ticked, checkbox] = useTickedKiosks();
   const [wasEntered, setWasEntered] = useState(false);
   const [isGone, setIsGone] = useState(false);
+  /** The enrolled kiosks that were listed when the manager confirmed. */
+  const [reviewed, setReviewed] = useState<readonly number[]>([]);
+  const isRetired = useIsRetired();
   const isLost = view.lostKiosks.includes(id);
   // A kiosk from before a restore may have no card.
   const kiosk = view.kiosks.find((other) => other.id === id);
   const stolen = kiosk?.stolen ?? (wasEntered ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);
-  const enrolled = view.kiosks.filter((other) => kiosk?.enrolled.includes(other.id));
+  const enrolled = view.kiosks.filter((other) => kiosk?.enrolled.includes(other.id) && (stolen === null || !reviewed.includes(other.id)));
   const kiosks = [...(stolen === null ? [id] : []), ...enrolled.map((other) => other.id).filter((other) => ticked.includes(other))];
   const run = async () => {
+    if (stolen === null) setReviewed(enrolled.map((other) => other.id));
     if ((await action.run({ op: 'stolen', kiosks }, approval))?.ok) setWasEntered(true);
   };
   const describeEnrolled = (other: KioskSummary) => {
     const at = other.enrolment?.at ?? null;
-    return at === null ? describeKiosk(other) : texts.addedAt(describeKiosk(other), formatTimestamp(at, view.site.timeZone));
+    const text = at === null ? describeKiosk(other) : texts.addedAt(describeKiosk(other), formatTimestamp(at, view.site.timeZone));
+    return isRetired(other) ? texts.retired(text) : text;
   };
   const members = view.kiosks.filter((other) => kiosks.includes(other.id) && isMember(other));
   const stopsSales = members.length > 0 && holdsMajority(view, kiosks);
@@ -52,6 +58,7 @@ export function StolenFlow({ id }: { id: number }) {
           <Success text={doneText(name)} />
           <MajorityWarning />
           <p>{texts.pins}</p>
+          <p>{texts.shift}</p>
         </>
       )}
       {enrolled.length > 0 && <p>{texts.enrolled}</p>}

@@ -14,7 +14,8 @@ export type Flow =
   | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' }
   | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
   | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
-  | { readonly kind: 'writeOff'; readonly reserve: string };
+  | { readonly kind: 'writeOff'; readonly reserve: string }
+  | { readonly kind: 'backups' };
 
 /** Returns the flow that remedies a message, or null. */
 export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
@@ -50,6 +51,7 @@ export function findRemedy(view: KioskView): Flow | null {
 /** Returns the label of the button that opens a flow from a notice. */
 export function offerText({ kind }: Flow): string {
   if (kind === 'recover') return messages.flows.recover.offer;
+  if (kind === 'backups') return messages.backups.title;
   return kind === 'add' || kind === 'menu' ? messages.common.open : messages.flows[kind].open;
 }
 

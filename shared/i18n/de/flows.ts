@@ -37,6 +37,7 @@ export const flows: Catalogue['flows'] = {
     open: 'Ersetzen',
     hint: 'Ein neuer Rechner übernimmt seinen Namen. Danach wird der alte stillgelegt.',
     title: (id) => `Kiosk ${id} ersetzen`,
+    takesName: (name) => `Der neue Rechner übernimmt den Namen „${name}“, gleich welcher Name dort eingegeben wird.`,
     unfinished: (successor) => `Kiosk ${successor} ersetzt ihn: zum Abschluss „Mehr“, dann „Ersetzen“ wählen`,
     joined: (successor) => `Der neue Rechner ist als Kiosk ${successor} beigetreten. Legen Sie jetzt den alten still.`,
   },
@@ -83,7 +84,9 @@ export const flows: Catalogue['flows'] = {
       `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Einlass weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
     final:
       'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er den Standort verlassen und als neuer Kiosk beitreten.',
-    enrolled: 'Er hat diese Kioske aufgenommen. Das kann auch ein Dieb, kreuzen Sie also jeden an, der nicht bei Ihnen steht.',
+    enrolled:
+      'Diese Kioske sind über ihn beigetreten, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
+    retired: (kiosk) => `${kiosk} (stillgelegt)`,
     addedAt: (kiosk, time) => `${kiosk}, aufgenommen ${time}`,
     confirm: 'Als gestohlen eintragen',
     lost: (kiosk) =>
@@ -99,6 +102,8 @@ export const flows: Catalogue['flows'] = {
     done: (kiosk) => `${kiosk} ist ausgesperrt.`,
     onlyHere: (kiosk) => `${kiosk} ist an diesem Kiosk ausgesperrt. Die anderen folgen, sobald eine Mehrheit verbunden ist.`,
     pins: 'Ein Dieb kann die PINs aus der Festplatte ermitteln. Geben Sie daher unter „Mitarbeiter“ allen eine neue PIN.',
+    shift:
+      'Ist dort noch eine Schicht offen, wählen Sie sie unter „Schicht“ und schließen Sie sie ab. Zählen Sie 0, wenn das Bargeld weg ist.',
   },
 
   address: {

@@ -110,8 +110,10 @@ export const backups: Catalogue['backups'] = {
   noDrives: 'Stecken Sie einen USB-Stick in dieses Gerät. Er erscheint hier nach wenigen Sekunden.',
   useFolder: 'Ordner verwenden',
   folder: 'Ganzer Pfad des Ordners',
+  ownDisk:
+    'Dieser Ordner liegt auf der Festplatte dieses Kiosks, die Sicherungen gingen also mit dem Gerät verloren. Wählen Sie einen USB-Stick oder einen Ordner im Netz.',
   folderHint:
-    'Nehmen Sie einen Ordner im Netz oder einen, der woandershin kopiert wird. Eine Sicherung auf diesem Gerät geht mit ihm verloren.',
+    'Zum Beispiel /mnt/buero/sicherungen oder unter Windows Z:\\Sicherungen. Nehmen Sie einen Ordner im Netz oder einen, der woandershin kopiert wird. Eine Sicherung auf diesem Gerät geht mit ihm verloren.',
   none: 'Kein laufender Kiosk hat gesichert',
   noneText: 'Siehe Kioske, Sicherungen.',
   old: (date) => `Keine Sicherung seit dem ${date}`,
@@ -164,6 +166,8 @@ export const kiosks: Catalogue['kiosks'] = {
     leader: (id) => `Kiosk ${id} ist Hauptkiosk`,
   },
   stolen: 'Gestohlen',
+  retired: 'Stillgelegt',
+  addAgain: 'Wieder aufnehmen',
   more: 'Mehr …',
   moreFor: (id) => `Mehr zu Kiosk ${id}`,
   readmit: 'Wieder zulassen',

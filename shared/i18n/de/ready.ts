@@ -35,7 +35,7 @@ export const ready: Catalogue['ready'] = {
     away: (age) => `Nicht erreichbar; letzter Kontakt vor ${age}`,
     unseen: 'Nicht erreichbar; kein Kontakt seit dem Start dieses Kiosks',
     awayRemedy:
-      'Schalten Sie ihn ein, starten Sie Quorum Kiosk und prüfen Sie sein Netzwerkkabel. Kommt er nicht wieder, legen Sie ihn unter „Kioske“ still.',
+      'Schalten Sie ihn ein, starten Sie Quorum Kiosk und prüfen Sie sein Netzwerkkabel. Ist er defekt, wählen Sie unter „Kioske“ „Mehr“, dann „Ersetzen“.',
     none: 'Mit keinem anderen Kiosk verbunden',
     missing: (kiosks) => `Keine Verbindung mit Kiosk ${kiosks}`,
     missingRemedy: 'Prüfen Sie die Kabel, und ob alle Kioske im selben Netzwerk sind.',
@@ -93,6 +93,7 @@ export const ready: Catalogue['ready'] = {
   },
   canSwitchOff: 'Darf ausgeschaltet oder aktualisiert werden',
   keepOn: 'Eingeschaltet lassen',
+  maybeOff: 'Aus oder nicht verbunden',
   switchOff: {
     yes: 'Die anderen verkaufen weiter. Schalten Sie immer nur einen Kiosk aus.',
     unreachable: 'Falls er läuft, hat er vielleicht noch Verkäufe zu melden. Verbinden Sie ihn zuerst.',

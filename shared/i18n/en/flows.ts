@@ -35,6 +35,7 @@ export const flows = {
     open: 'Replace',
     hint: 'A new machine takes over its name. Then the old one is retired.',
     title: (id: number) => `Replace kiosk ${id}`,
+    takesName: (name: string) => `The new machine takes the name “${name}”, whichever name is entered there.`,
     unfinished: (successor: number) => `Kiosk ${successor} replaces it: choose More, then Replace, to finish`,
     joined: (successor: number) => `The new machine has joined as kiosk ${successor}. Now retire the old one.`,
   },
@@ -76,9 +77,11 @@ export const flows = {
     hint: 'It is stolen or missing. Lock it out for good.',
     title: (id: number) => `Enter kiosk ${id} as stolen`,
     text: (kiosk: string) =>
-      `${kiosk} is locked out and removed. Its reserve stays out of sale, and the gates refuse tickets that it has not reported. Its other tickets stay valid.`,
+      `${kiosk} will be locked out and removed. Its reserve will stay out of sale, and the gates will refuse tickets that it has not reported. Its other tickets stay valid.`,
     final: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
-    enrolled: 'It has let these kiosks in. A thief can do that too, so tick each one that is not standing in your ticket office.',
+    enrolled:
+      'These kiosks joined through it, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
+    retired: (kiosk: string) => `${kiosk} (retired)`,
     addedAt: (kiosk: string, time: string) => `${kiosk}, added ${time}`,
     confirm: 'Enter as stolen',
     lost: (kiosk: string) =>
@@ -94,6 +97,7 @@ export const flows = {
     done: (kiosk: string) => `${kiosk} is locked out.`,
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
     pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks.',
+    shift: 'If a shift is still open there, select it under Shift and close it. Count 0 if its cash is gone.',
   },
 
   address: {

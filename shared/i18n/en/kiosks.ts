@@ -101,7 +101,10 @@ export const backups = {
   noDrives: 'Plug a USB stick into this machine. It appears here after a few seconds.',
   useFolder: 'Use a folder',
   folder: 'Full path of the folder',
-  folderHint: "Use a folder on the network, or one that is copied elsewhere. A backup on this machine's disk is lost with the machine.",
+  ownDisk:
+    'This folder is on this kiosk’s own disk, so the backups would be lost with the machine. Choose a USB stick or a network folder.',
+  folderHint:
+    "For example /mnt/office/backups, or Z:\\Backups on Windows. Use a folder on the network, or one that is copied elsewhere. A backup on this machine's disk is lost with the machine.",
   none: 'No backup at the running kiosks',
   noneText: 'Set it up under Kiosks, Backups.',
   old: (date: string) => `No backup since ${date}`,
@@ -154,6 +157,8 @@ export const kiosks = {
     leader: (id: number) => `Kiosk ${id} leads`,
   },
   stolen: 'Stolen',
+  retired: 'Retired',
+  addAgain: 'Add again',
   more: 'More …',
   moreFor: (id: number) => `More for kiosk ${id}`,
   readmit: 'Readmit',

@@ -33,7 +33,8 @@ export const ready = {
     alone: 'The only kiosk of this site',
     away: (age: string) => `Can’t be reached; last heard ${age} ago`,
     unseen: 'Can’t be reached; not heard since this kiosk started',
-    awayRemedy: 'Switch it on, start Quorum Kiosk and check its network cable. If it is gone for good, retire it on the Kiosks screen.',
+    awayRemedy:
+      'Switch it on, start Quorum Kiosk and check its network cable. If it is broken, choose More, then Replace, on the Kiosks screen.',
     none: 'Linked with no other kiosk',
     missing: (kiosks: string) => `No link with kiosk ${kiosks}`,
     missingRemedy: 'Check the cables, and that all kiosks are on the same network.',
@@ -90,6 +91,7 @@ export const ready = {
   },
   canSwitchOff: 'Can be switched off or updated',
   keepOn: 'Keep it on',
+  maybeOff: 'Off or not linked',
   switchOff: {
     yes: 'The others sell on. Switch off only one kiosk at a time.',
     unreachable: 'If it is running, it may have offline sales to report. Get it linked first.',
