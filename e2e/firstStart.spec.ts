@@ -20,7 +20,7 @@ import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
 import { auditScreen } from './helpers/looks';
 import { readPrintedTickets, scanFirstCode } from './helpers/paper';
-import { tap, tapButtons, typeByTouch } from './helpers/touch';
+import { keyboard, tap, tapButtons, typeByTouch } from './helpers/touch';
 import { execFileAsync } from './packages/release';
 
 const MANAGER = { name: 'Mia', pin: '4711' };
@@ -156,6 +156,12 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await typeByTouch(page.getByLabel('Search'), 'zur');
         await tapButtons(page, 'Zurich, Europe', /^Currency/, 'Australian Dollar (AUD)');
       }
+      if (heading === 'The first event') {
+        // The year ends after four digits, so the next ones are the hour.
+        await page.getByLabel('Starts').pressSequentially('122620990730P');
+        await expect(page.getByLabel('Starts')).toHaveValue('2099-12-26T19:30');
+        await page.getByLabel('Starts').clear();
+      }
       if (heading === 'Recovery sheet') await tapButtons(page, 'Save as PDF');
       if (heading === 'Recovery sheet') await expect(page.getByRole('status')).toContainText('The sheet was saved');
       await auditScreen(page, heading);
@@ -187,7 +193,10 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     browse: true,
     sheet,
     lastSeen: { Gala: 7 },
-    onStep: (heading) => auditScreen(replacement.page, `restore, ${heading}`),
+    async onStep(heading) {
+      if (heading === 'Is this your backup?') await expect(replacement.page.getByText(/^Site Hall, /)).toBeVisible();
+      await auditScreen(replacement.page, `restore, ${heading}`);
+    },
   });
   expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
   const restoredPage = await waitForKiosk(replacement.app);
@@ -204,7 +213,29 @@ test('a machine of version 0.1.0 says why it asks, and joins a site by touch; th
   await expect.poll(() => machine.cluster.ask(1, { op: 'show' }).catch(() => null)).toMatchObject({ confirmed: true });
   const { code, addresses } = JSON.parse(await runProgram('client', ...machine.cluster.kioskArgs(1), '--json', 'invite'));
   // A site on one machine does not announce itself, so the address has to be typed.
-  await joinSite(page, { code, name: 'Gate', address: addresses[0], onStep: (heading) => auditScreen(page, heading) });
+  await joinSite(page, {
+    code,
+    name: 'Gate',
+    address: addresses[0],
+    async onStep(heading) {
+      await auditScreen(page, heading);
+      const field = page.getByLabel('Code for joining');
+      if (!(await page.getByLabel(/^Address/).isVisible())) return;
+      // A typing mistake is explained without an error code.
+      await field.fill('0000000000000000');
+      await field.press('Enter');
+      await expect(page.getByRole('alert')).toContainText('This code is wrong');
+      await expect(page.getByTestId('fault-code')).toHaveCount(0);
+      await field.fill(code);
+      // A character in the middle can be corrected.
+      await tap(field);
+      await field.evaluate((input: HTMLInputElement) => input.setSelectionRange(2, 2));
+      await tapButtons(keyboard(page), 'Delete', code[1]);
+      await expect(field).toHaveValue(code);
+      await page.screenshot({ path: test.info().outputPath('code.png') });
+      await tapButtons(keyboard(page), /^Hide/);
+    },
+  });
   expect((await call(await waitForKiosk(app), 'view')).kiosk).toMatchObject({ id: 2, name: 'Gate' });
   await machine.kill();
   await expectSelling((await machine.start()).page);

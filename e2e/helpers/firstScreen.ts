@@ -53,7 +53,7 @@ export interface JoinOptions extends FlowOptions {
 export async function joinSite(page: Page, { code, name, address, ...options }: JoinOptions): Promise<void> {
   await tapButtons(page, /^Join a site/);
   await confirmCounter(page, options);
-  await typeByTouch(page.getByLabel('Code for joining'), simplifyCode(code));
+  await typeByTouch(page.getByLabel('Code for joining'), code);
   await typeByTouch(page.getByLabel(/^A name for this kiosk/), name);
   const join = async () => {
     await options.onStep?.('The code of your site');
@@ -86,7 +86,7 @@ export async function restoreSite(page: Page, { backup, browse, sheet, lastSeen 
   await options.onStep?.('Choose a backup');
   await tap(entry);
   if (sheet.backupCode !== undefined) {
-    await typeByTouch(page.getByLabel('Backup code'), simplifyCode(sheet.backupCode));
+    await typeByTouch(page.getByLabel('Backup code'), sheet.backupCode);
     await confirmStep(page, options);
   }
   await expect(page.getByText(sheet.fingerprint ?? 'Is this your backup?')).toBeVisible();
@@ -97,11 +97,6 @@ export async function restoreSite(page: Page, { backup, browse, sheet, lastSeen 
   await confirmStep(page, options);
   await confirmCounter(page, options);
   return confirmSheet(page, options);
-}
-
-/** Returns a code as a person would type it: in lower case and without dashes. */
-function simplifyCode(code: string): string {
-  return code.toLowerCase().replace(/\W/g, '');
 }
 
 /** Taps the step's main button, and waits for the next step. The tap is repeated, because a quick one counts as a double tap. */

@@ -35,7 +35,10 @@ export async function typeByTouch(field: Locator, text: string): Promise<void> {
   const key = (name: string) => keys.getByRole('button', { name, exact: true });
   await tap(field);
   await expect(keys).toBeVisible();
-  for (const character of text) {
+  // A code is typed without its dashes, which the field adds, and without a change of layout.
+  const isCode = (await field.getAttribute('autocapitalize')) === 'characters';
+  if (isCode) for (const character of text.replaceAll('-', '')) await touch(key(character));
+  for (const character of isCode ? '' : text) {
     const name = character === ' ' ? 'Space' : character;
     const isLetter = /[a-z]/i.test(character);
     if (!(await key(name).isVisible())) await tap(key(isLetter ? 'abc' : '123'));

@@ -73,6 +73,7 @@ export async function inspectBackup(
   const oldTicketsBefore = head?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
   const summary: BackupSummary = {
     site: siteIdSchema.safeParse(head?.site ?? oldSite?.site ?? path.basename(findSiteFolder(backup))).data ?? FALLBACK_SITE,
+    place: facts.bootstrap.locality.place,
     uid,
     timeZone: facts.bootstrap.locality.timeZone,
     at: head?.at ?? facts.at,

@@ -6,7 +6,7 @@ import { TimeoutError, withTimeout } from '../timeout';
 const electron = createRequire(import.meta.url)('electron') as typeof Electron;
 
 export const { app, BrowserWindow, dialog, ipcMain, Menu, nativeTheme, powerMonitor, powerSaveBlocker, protocol, session } = electron;
-/** Returns the screen's area without the system's bars. This loads the `screen` module, which most starts don't need. */
+/** Returns the screen's area without the system's bars. The app must be ready. */
 export const workArea = () => electron.screen.getPrimaryDisplay().workArea;
 export type BrowserWindow = Electron.BrowserWindow;
 

@@ -78,9 +78,10 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
  * trying the demo can simulate a power cut. A window in kiosk mode (`locked`) refuses to close instead.
  */
 function createBrowserWindow(title: string, locked: boolean, mayClose: () => boolean): BrowserWindow {
+  const screen = workArea();
   const window = new BrowserWindow({
-    width: numberSwitch('window-width') ?? DEFAULT_SIZE.width,
-    height: numberSwitch('window-height') ?? DEFAULT_SIZE.height,
+    width: numberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
+    height: numberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
     ...SMALLEST_SIZE,
     ...requestedBounds(),
     title,

@@ -220,3 +220,8 @@ it('the menu can edit text, but not reload the page or open developer tools', ()
     entries.flatMap(({ role, submenu = [] }) => [...(role === undefined ? [] : [role]), ...collectRoles(submenu)]);
   expect(collectRoles(electronState.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);
 });
+
+it('a kiosk’s window is no larger than the work area of the screen', async () => {
+  await openWindow(WINDOW_SPEC);
+  expect(electronState.windows[0]!.options).toMatchObject({ width: 1280, height: 738 });
+});

@@ -8,8 +8,8 @@ import { CodeField } from './CodeField';
 import { CounterStep, useCounter } from './CounterStep';
 import { type FlowProps, Step } from './Step';
 
-/** The errors that may mean that the inviting kiosk was not discovered. After one of them, the form also asks for that kiosk's address. */
-const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites', 'join_code_wrong'];
+/** The errors that mean that no inviting kiosk was discovered. After one of them, the form also asks for that kiosk's address. */
+const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites'];
 
 /** Joins a site. The invitation code is asked for last, so that no questions remain once the site has enrolled this machine. */
 export function JoinSite({ template, onBack }: FlowProps) {
@@ -40,7 +40,7 @@ export function JoinSite({ template, onBack }: FlowProps) {
     >
       <p className="hint">{texts.joinHint}</p>
       <div className="form-pair">
-        <CodeField label={texts.code} value={code} onValue={setCode} />
+        <CodeField label={texts.code} groupLength={4} value={code} onValue={setCode} />
         <TextField label={texts.kioskName} autoCapitalize="words" maxLength={KIOSK_NAME_LENGTH_MAX} value={name} onValue={setName} />
       </div>
       {address !== null && <TextField label={texts.address} inputMode="decimal" maxLength={260} value={address} onValue={setAddress} />}

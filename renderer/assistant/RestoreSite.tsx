@@ -78,7 +78,7 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
         onNext={() => inspect.mutate({ file: encrypted.path, code }, { onSuccess: onOpened })}
       >
         <p className="hint">{texts.backupCodeHint(encrypted.name)}</p>
-        <CodeField label={messages.recoverySheet.backupCode} value={code} onValue={setCode} />
+        <CodeField label={messages.recoverySheet.backupCode} groupLength={5} value={code} onValue={setCode} />
       </Step>
     );
   const backups = new Map([...(browse.data ?? []), ...(found ?? [])].map((backup) => [backup.path, backup]));
@@ -110,14 +110,14 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
  * must compare the recovery sheet, and know which kiosks were stolen.
  */
 function CheckStep({ summary, ...step }: Navigation & { summary: BackupSummary; onNext: () => void }) {
-  const { site, at, timeZone, sales, fingerprint, chain } = summary;
+  const { site, place, at, timeZone, sales, fingerprint, chain } = summary;
   const [isConfirmed, setConfirmed] = useState(false);
   const texts = messages.assistant;
   const [signer, ...enrollers] = chain.map(({ kiosk, name }) => texts.kiosk(kiosk, name));
   const isStolen = chain.some((kiosk) => kiosk.isStolen);
   return (
     <Step {...step} title={texts.checkTitle} canContinue={isConfirmed}>
-      <p>{texts.backupOf(site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
+      <p>{texts.backupOf(place || site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
       {fingerprint === null ? (
         <p className="dialog-warning">{texts.noFingerprint}</p>
       ) : (

@@ -12,10 +12,18 @@ interface DateFieldProps {
 
 /** A field for a date and, by default, a time. Its `data-today` attribute gives the on-screen keyboard today's date at the site. */
 export function DateField({ label, type = 'datetime-local', timeZone, value, onValue }: DateFieldProps) {
+  // Without a maximum, the year takes six digits, and swallows the hour that is typed after it.
+  const max = type === 'date' ? '9999-12-31' : '9999-12-31T23:59';
   return (
     <label className="field day-field">
       <span>{label}</span>
-      <input type={type} data-today={toDateInput(siteTime(), timeZone)} value={value} onChange={({ target }) => onValue(target.value)} />
+      <input
+        type={type}
+        max={max}
+        data-today={toDateInput(siteTime(), timeZone)}
+        value={value}
+        onChange={({ target }) => onValue(target.value)}
+      />
     </label>
   );
 }

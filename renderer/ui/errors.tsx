@@ -12,8 +12,11 @@ export interface DisplayError {
   readonly format: () => string;
 }
 
+/** The errors that only report a typing mistake. Support has no use for their codes. */
+const TYPING_MISTAKES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
+
 export function messageError(message: LocalizedMessage): DisplayError {
-  return { code: message.code, format: () => messages.formatMessage(message) };
+  return { code: TYPING_MISTAKES.includes(message.code) ? null : message.code, format: () => messages.formatMessage(message) };
 }
 
 export function toDisplayError(error: unknown): DisplayError {

@@ -28,6 +28,8 @@ export interface ChainKiosk {
 /** The details of a verified backup that the user must check before restoring it. */
 export interface BackupSummary {
   readonly site: string;
+  /** The name of the venue. It may be empty. */
+  readonly place: string;
   readonly uid: string;
   readonly timeZone: string;
   /** When the backup was written or, for a data folder, the time of its last log entry, in ms since 1970. */

@@ -30,7 +30,8 @@ export function ScreenKeyboard() {
     const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
     focusField(fields[fields.indexOf(field) + 1] ?? null);
   };
-  const Keys = field.type === 'text' ? TextKeys : DateKeys;
+  const CharacterKeys = field.autocapitalize === 'characters' ? CodeKeys : TextKeys;
+  const Keys = field.type === 'text' ? CharacterKeys : DateKeys;
   return createPortal(
     // biome-ignore lint/a11y/useKeyWithClickEvents: the handlers only keep the focus in the field and the keyboard open
     <section
@@ -55,6 +56,37 @@ function shouldCapitalize({ autocapitalize, value, selectionStart }: HTMLInputEl
   return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
 }
 
+/**
+ * Edits a field with `execCommand`, because nothing else edits like a real key: it types at the caret, respects the field's maximum length,
+ * and fires an input event.
+ */
+function editField(field: HTMLInputElement, command: 'insertText' | 'delete', text?: string): void {
+  field.focus();
+  document.execCommand(command, false, text);
+}
+
+/** The keys for a code: all digits and capital letters in one layout. `children` are appended to the bottom row. */
+function CodeKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
+  const letters = messages.keyboard.letters.replace(/[^a-z ]/g, '').toUpperCase();
+  const [digits, topRow, middleRow, bottomRow] = `1234567890 ${letters}`
+    .split(' ')
+    .map((row) => [...row].map((name) => <Key key={name} name={name} onPress={() => editField(field, 'insertText', name)} />));
+  return (
+    <>
+      <div>{digits}</div>
+      <div>{topRow}</div>
+      <div>
+        {middleRow}
+        <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => editField(field, 'delete')} />
+      </div>
+      <div>
+        {bottomRow}
+        {children}
+      </div>
+    </>
+  );
+}
+
 /** The character keys. `children` are appended to the bottom row. */
 function TextKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
   const [layer, setLayer] = useState<Layer>('abc');
@@ -67,11 +99,8 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
     if (isNumber) field.select();
   }, [field]);
 
-  // Use `execCommand`, because nothing else edits like a real key: it types at the caret, respects the field's maximum length, and fires an
-  // input event.
   const edit = (command: 'insertText' | 'delete', text?: string) => {
-    field.focus();
-    document.execCommand(command, false, text);
+    editField(field, command, text);
     setShift(shouldCapitalize(field));
     if (layer === 'àé') setLayer('abc');
   };

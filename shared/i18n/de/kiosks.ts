@@ -57,7 +57,7 @@ export const assistant: Catalogue['assistant'] = {
   backupCodeHint: (name) => `Geben Sie den Sicherungscode von Ihrem Notfallblatt ein, um ${name} zu öffnen.`,
   checkTitle: 'Ist das Ihre Sicherung?',
   backupOf: (site, time, sales) => `Standort ${site}, Stand ${time}. Verkäufe: ${sales}.`,
-  kiosk: (id, name) => `${name} (Nr. ${id})`,
+  kiosk: (id, name) => (name === `Kiosk ${id}` ? name : `${name} (Nr. ${id})`),
   signedBy: (kiosk) => `Signiert von ${kiosk}.`,
   enrolledThrough: (kiosks) => `Beigetreten über ${kiosks}.`,
   stolenHint:

@@ -50,7 +50,7 @@ export const assistant = {
   backupCodeHint: (name: string) => `To open ${name}, type the backup code from your recovery sheet.`,
   checkTitle: 'Is this your backup?',
   backupOf: (site: string, time: string, sales: string) => `Site ${site}, as of ${time}. Sales: ${sales}.`,
-  kiosk: (id: number, name: string) => `${name} (no. ${id})`,
+  kiosk: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `${name} (no. ${id})`),
   signedBy: (kiosk: string) => `Signed by ${kiosk}.`,
   enrolledThrough: (kiosks: string) => `It joined through ${kiosks}.`,
   stolenHint: 'Don’t use this backup if a kiosk named here was stolen and the thief could have written it.',
