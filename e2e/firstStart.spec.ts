@@ -212,7 +212,7 @@ test('a machine of version 0.1.0 says why it asks, and joins a site by touch; th
   await expect(page.getByText('This machine has data of site e2e from version 0.1.0')).toBeVisible({ timeout: START_TIMEOUT_MS });
   await expect.poll(() => machine.cluster.ask(1, { op: 'show' }).catch(() => null)).toMatchObject({ confirmed: true });
   const { code, addresses } = JSON.parse(await runProgram('client', ...machine.cluster.kioskArgs(1), '--json', 'invite'));
-  // A site on one machine does not announce itself, so the address has to be typed.
+  // The address is typed only if mDNS does not find the site.
   await joinSite(page, {
     code,
     name: 'Gate',
@@ -220,11 +220,11 @@ test('a machine of version 0.1.0 says why it asks, and joins a site by touch; th
     async onStep(heading) {
       await auditScreen(page, heading);
       const field = page.getByLabel('Code for joining');
-      if (!(await page.getByLabel(/^Address/).isVisible())) return;
+      if (heading !== 'The code of your site') return;
       // A typing mistake is explained without an error code.
-      await field.fill('0000000000000000');
+      await field.fill('0000');
       await field.press('Enter');
-      await expect(page.getByRole('alert')).toContainText('This code is wrong');
+      await expect(page.getByRole('alert')).toContainText('This is not a code');
       await expect(page.getByTestId('fault-code')).toHaveCount(0);
       await field.fill(code);
       // A character in the middle can be corrected.
