@@ -53,7 +53,8 @@ export interface JoinOptions extends FlowOptions {
 export async function joinSite(page: Page, { code, name, address, ...options }: JoinOptions): Promise<void> {
   await tapButtons(page, /^Join a site/);
   await confirmCounter(page, options);
-  await typeByTouch(page.getByLabel('Code for joining'), code);
+  // "Add kiosk" shows spaces where the field shows dashes.
+  await typeByTouch(page.getByLabel('Code for joining'), code.replaceAll(' ', '-'));
   await typeByTouch(page.getByLabel(/^A name for this kiosk/), name);
   const join = async () => {
     await options.onStep?.('The code of your site');
