@@ -70,6 +70,23 @@ describe('install', () => {
     expect(await readOldInstallation(home)).toBeNull();
     expect(await readFormerSales()).toBe('sales');
   });
+
+  it('deletes the private keys of a folder that it sets aside, and keeps what a restore needs', async () => {
+    await installWithSales();
+    const oldKeys = ['authority/ca.key', 'certificates/kiosk-1/kiosk.key', 'certificates/kiosk-1/tickets.key'];
+    for (const file of [...oldKeys, 'tickets.pub']) {
+      await mkdir(path.dirname(path.join(home, 'gate', file)), { recursive: true });
+      await writeFile(path.join(home, 'gate', file), 'key');
+    }
+    await writeFile(installationFile(home), '{');
+    await leaveSite({ erase: false }, home);
+    await install(makeFiles(2), CHOICES, { home });
+    const former = path.join(formerSitesFolder(home), 'gate-1');
+    for (const file of ['keys/kiosk-1/keys.json', ...oldKeys]) await expect(stat(path.join(former, file))).rejects.toThrow('ENOENT');
+    for (const file of ['site.json', 'keys/kiosk-1/keyring.json', 'tickets.pub']) await stat(path.join(former, file));
+    expect(await readFormerSales()).toBe('sales');
+    expect(readKeys(path.join(home, 'gate'), 2).ok).toBe(true);
+  });
 });
 
 describe('leaving a site', () => {
@@ -90,6 +107,16 @@ describe('leaving a site', () => {
     await leaveSite({ erase: true }, home);
     await finishLeaving(home);
     expect(await readdir(home)).toEqual([]);
+  });
+
+  it("also erases the site's former folders, but not those of other sites", async () => {
+    await installWithSales();
+    await install(makeFiles(2), CHOICES, { home });
+    const otherSites = ['gate-1-1', 'gate-north-1', 'hall-1'];
+    for (const name of ['gate-12', ...otherSites]) await mkdir(path.join(formerSitesFolder(home), name));
+    await leaveSite({ erase: true }, home);
+    await finishLeaving(home);
+    expect((await readdir(formerSitesFolder(home))).sort()).toEqual(otherSites);
   });
 
   it('is finished at the next start after a crash at its first or its last step', async () => {

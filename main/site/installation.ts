@@ -1,4 +1,4 @@
-import { readFile, rename, rm } from 'node:fs/promises';
+import { readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import { settingsSchema } from '../../shared/api/settings';
@@ -9,7 +9,7 @@ import { tryParseJson } from '../json';
 import { FOLDER_MODE, fileSize, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { type KioskFiles, writeKioskFiles } from './create';
 import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
-import { deleteKeys } from './keyFiles';
+import { deleteAllKeys, deleteKeys } from './keyFiles';
 import { type Result, refused, unreadable } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
@@ -107,7 +107,7 @@ export async function finishLeaving(home: string = homeFolder()): Promise<void> 
   if (!saved.ok || saved.value?.left === undefined) return;
   const { site, kiosk, left } = saved.value;
   await deleteKeys(path.join(home, site), kiosk);
-  if (left === 'erase') await retryWhileBusy(() => rm(path.join(home, site), { recursive: true, force: true }));
+  if (left === 'erase') await eraseSite(site, home);
   else await setAside(site, home);
   await syncFolder(home);
   await rm(installationFile(home));
@@ -118,10 +118,21 @@ export function locateKiosk({ site, kiosk }: Installation, home?: string): { rea
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }
 
-/** Moves a site's folder, if there is one, to the former sites. */
+/** Deletes a site's folder, and every earlier folder of that site among the former sites. */
+async function eraseSite(site: string, home: string): Promise<void> {
+  const erase = (folder: string) => retryWhileBusy(() => rm(folder, { recursive: true, force: true }));
+  await erase(path.join(home, site));
+  const formerSites = formerSitesFolder(home);
+  if ((await fileSize(formerSites)) === null) return;
+  for (const name of await readdir(formerSites)) if (/^(.+)-\d+$/.exec(name)?.[1] === site) await erase(path.join(formerSites, name));
+  await syncFolder(formerSites);
+}
+
+/** Deletes the private keys in a site's folder, if there is one, and moves it to the former sites. */
 async function setAside(site: string, home: string): Promise<void> {
   const folder = path.join(home, site);
   if ((await fileSize(folder)) === null) return;
+  await deleteAllKeys(folder);
   const formerSites = formerSitesFolder(home);
   await makeFolder(formerSites, FOLDER_MODE);
   let number = 1;

@@ -1,12 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import { listPins, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
+import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './keys';
@@ -65,6 +65,19 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
 /** Deletes a kiosk's private keys. Its keyring stays, because that is needed to restore its data. @throws the system's error */
 export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
   return rm(keysFile(siteFolder, kiosk), { force: true });
+}
+
+/**
+ * Deletes the private keys of all kiosks in a site's folder, including the *.key files that version 0.1.0 kept in `certificates` and
+ * `authority`. Keyrings and public keys stay. @throws the system's error
+ */
+export async function deleteAllKeys(siteFolder: string): Promise<void> {
+  for (const name of ['keys', 'certificates', 'authority']) {
+    const folder = path.join(siteFolder, name);
+    if ((await fileSize(folder)) === null) continue;
+    for (const file of await readdir(folder, { recursive: true }))
+      if (path.basename(file) === KEYS_FILE || file.endsWith('.key')) await rm(path.join(folder, file), { force: true });
+  }
 }
 
 /** Saves a kiosk's keyring beside its keys. @throws the system's error */
