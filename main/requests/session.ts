@@ -273,9 +273,12 @@ const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm
 const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
 
 /**
- * Reports whether a request needs a PIN even from a manager who is signed in. These requests let a machine in, shut one out, redirect the
- * backups or risk selling tickets twice, so a passer-by at an unlocked screen must not be able to make them. Nor must a passer-by be able
- * to get a PIN that would do.
+ * Reports whether a request needs a PIN even from a manager who is signed in. These requests enrol a new machine, shut one out, redirect
+ * the backups or risk selling tickets twice, so a passer-by at an unlocked screen must not be able to make them. Nor must a passer-by be
+ * able to get a PIN that would do.
+ *
+ * `add_kiosk`, `change add`, `change readmit` and `import` are not covered, and need only the `kiosks` permission. So a passer-by can give a
+ * vote to a machine that is already enrolled, including a retired one. See docs/security.md.
  */
 function needsFreshPin(request: Request, clerks: readonly Clerk[]): boolean {
   if (request.op === 'clerk') {
