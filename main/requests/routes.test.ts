@@ -94,6 +94,22 @@ it.each([
   expect(kiosk.abandonData).toHaveBeenCalledTimes(Number(isAllowed));
 });
 
+it.each([
+  ['is a member', { standing: 'member', stolen: null }, true],
+  ['has lost its data', { standing: 'lost', stolen: null }, false],
+  ['is stolen', { standing: 'member', stolen: 'here' }, false],
+])('lets one of two members rejoin only if the other can give the sales back: the other %s', async (_, other, isAllowed) => {
+  const kiosks = [{ self: true, standing: 'member', stolen: null }, other, { standing: 'learner', stolen: null }];
+  const kiosk = {
+    service: { view: () => ({ memberCount: 2, kiosks, why: null }) },
+    session: { requireManager() {} },
+    abandonData: vi.fn(),
+  };
+  const routes = createRunningRoutes({ kiosk, machine: { restart() {} } } as unknown as RouteDeps);
+  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
+  expect(kiosk.abandonData).toHaveBeenCalledTimes(Number(isAllowed));
+});
+
 describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
   it(`is for: ${routeCase.roles}`, async () => {
     expect(await allowedRoles(name, routeCase.validArgument)).toBe(routeCase.roles);

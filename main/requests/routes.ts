@@ -163,8 +163,9 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     await machine.restart();
   };
   /**
-   * Defines a route that also needs a manager's PIN, whoever is signed in. A kiosk without a log can't check one, and everybody has all
-   * permissions there, so it refuses the call unless `isRepair` accepts it. A repair must neither reveal nor destroy anything.
+   * Defines a route that also needs a manager's PIN, whoever is signed in. A kiosk without a log can't verify PINs and grants everybody
+   * all permissions. On such a kiosk, only calls for which `isRepair` returns true are allowed. A repair must neither reveal nor destroy
+   * anything.
    */
   const managerRoute = <Argument extends z.infer<typeof approvedSchema>, Result>(
     access: Access,

@@ -29,7 +29,12 @@ export function isOvertaken({ why }: KioskView): boolean {
   return why !== null && 'said' in why && OVERTAKEN.includes(why.said.code);
 }
 
-/** Whether this kiosk is the site's only member. If it set its data aside, nobody could give it the sales back or readmit it. */
+/**
+ * Whether this kiosk is the site's only member, not counting those that are stolen or have lost their data. If it set its data aside,
+ * nobody could give it the sales back or readmit it.
+ */
 export function isOnlyMember(view: KioskView): boolean {
-  return view.memberCount === 1 && view.kiosks.some(({ self, standing }) => self && standing === 'member') && !isOvertaken(view);
+  if (view.memberCount === 0) return false;
+  const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.standing !== 'lost');
+  return withData.some(({ self }) => self) && !withData.some(({ self, stolen }) => !self && stolen === null) && !isOvertaken(view);
 }

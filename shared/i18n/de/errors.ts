@@ -320,7 +320,7 @@ export const errors: Catalogue['errors'] = {
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
   needs_pin: () => 'dafür ist die PIN der Leitung nötig; bitte unter „Kioske“ oder „Mitarbeiter“ ausführen, dort wird sie abgefragt',
   only_member_rejoins: () =>
-    'dieser Kiosk ist das einzige Mitglied, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, den Standort verlassen, die Daten behalten und auf dem ersten Bildschirm wiederherstellen',
+    'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, den Standort verlassen, die Daten behalten und auf dem ersten Bildschirm wiederherstellen',
   no_pin_to_check: () =>
     'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder den Standort verlassen und seine Daten behalten',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,

@@ -325,7 +325,7 @@ export const errors = {
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
   needs_pin: () => "this needs a manager's PIN; do it under Kiosks or Clerks, where you are asked for it",
   only_member_rejoins: () =>
-    "this kiosk is the site's only member, so no other could give it the sales back; if its data is damaged, leave the site, keep the data, and choose Restore on the first screen",
+    "this kiosk is the site's only member that has its data and is not stolen, so no other could give it the sales back; if its data is damaged, leave the site, keep the data, and choose Restore on the first screen",
   no_pin_to_check: () =>
     "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only rejoin, or leave the site and keep its data",
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
