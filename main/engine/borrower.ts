@@ -7,7 +7,7 @@ import { type CommandBody, createAutomatic } from './automatic';
 import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
 
-/** How many numbers of each event a kiosk should hold. */
+/** The target size of a kiosk's reserve, in tickets, by event id. */
 type Shares = ReadonlyMap<string, number>;
 
 /**

@@ -229,7 +229,7 @@ export class Engine {
 
   /** Handles client events, which get a response even from a stopped engine, and dispatches all other events. */
   private handle(event: Event): void {
-    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.completeCommand(event.command) });
+    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.withLedgerFields(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);
     else if (!this.stopped && !this.escrow.intercept(event)) this.dispatch(event);

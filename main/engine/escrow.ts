@@ -92,8 +92,8 @@ export class Escrow {
   }
 
   /** Adds what only the ledger knows to a client's command. A buy gets `own`, which lets this kiosk print the sale offline. */
-  completeCommand(command: Command): Command {
-    return this.seller.completeCommand(command);
+  withLedgerFields(command: Command): Command {
+    return this.seller.withLedgerFields(command);
   }
 
   owns(sale: string): boolean {

@@ -99,7 +99,7 @@ export class Seller {
   }
 
   /** Fills in the fields of a command that depend on the ledger: the owner of the sale, and a shift that was opened offline. */
-  completeCommand(command: Command): Command {
+  withLedgerFields(command: Command): Command {
     const { ledger, deps } = this;
     const tickets = deps.tickets();
     const { incarnation } = deps.config.self;
@@ -227,7 +227,7 @@ export class Seller {
     else if (this.followsOtherScan(command)) return false;
     else if (worksOffline(command) && this.ledger.mustDecide(command)) this.execute(command);
     else if (this.awaitsReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
-    else this.deps.submit({ type: 'propose', command: this.completeCommand(command) });
+    else this.deps.submit({ type: 'propose', command: this.withLedgerFields(command) });
     return true;
   }
 
