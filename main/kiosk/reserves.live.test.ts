@@ -57,6 +57,9 @@ describe('a reserve', () => {
     await start(3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used' });
+    // The two claims are reported after the sale.
+    const listClaims = async () => (await site.log(2)).flatMap(({ commands }) => commands.filter(({ op }) => op === 'print'));
+    await expect.poll(listClaims).toHaveLength(2);
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
     expect(await site.runTextCommand(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
     await site.kill(2, 'SIGTERM');
