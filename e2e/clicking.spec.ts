@@ -85,8 +85,8 @@ function scanPage(timeoutMs: number) {
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     if (element.matches(inertSelector) || !element.contains(document.elementFromPoint(x, y))) return [];
     const name = element.getAttribute('aria-label') ?? (element.textContent || element.outerHTML);
-    // Expect no reaction from the keypad: once a field is full, another digit only highlights its key.
-    return [{ name, x, y, answers: element.closest('.keys-pad') === null }];
+    // Some keys rightly change nothing: a digit of the keypad once the field is full, and Delete once it is empty.
+    return [{ name, x, y, answers: element.closest('.keys-pad') === null && name !== 'Delete' }];
   });
   const result = document.querySelector('[data-testid="result"][data-state="sold"]');
   const sale = result?.querySelector('.result-id')?.textContent?.match(/[\d.]+/)?.[0];
