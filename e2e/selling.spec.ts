@@ -261,7 +261,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   const readPreview = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
   await expect(dialog.getByText('Printed', { exact: true })).toHaveCount(3);
   expect(await readPreview()).not.toContain('COPY');
-  const saleFields = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number) };
+  const saleFields = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number), signer: 1 };
   const expected = [1, 2, 3].map((number) => ({ ...saleFields, number }));
   const codes = await scanCodes(path.join(folder, ticketFile));
   expect(await Promise.all([...codes].map((code) => verifyCode(code, soloSite.siteFile)))).toEqual(expect.arrayContaining(expected));
