@@ -25,9 +25,9 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   // The code of a screen is loaded when it is opened. The page's head lists the modules.
   const script = (name: string) => page.locator(`head [src*="/${name}-"], head [href*="/${name}-"]`).first();
   await expect(script('index')).toBeAttached();
-  await expect(script('commandLine')).not.toBeAttached();
+  await expect(script('ConsoleScreen')).not.toBeAttached();
   await goToScreen(page, 'Console');
-  await expect(script('commandLine')).toBeAttached();
+  await expect(script('ConsoleScreen')).toBeAttached();
   expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
   expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
   expect(await runInConsole(page, 'status')).toContain('kiosk 1 is leader');
