@@ -27,7 +27,10 @@ export class Site implements Cluster {
   static async create(folder: string, kiosks: number, checkout = ROOT): Promise<Site> {
     const nodes = Array.from({ length: kiosks }, (_, index) => index + 1);
     const site = new Site(folder, nodes, checkout);
-    await site.files.createFiles({ name: 'bench', kiosks, members: kiosks, events: EVENTS.map((event) => `${event}=1000000:1200`) });
+    const events = EVENTS.map((event) => `${event}=1000000:1200`);
+    // A baseline creates its own site, because it may not understand this version's files.
+    const baselineCommand = checkout === ROOT ? undefined : [process.execPath, path.join(checkout, 'scripts/run.mjs'), 'site'];
+    await site.files.createFiles({ name: 'bench', kiosks, members: kiosks, events }, baselineCommand);
     return site;
   }
 

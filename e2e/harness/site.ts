@@ -67,11 +67,11 @@ export class Site {
   }
 
   /** Writes the site file and the keys, and gives each kiosk a free port. */
-  async createFiles(options: SiteOptions = {}): Promise<this> {
+  async createFiles(options: SiteOptions = {}, siteCommand = programCommand('site', this.programs)): Promise<this> {
     const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100:1200'] } = options;
     const { args = events.flatMap((event) => ['--event', event]) } = options;
     const sizeArgs = ['--kiosks', String(kiosks), '--members', String(members)];
-    await execOutput(...programCommand('site', this.programs), 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args);
+    await execOutput(...siteCommand, 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args);
     await assignFreePorts(this.siteFile);
     return this;
   }
