@@ -1,3 +1,4 @@
+import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
@@ -28,6 +29,7 @@ const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
   'event',
   'clerk',
   'shift',
+  'void',
 ]);
 
 /** Coordinates this kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and every applied command. */
@@ -39,6 +41,9 @@ export class Escrow {
   private readonly recalls: Recalls;
   /** Whether `borrower` and `recalls` must run after this step. An ordinary sale does not set this flag, which keeps sales cheap. */
   private isDue = false;
+  /** The slot of this kiosk's last sale since the previous tick, and of its last sale in the tick before that; 0 if there was none. */
+  private lastSaleSlot: Slot = 0;
+  private lastSaleSlotAtTick: Slot = 0;
 
   constructor(
     private readonly deps: EngineDeps,
@@ -124,6 +129,7 @@ export class Escrow {
       this.seller.onWithdrawn(event.requestId);
       this.recalls.onWithdrawn(event.requestId);
     }
+    if (event.type === 'tick') this.saveLastSale();
     if (event.type === 'stopping') this.borrower.isStopping = true;
     if (event.type === 'recorded') this.writer.onRecorded();
     this.isDue ||= event.type === 'tick' || event.type === 'recorded';
@@ -138,7 +144,9 @@ export class Escrow {
     if (result.ok || result.reason !== 'lent') this.seller.onResult(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    if (this.ledger.length > 0 && OPS_NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index' });
+    const slot = this.deps.tickets().applied;
+    if (OPS_NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
+    if (command.op === 'buy' && command.kiosk === this.deps.config.self.kiosk) this.lastSaleSlot = slot;
     this.isDue ||= !result.ok || result.op !== 'buy';
   }
 
@@ -157,5 +165,15 @@ export class Escrow {
       this.borrower.tick();
     }
     this.writer.flush();
+  }
+
+  /**
+   * Journals that this kiosk's sales are chosen, so that it can print them after a restart without a network. A sale first gets one tick's
+   * time, because on a busy site the next vote journals the commit index anyway, without a further sync.
+   */
+  private saveLastSale(): void {
+    if (this.lastSaleSlotAtTick > 0) this.deps.enqueueInput({ type: 'save-commit-index', slot: this.lastSaleSlotAtTick });
+    this.lastSaleSlotAtTick = this.lastSaleSlot;
+    this.lastSaleSlot = 0;
   }
 }

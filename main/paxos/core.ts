@@ -28,7 +28,7 @@ export class Core {
   suspendedByApp = false;
   /** The members whose state differs from this node's, while neither side has a majority. */
   disputedBy: readonly KioskId[] = [];
-  /** The highest commit index that has a journal record of its own, or is covered by a snapshot. */
+  /** The highest commit index that was written to the journal, or is covered by a snapshot. */
   savedCommitIndex: Slot;
   /** The commands of local clients that may take effect but have no known outcome. They survive a restart. */
   readonly pending: Map<RequestId, Command>;
@@ -74,6 +74,7 @@ export class Core {
   }
 
   write(record: JournalRecord): Lsn {
+    if (record.t === 'accept') this.savedCommitIndex = Math.max(this.savedCommitIndex, record.chosen);
     return this.out.write(record, this.now);
   }
 

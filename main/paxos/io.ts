@@ -44,8 +44,8 @@ export type Input<A extends App = App> =
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
   | { readonly type: 'installed'; readonly start: LogStart }
-  /** Journals the commit index now instead of with the next vote, so that a restart without peers applies the log this far. */
-  | { readonly type: 'save-commit-index' }
+  /** Journals that a committed slot is chosen, unless a vote has done so. A restart without peers then applies the log that far. */
+  | { readonly type: 'save-commit-index'; readonly slot: Slot }
   /**
    * The application's archive of applied entries is complete from `firstSlot` on; 1 is assumed until this is given. A member is
    * removed only if a majority of the remaining ones has the whole history.
