@@ -18,6 +18,8 @@ export interface LastAdmission {
   /** True if this was a re-entry. */
   readonly isReentry: boolean;
   readonly admission: Admission;
+  /** When the holder was checked out, in ms since 1970. It is absent while the holder is inside, and if the time is not known. */
+  readonly leftAt?: number;
 }
 
 /** The table of admissions at the gates, in log order. */
@@ -47,10 +49,12 @@ export class Admissions {
     this.write(to, last);
   }
 
-  private write(key: TicketKey, { presence, isReentry, admission: { slot, at, kiosk, clerk } }: Omit<LastAdmission, 'row'>): void {
-    const state = presence === 'in' ? IN : OUT;
+  private write(key: TicketKey, { presence, isReentry, admission, leftAt }: Omit<LastAdmission, 'row'>): void {
+    const state = presence === 'in' ? IN : leftAt === undefined ? OUT : OUT_WITH_TIME;
     const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(Number(isReentry));
-    const row = writer.u53(slot).u53(at).u8(kiosk).text(clerk).addTo(this.rows);
+    writer.u53(admission.slot).u53(admission.at).u8(admission.kiosk).text(admission.clerk);
+    if (leftAt !== undefined) writer.u53(leftAt);
+    const row = writer.addTo(this.rows);
     const { view, at: start } = this.rows.read(row);
     this.index.addBytes(view, start, KEY_BYTES, row);
   }
@@ -64,11 +68,15 @@ export class Admissions {
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row)).skip(KEY_BYTES);
     const [state, isReentry, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
-    return { row, presence: state === IN ? 'in' : 'out', isReentry: isReentry === 1, admission: { slot, at, kiosk, clerk: reader.text() } };
+    const admission = { slot, at, kiosk, clerk: reader.text() };
+    const checkOut = state === OUT_WITH_TIME ? { leftAt: reader.u53() } : {};
+    return { row, presence: state === IN ? 'in' : 'out', isReentry: isReentry === 1, admission, ...checkOut };
   }
 
-  leave({ row }: LastAdmission): void {
-    this.rows.setByte(row, STATE_OFFSET, OUT);
+  /** Checks the holder of a ticket out. `leftAt` is in ms since 1970. */
+  leave(key: TicketKey, last: LastAdmission, leftAt: number): void {
+    this.rows.setByte(last.row, STATE_OFFSET, PAST);
+    this.write(key, { ...last, presence: 'out', leftAt });
   }
 
   /** Undoes an admission, so that the ticket is in the state that it had before. */
@@ -84,10 +92,11 @@ export class Admissions {
 /** The size in bytes of the key at the start of a row: the sale's row number (4) and the ticket index (1). */
 const KEY_BYTES = 5;
 const STATE_OFFSET = KEY_BYTES;
-/** The states of a row. PAST marks an admission that was undone, or superseded by a re-entry. */
+/** The states of a row. PAST marks a row that was undone or superseded. An OUT_WITH_TIME row ends with the time of the check-out. */
 const IN = 0;
 const OUT = 1;
 const PAST = 2;
+const OUT_WITH_TIME = 3;
 
 /** Encodes a key as a string with one character per byte, which is the form that `RequestIndex` hashes. */
 function formatKey({ sale, ticketIndex }: TicketKey): string {

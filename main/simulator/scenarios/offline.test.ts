@@ -89,6 +89,32 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     expect([scan(3), scan(1, 2), site.kiosk(1).tickets.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, { ok: true }, alarms]);
   });
 
+  it('lists a conflict although the other gate has checked its visitor out since, but not a real re-entry', () => {
+    const { site, scan } = sellThree(seed);
+    awaitResult(site, site.submit(3, { op: 'event', action: { kind: 'change', event: 'demo', reentry: true } }));
+    site.isolate(3);
+    expect([scan(1), scan(3), scan(1, 2), scan(1, 1, 'out'), scan(1, 2, 'out')]).toMatchObject(Array(5).fill({ ok: true }));
+    site.run(60_000);
+    expect(scan(3, 2)).toMatchObject({ ok: true });
+    reconnect(site);
+    expect(site.kiosk(1).tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice', number: 1 } }]);
+    expect(scan(1, 2)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
+  });
+
+  it('remembers the sale or refund that it made just before a power cut', () => {
+    const { site, sale, scan } = sellThree(seed);
+    const lastSale = sell(site, 3);
+    site.run(150);
+    restartOffline(site, 3);
+    expect(awaitResult(site, site.print(3, lastSale.sale, [5]), 1_000)).toMatchObject({ copies: [0], offline: true });
+
+    reconnect(site);
+    awaitResult(site, site.void(3, sale));
+    site.run(150);
+    restartOffline(site, 3);
+    expect(scan(3)).toMatchObject({ ok: false, reason: 'already_void' });
+  });
+
   it('opens a shift, and all its sales count in that drawer', () => {
     const { site } = sellThree(seed, { keep: 10 });
     restartOffline(site, 3);

@@ -47,14 +47,14 @@ export const admit: CommandHandler<AdmitCommand> = {
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
         return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
     }
-    const ticket = checkScan(state, lookup, command);
+    const ticket = checkScan(state, isReport && action === 'in' ? atTimeOfScan(lookup, command) : lookup, command);
     if (!ticket.ok) {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
       return ticket;
     }
     const { pool, key, details, last } = ticket;
     if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk });
-    else if (action === 'out') state.admissions.leave(last!);
+    else if (action === 'out') state.admissions.leave(key, last!, at);
     else state.admissions.undo(last!);
     pool.inside += action === 'in' ? 1 : -1;
     return { ok: true, op: 'admit', action, sale, event, number, ...details, inside: pool.inside, slot };
@@ -77,6 +77,17 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   );
   if (!ticket.ok) return ticket;
   return { ok: true, op: 'admit', action, sale, event, number, ...ticket.details, inside: ticket.pool.inside, slot: state.applied };
+}
+
+/**
+ * Returns a ticket as it was when an offline gate scanned it. A visitor whom another gate admitted during the outage, and checked out only
+ * after this scan, was still inside then. The scan is therefore a conflict, not a re-entry.
+ */
+function atTimeOfScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: AdmitCommand): FoundTicket | Refused {
+  if (!ticket.ok || ticket.last?.leftAt === undefined) return ticket;
+  const { admission, leftAt } = ticket.last;
+  const wasInside = admission.kiosk !== kiosk && admission.slot > issued && at < leftAt;
+  return wasInside ? { ...ticket, last: { ...ticket.last, presence: 'in' } } : ticket;
 }
 
 /** Returns the last admission with a ticket after one more scan of it has succeeded. */

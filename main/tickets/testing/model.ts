@@ -87,7 +87,7 @@ export class Model {
   /** The last admission with each ticket, by "sale event number". */
   private readonly admissions = new Map<
     string,
-    { event: string; inside: boolean; isReentry: boolean; kiosk: number; clerk: string; at: number; slot: number }
+    { event: string; inside: boolean; isReentry: boolean; kiosk: number; clerk: string; at: number; slot: number; leftAt?: number }
   >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
@@ -423,13 +423,15 @@ export class Model {
       return refuse('not_inside');
     }
     // A gate can undo an admission, or scan its holder out, only if the gate made that admission or knew of it before going offline.
-    if (action !== 'in' && last !== undefined && last.kiosk !== kiosk && last.slot > command.issued) return refuse('not_inside');
-    const result = this.admit(command, at);
+    const isUnknown = last !== undefined && last.kiosk !== kiosk && last.slot > command.issued;
+    if (action !== 'in' && isUnknown) return refuse('not_inside');
+    const result = this.admit(command, at, isUnknown && at < (last.leftAt ?? 0));
     if (action === 'in' && !result.ok) this.conflicts.push({ scan: `${kiosk} ${ticket}`, until: this.now + 86_400_000 });
     return result;
   }
 
-  private admit(command: CommandOf<'admit'>, at: number): ExpectedResult {
+  /** @param wasInside true if the ticket's holder has left since, but was inside at the time of this scan */
+  private admit(command: CommandOf<'admit'>, at: number, wasInside = false): ExpectedResult {
     const { action, sale: id, event, number, gate, kiosk, clerk, manager } = command;
     const sale = this.sales.get(id);
     const ticket = sale && findTicket(sale, command);
@@ -443,12 +445,13 @@ export class Model {
     if (action === 'in') {
       if (status === 'cancelled') return refuse('cancelled');
       if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
-      if (last !== undefined && (last.inside || !reentry)) return refuse('already_used');
+      if (last !== undefined && (last.inside || wasInside || !reentry)) return refuse('already_used');
       this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at, slot: this.position.slot });
     } else {
       if (action === 'out' && !reentry) return refuse('not_allowed');
       if (!last?.inside) return refuse('not_inside');
       if (action === 'undo' && !manager && (at - last.at > UNDO_WINDOW_MS || last.clerk !== clerk)) return refuse('too_late');
+      if (action === 'out') last.leftAt = at;
       if (action === 'out' || last.isReentry) last.inside = false;
       else this.admissions.delete(key);
     }
