@@ -5,7 +5,8 @@ import { BOOTSTRAP_RECORD } from './cluster.fixtures';
 import { withDefaults } from './config';
 import { Core } from './core';
 import { ballot, batch, member } from './fixtures';
-import { type JournalRecord, replayJournal } from './journal';
+import type { JournalRecord } from './journal';
+import { replayJournal } from './replay';
 import { RULES } from './rules';
 
 /** The ballot in which kiosk 2 sends all of its messages in these tests. */

@@ -1,9 +1,8 @@
 import { type Ballot, compareBallots, isSameBallot, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { Core } from './core';
-import { sameValue } from './log';
 import { type MessageOf, takePage } from './messages';
-import type { Identity } from './values';
+import { type Identity, sameValue } from './values';
 
 /**
  * The acceptor: phases 1b and 2b of Lamport, "Paxos Made Simple", section 2.2, with one promise for all slots.

@@ -1,7 +1,7 @@
 /** What goes into a replica through `step`, and what comes out of it through `takeReady`. */
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
+import type { MembershipEntry } from './configurations';
 import type { JournalRecord, ObservedVote } from './journal';
-import type { LogStart } from './log';
 import type { Message } from './messages';
 import type { App, Entry, Identity, Member, Recovery, RequestId, Snapshot } from './values';
 
@@ -14,6 +14,12 @@ export interface Peer extends Member {
   readonly supports: number;
   /** The highest vote that the peer has seen from this incarnation of the local node, or null. See `Replica.observedVotes`. */
   readonly remembers: ObservedVote | null;
+}
+
+/** Where a compacted log begins. All slots up to `slot` are committed, and exist only in a snapshot. */
+export interface LogStart {
+  readonly slot: Slot;
+  readonly memberships: readonly MembershipEntry[];
 }
 
 export type Input<A extends App = App> =

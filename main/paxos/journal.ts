@@ -1,18 +1,7 @@
-/** The journal: what a replica writes to disk, and how it rebuilds its state from that after a restart. */
+/** The journal: what a replica writes to disk. `replay.ts` rebuilds the replica's state from it after a restart. */
 import { z } from 'zod';
-import { type Ballot, ballotSchema, compareBallots, incarnationSchema, kioskIdSchema, type Slot, slotSchema } from '../../shared/ballot';
-import { type LogId, type VoterKey, voterKey } from './configurations';
-import { Log, type LogStart } from './log';
-import {
-  type App,
-  type AppSchemas,
-  type Bootstrap,
-  type Command,
-  createValueSchema,
-  type Identity,
-  type RequestId,
-  type Snapshot,
-} from './values';
+import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, type Slot, slotSchema } from '../../shared/ballot';
+import { type App, type AppSchemas, createValueSchema, type Identity, type Snapshot } from './values';
 
 /** Returns the schema of journal records. As on the wire, `chosen` is a commit index and `founding` is the bootstrap entry. */
 export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
@@ -51,74 +40,4 @@ export interface PersistedState<A extends App = App> {
 export interface ObservedVote extends Identity {
   readonly ballot: Ballot;
   slot: Slot;
-}
-
-/** The part of a replica's state that survives a restart. `Core` describes the fields. */
-export interface DurableState {
-  promised: Ballot;
-  signed: Bootstrap | null;
-  readonly log: Log;
-  savedCommitIndex: Slot;
-  readonly pending: Map<RequestId, Command>;
-  readonly peers: Map<VoterKey, ObservedVote>;
-  followed: LogId | null;
-}
-
-/**
- * Replays journal records, oldest first.
- * @param start the snapshot below the journal, if any; entries up to its slot are ignored
- * @param promised the highest promise in the records that were deleted
- * @throws InvariantError if the records contradict each other, or if an entry below the commit index is missing
- */
-export function replayJournal(records: readonly JournalRecord[], start: LogStart | null, promised: Ballot): DurableState {
-  const state: DurableState = {
-    promised,
-    signed: null,
-    log: new Log(start),
-    savedCommitIndex: start?.slot ?? 0,
-    pending: new Map(),
-    peers: new Map(),
-    followed: null,
-  };
-  let commitIndex: Slot = start?.slot ?? 0;
-  const raisePromise = (ballot: Ballot) => {
-    if (compareBallots(ballot, state.promised) > 0) state.promised = ballot;
-  };
-  for (const record of records) {
-    switch (record.t) {
-      case 'sign':
-        state.signed = record.founding;
-        break;
-      case 'promise':
-        raisePromise(record.ballot);
-        break;
-      case 'accept':
-        raisePromise(record.ballot);
-        state.log.put(record.slot, record.ballot, record.value);
-        commitIndex = Math.max(commitIndex, record.chosen);
-        break;
-      case 'learn':
-        // Chosen entries are learned in order, so everything below is chosen too.
-        state.log.put(record.slot, record.ballot, record.value);
-        commitIndex = Math.max(commitIndex, record.slot);
-        break;
-      case 'chosen':
-        commitIndex = Math.max(commitIndex, record.slot);
-        state.savedCommitIndex = Math.max(state.savedCommitIndex, record.slot);
-        break;
-      case 'pending':
-        state.pending.set(record.command.requestId, record.command);
-        break;
-      case 'follow':
-        state.followed = { generation: record.generation, recovery: record.recovery };
-        break;
-      case 'peer': {
-        const { t: _t, ...vote } = record;
-        state.peers.set(voterKey(record), vote);
-        break;
-      }
-    }
-  }
-  for (let slot = state.log.commitIndex + 1; slot <= commitIndex; slot += 1) state.log.choose(slot);
-  return state;
 }

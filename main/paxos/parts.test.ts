@@ -5,13 +5,14 @@ import { ChunkSizer } from './chunkSizer';
 import { BOOTSTRAP_RECORD } from './cluster.fixtures';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
+import { Log } from './core';
 import { DivergenceCheck } from './divergence';
 import type { Election } from './election';
 import { ballot, batch, bootstrap, change, member, PAGE_BYTES } from './fixtures';
-import { type JournalRecord, replayJournal } from './journal';
-import { Log } from './log';
+import type { JournalRecord } from './journal';
 import { entryBytes, type PeerStatus, takePage } from './messages';
 import { ObservedVotes } from './peerMemory';
+import { replayJournal } from './replay';
 import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 

@@ -3,6 +3,7 @@
  */
 import { z } from 'zod';
 import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
+import { canonicalJson } from '../hash';
 
 /**
  * The types that an application puts into the log. It extends this interface and passes it as the one type parameter of `Replica`.
@@ -176,4 +177,9 @@ export function createValueSchema<A extends App>(app: AppSchemas<A>): z.ZodType<
     z.strictObject({ kind: z.literal('version'), version: z.int().min(1) }),
     z.strictObject({ kind: z.literal('no-op') }),
   ]) as z.ZodType<Value<A>>;
+}
+
+/** Reports whether two values are deeply equal, regardless of the order of their keys. */
+export function sameValue(a: Value, b: Value): boolean {
+  return a === b || canonicalJson(a) === canonicalJson(b);
 }

@@ -1,0 +1,64 @@
+import { type Ballot, compareBallots, type Slot } from '../../shared/ballot';
+import { voterKey } from './configurations';
+import { type DurableState, Log } from './core';
+import type { LogStart } from './io';
+import type { JournalRecord } from './journal';
+
+/**
+ * Rebuilds a replica's state after a restart, by replaying its journal records, oldest first.
+ * @param start the snapshot below the journal, if any; entries up to its slot are ignored
+ * @param promised the highest promise in the records that were deleted
+ * @throws InvariantError if the records contradict each other, or if an entry below the commit index is missing
+ */
+export function replayJournal(records: readonly JournalRecord[], start: LogStart | null, promised: Ballot): DurableState {
+  const state: DurableState = {
+    promised,
+    signed: null,
+    log: new Log(start),
+    savedCommitIndex: start?.slot ?? 0,
+    pending: new Map(),
+    peers: new Map(),
+    followed: null,
+  };
+  let commitIndex: Slot = start?.slot ?? 0;
+  const raisePromise = (ballot: Ballot) => {
+    if (compareBallots(ballot, state.promised) > 0) state.promised = ballot;
+  };
+  for (const record of records) {
+    switch (record.t) {
+      case 'sign':
+        state.signed = record.founding;
+        break;
+      case 'promise':
+        raisePromise(record.ballot);
+        break;
+      case 'accept':
+        raisePromise(record.ballot);
+        state.log.put(record.slot, record.ballot, record.value);
+        commitIndex = Math.max(commitIndex, record.chosen);
+        break;
+      case 'learn':
+        // Chosen entries are learned in order, so everything below is chosen too.
+        state.log.put(record.slot, record.ballot, record.value);
+        commitIndex = Math.max(commitIndex, record.slot);
+        break;
+      case 'chosen':
+        commitIndex = Math.max(commitIndex, record.slot);
+        state.savedCommitIndex = Math.max(state.savedCommitIndex, record.slot);
+        break;
+      case 'pending':
+        state.pending.set(record.command.requestId, record.command);
+        break;
+      case 'follow':
+        state.followed = { generation: record.generation, recovery: record.recovery };
+        break;
+      case 'peer': {
+        const { t: _t, ...vote } = record;
+        state.peers.set(voterKey(record), vote);
+        break;
+      }
+    }
+  }
+  for (let slot = state.log.commitIndex + 1; slot <= commitIndex; slot += 1) state.log.choose(slot);
+  return state;
+}
