@@ -1,4 +1,4 @@
-import { type Ballot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import { isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -8,8 +8,8 @@ import { type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
 
 /**
- * The learner. An entry that this node accepted from the current leader is known to be chosen once that leader's commit index passes
- * it. Any other entry is fetched in a page of committed entries, which every node can supply.
+ * Fetches the chosen entries that this node has missed, or has accepted in another ballot. They come in pages of committed entries, which
+ * every node can supply. A node that keeps up with the leader does not need this; see `Replica.onCommit`.
  */
 export class CatchUp {
   /** The page request in flight. There is at most one. */
@@ -23,22 +23,6 @@ export class CatchUp {
     private readonly snapshots: SnapshotExchange,
   ) {
     this.sizer = new ChunkSizer(core.config.pageBytes);
-  }
-
-  /**
-   * Handles the news that the leader of `ballot` has committed the log up to `commitIndex`. This node commits its own entries up to there,
-   * but stops at the first one that is missing or was accepted in another ballot, because a different value may have been chosen in that
-   * slot. It requests the remaining entries from the sender.
-   */
-  onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
-    const { log } = this.core;
-    if (this.core.installing) return;
-    while (log.commitIndex < commitIndex) {
-      const next = log.get(log.commitIndex + 1);
-      if (next === undefined || !this.core.rules.commitCounts(next.ballot, ballot)) break;
-      log.choose(log.commitIndex + 1);
-    }
-    if (log.commitIndex < commitIndex) this.requestPage(from.kiosk);
   }
 
   /** Requests the entries above the commit index from a peer, unless a response or a snapshot is still expected. */

@@ -259,7 +259,7 @@ export class Replica<A extends App = App> {
         this.onHigherPromise(from, message.promised);
         return;
       case 'commit':
-        this.catchUp.onCommit(from, message.ballot, message.chosen);
+        this.onCommit(from, message.ballot, message.chosen);
         return;
       case 'hold':
         if (this.core.isBootstrapped) this.acceptor.onBarrier(from, message);
@@ -301,7 +301,7 @@ export class Replica<A extends App = App> {
         this.bootstrapper.onSign(from, message.founding);
         return;
       case 'hand-over':
-        this.catchUp.onCommit(from, message.ballot, message.chosen);
+        this.onCommit(from, message.ballot, message.chosen);
         if (isSameBallot(message.ballot, this.core.promised) && this.mayLead() && this.election.reachesMajority()) this.campaign();
         return;
     }
@@ -351,7 +351,7 @@ export class Replica<A extends App = App> {
   private onStatus(from: Identity, status: PeerStatus): void {
     this.divergence.onStatus(from, status);
     this.onHigherPromise(from, status.promised);
-    if (status.claims && status.promised.kiosk === from.kiosk) this.catchUp.onCommit(from, status.promised, status.chosen);
+    if (status.claims && status.promised.kiosk === from.kiosk) this.onCommit(from, status.promised, status.chosen);
   }
 
   private onDisconnected(kiosk: KioskId): void {
@@ -394,7 +394,23 @@ export class Replica<A extends App = App> {
     if (this.leadership?.hasBallotBelow(message.ballot)) this.stepDown();
     if (!this.acceptor.onAccept(from, message)) return;
     this.election.onClaim(from);
-    this.catchUp.onCommit(from, message.ballot, message.chosen);
+    this.onCommit(from, message.ballot, message.chosen);
+  }
+
+  /**
+   * Handles the news that the leader of `ballot` has committed the log up to `commitIndex`. This node commits its own entries up to there,
+   * but stops at the first one that is missing or was accepted in another ballot, because a different value may have been chosen in that
+   * slot. It requests the remaining entries from the sender.
+   */
+  private onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
+    const { log, rules, installing } = this.core;
+    if (installing) return;
+    while (log.commitIndex < commitIndex) {
+      const next = log.get(log.commitIndex + 1);
+      if (next === undefined || !rules.commitCounts(next.ballot, ballot)) break;
+      log.choose(log.commitIndex + 1);
+    }
+    if (log.commitIndex < commitIndex) this.catchUp.requestPage(from.kiosk);
   }
 
   /** Steps down if a member has promised a higher ballot. A non-member, such as a removed node, cannot depose the leader. */
