@@ -213,9 +213,23 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
           total={total}
           disabledReason={disabledReason}
           reserveWarning={cartWarning(view, cart, events)}
-          onSell={sell}
-          onShift={() => setOpeningShift(true)}
-        />
+        >
+          {disabledReason === 'no_shift' ? (
+            <button type="button" className="sell-button button-primary" onClick={() => setOpeningShift(true)}>
+              {messages.shift.open}
+            </button>
+          ) : (
+            <button
+              type="button"
+              className="sell-button button-primary"
+              disabled={disabledReason !== null}
+              aria-describedby="sell-why"
+              onClick={sell}
+            >
+              {messages.sell.sell}
+            </button>
+          )}
+        </Till>
       </div>
       {openingShift && (
         <DrawerDialog step="open" view={view} onDone={() => setOpeningShift(false)} onClose={() => setOpeningShift(false)} />

@@ -1,4 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { EventState } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
@@ -21,11 +22,11 @@ interface TillProps {
   readonly disabledReason: DisabledReason | null;
   /** Warns that some tickets are in the reserves of unreachable kiosks. */
   readonly reserveWarning: string | null;
-  readonly onSell: () => void;
-  readonly onShift: () => void;
+  /** The main button. It can refer to the line below it with `aria-describedby="sell-why"`. */
+  readonly children: ReactNode;
 }
 
-/** Shows the total, the payment options and the Sell button. They stay in the same position whatever is in the cart. */
+/** Shows the total and the payment options above the Sell button. They stay in the same position whatever is in the cart. */
 export function Till({
   order: { cart, event, category, tender, setTender, setCart },
   events,
@@ -33,8 +34,7 @@ export function Till({
   total,
   disabledReason,
   reserveWarning,
-  onSell,
-  onShift,
+  children,
 }: TillProps) {
   const ticketCount = countTickets(cart);
   const totalText = formatMoney(total, currency);
@@ -71,21 +71,7 @@ export function Till({
         <PaymentPanel tender={tender} total={total} due={cashDue} currency={currency} onTender={setTender} />
       )}
       <div className="till-sell">
-        {disabledReason === 'no_shift' ? (
-          <button type="button" className="sell-button button-primary" onClick={onShift}>
-            {messages.shift.open}
-          </button>
-        ) : (
-          <button
-            type="button"
-            className="sell-button button-primary"
-            disabled={disabledReason !== null}
-            aria-describedby="sell-why"
-            onClick={onSell}
-          >
-            {messages.sell.sell}
-          </button>
-        )}
+        {children}
         <p className="why flex-row" id="sell-why">
           {warning !== null && <TriangleAlert aria-hidden="true" />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
