@@ -332,7 +332,7 @@ export class Requests implements KioskService {
     const { engine } = this.deps;
     const pending = engine.findPending(id);
     if (pending?.op === 'hold' && pending.action.kind === 'make') return pending.action.event;
-    const result = engine.tickets.requests.findResult(id, engine.tickets.applied)?.result;
+    const result = engine.tickets.findStoredResult(id)?.result;
     return result?.ok && result.op === 'hold' ? result.event : undefined;
   }
 

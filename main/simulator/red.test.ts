@@ -249,7 +249,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets refusals',
-    variant: { corrupt: (tickets) => Object.assign(tickets.requests.recent, { find: () => null }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.recentResults, { find: () => null }) },
     caughtBy: /should be a duplicate|one answer/,
   },
   {

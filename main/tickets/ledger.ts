@@ -343,8 +343,8 @@ export class Ledger {
 
   /** Returns the number that the log has given to a shift that was opened offline, or null if it has not yet. */
   private findShift(opening: RequestId, { kiosk, clerk }: Pick<Command, 'kiosk' | 'clerk'>): number | null {
-    const { requests, shifts, applied } = this.state();
-    const result = requests.findResult(opening, applied)?.result;
+    const { shifts } = this.state();
+    const result = this.state().findStoredResult(opening)?.result;
     if (result === undefined) return null;
     // If the log refused the opening, an earlier request had already opened a shift for this clerk, so use that shift.
     return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);

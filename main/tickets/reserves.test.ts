@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LedgerRecord } from '../log/ledger';
 import { buy, event, PIN, recovery } from './fixtures';
-import { EXPIRY_SLOTS } from './requests';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
+import { EXPIRY_SLOTS } from './tickets';
 
 describe('a reserve', () => {
   it('counts as left, and is sold by nobody else', () => {

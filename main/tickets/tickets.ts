@@ -29,14 +29,19 @@ import { enrol, stolen } from './commands/roster';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
 import { Inventory, Pool, type PoolSpec } from './pool';
-import { refuseExpired, unknownCategoryMessage, unknownEventMessage } from './refusals';
-import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
+import { refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawn, unknownCategoryMessage, unknownEventMessage } from './refusals';
 import { Reserves } from './reserves';
+import { ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
-import { type Sale, Sales, saleView } from './sales';
+import { type Sale, Sales, saleResult, saleView, sameItems, soldItems } from './sales';
 import { Shifts } from './shifts';
+
+/** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
+export const RESULTS_KEPT_SLOTS = 100_000;
+/** A command that was first issued more than this many slots ago is refused as `expired`, unless its result is known. */
+export const EXPIRY_SLOTS = 50_000;
 
 /** The handler of each command. The compiler checks that none is missing. */
 const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
@@ -88,6 +93,8 @@ export type ResolvedItems =
 /**
  * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so it uses
  * no clock, random numbers or locale.
+ *
+ * Each request takes effect at most once (Ongaro's dissertation, section 6.3), because the state includes the results of earlier ones.
  */
 export class Tickets implements State {
   readonly clerks: Clerks;
@@ -96,9 +103,12 @@ export class Tickets implements State {
   readonly reversals: Reversals;
   readonly admissions: Admissions;
   readonly inventory: Inventory;
-  readonly requests: RequestTable;
   readonly reserves: Reserves;
   readonly roster: Roster;
+  /** The results of membership changes and of the reports of offline kiosks. Sales and cancelled requests are in `sales`. */
+  private readonly permanentResults: ResultTable;
+  /** The results of all other requests, for RESULTS_KEPT_SLOTS. */
+  readonly recentResults: ResultTable;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
   private time: number;
@@ -129,17 +139,13 @@ export class Tickets implements State {
     this.reversals = new Reversals(restoreRows('undone'));
     for (const row of this.reversals.salesCancelledAfterClose()) removeFromShift(this, this.sales.at(row));
     this.admissions = new Admissions(restoreRows('admissions'));
-    this.requests = new RequestTable(
-      this.sales,
-      new ResultTable(Number.POSITIVE_INFINITY, restoreRows('lasting')),
-      new ResultTable(RESULTS_KEPT_SLOTS, restoreRows('refusals')),
-      commandFingerprint,
-    );
+    this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, restoreRows('lasting'));
+    this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, restoreRows('refusals'));
   }
 
   /** Returns a snapshot of the state after the last applied slot. Applying more slots does not affect it. */
   snapshot(): Snapshot {
-    const { permanent, recent } = this.requests;
+    const { permanentResults: permanent, recentResults: recent } = this;
     const tables: Readonly<Record<TableKind, { freeze(): readonly Uint8Array[] }>> = {
       sales: this.sales,
       undone: this.reversals,
@@ -248,7 +254,7 @@ export class Tickets implements State {
   apply(slot: Slot, value: Value): readonly CommandResult[] {
     invariant(slot === this.slot + 1, `slot ${slot} is applied after slot ${this.slot}`);
     this.slot = slot;
-    this.requests.recent.expire(slot);
+    this.recentResults.expire(slot);
     if (value.kind === 'batch' || value.kind === 'recovery') this.advance(value.at);
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
@@ -257,7 +263,7 @@ export class Tickets implements State {
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
   knownResult(command: Command): CommandResult | null {
-    return this.requests.lookup(command, this.slot) ?? (this.isExpired(command) ? refuseExpired(command) : null);
+    return this.findEarlierResult(command) ?? (this.isExpired(command) ? refuseExpired(command) : null);
   }
 
   /** Reports whether a command needs a newer version than the applied log allows, so that some kiosk may not understand it. */
@@ -329,8 +335,18 @@ export class Tickets implements State {
     return { ok: true, items: resolved };
   }
 
+  /** Returns the items of the buy with this id, or null if the log does not have it. */
   findItems(id: RequestId): readonly BuyItem[] | null {
-    return this.requests.findItems(id, this.slot);
+    const sale = this.sales.findByRequest(id);
+    if (sale !== null) return sale.status === 'never' ? null : soldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
+    const stored = this.findStoredResult(id);
+    if (stored?.result.op !== 'buy') return null;
+    const [, items] = JSON.parse(stored.fingerprint) as ['buy', BuyItem[]];
+    return items;
+  }
+
+  findStoredResult(id: RequestId): StoredResult | null {
+    return this.permanentResults.find(id, this.slot) ?? this.recentResults.find(id, this.slot);
   }
 
   private execute(slot: Slot, value: Value): readonly CommandResult[] {
@@ -381,11 +397,11 @@ export class Tickets implements State {
    * @param changed false if the entry was chosen while another change was pending, and so has no effect
    */
   private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
-    const storedResult = this.requests.lookup(command, slot);
+    const storedResult = this.findEarlierResult(command);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
     if (changed) this.reserves.onMembershipChanged(command.change.kiosk);
     const result: CommandResult = change.apply(this, { ...command, outcome: changed ? 'done' : 'change_pending' }, slot, 1);
-    this.requests.add(slot, command, result);
+    this.storeResult(command, result);
     return result;
   }
 
@@ -393,13 +409,13 @@ export class Tickets implements State {
   private applyOnce(slot: Slot, index: number, command: Command): CommandResult {
     // `lend` and `settle` skip deduplication and expiry: they are idempotent, and their kiosk may have been offline for days.
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
-    const storedResult = this.requests.lookup(command, slot);
+    const storedResult = this.findEarlierResult(command);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
     const request = offlineRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
-    // A sale needs no stored result, because `lookup` finds it among the sales. `lent` is not final: the request will be retried.
-    if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.requests.add(slot, command, result);
+    // A sale needs no stored result, because `findEarlierResult` finds it among the sales. `lent` is not final: the request will be retried.
+    if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.storeResult(command, result);
     return result;
   }
 
@@ -409,11 +425,39 @@ export class Tickets implements State {
    * the same result. The exception is a request that was refused, which does not keep the report from being applied.
    */
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
-    const storedResult = this.requests.lookup(request, slot);
+    const storedResult = this.findEarlierResult(request);
     const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : findHandler(report).apply(this, report, slot, index);
-    if (storedResult === null && request.requestId !== report.requestId) this.requests.add(slot, request, result);
-    this.requests.add(slot, report, result);
+    if (storedResult === null && request.requestId !== report.requestId) this.storeResult(request, result);
+    this.storeResult(report, result);
     return result;
+  }
+
+  /**
+   * Returns the result of a request that was applied before, or null. This is the original result, updated if the sale has been reversed
+   * since. If the id was used for a different command, the result is `id_reused`.
+   */
+  private findEarlierResult(command: Command): CommandResult | null {
+    const sale = this.sales.findByRequest(command.requestId);
+    if (sale !== null) {
+      if (sale.status === 'never') return command.op === 'change' ? refuseWithdrawn() : refuseCancelled(command);
+      if (command.op !== 'buy' || !sameItems(sale, command.items)) return refuseReusedId(command);
+      if (sale.status === 'cancelled') return refuseCancelled(command);
+      return saleResult(sale);
+    }
+    const stored = this.findStoredResult(command.requestId);
+    if (stored === null) return null;
+    return stored.fingerprint === commandFingerprint(command) ? stored.result : refuseReusedId(command);
+  }
+
+  /** Stores the result of a command. It throws InvariantError if the request already has one. */
+  private storeResult(command: Command, result: CommandResult): void {
+    const { requestId } = command;
+    invariant(
+      this.sales.findByRequest(requestId) === null && this.findStoredResult(requestId) === null,
+      `request ${requestId} takes effect a second time`,
+    );
+    const table = (command.op === 'change' && result.ok) || 'offline' in command ? this.permanentResults : this.recentResults;
+    table.add(this.slot, requestId, commandFingerprint(command), result);
   }
 
   /** Runs a command's handler with the log's time, because the clock of the kiosk that issued the command may be wrong. */

@@ -1,12 +1,13 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
+import type { RequestId } from '../../../shared/domain/ids';
 import type { Locality } from '../../../shared/domain/site';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';
 import type { Inventory } from '../pool';
-import type { RequestTable } from '../requests';
 import type { Reserves } from '../reserves';
+import type { StoredResult } from '../resultTable';
 import type { Reversals } from '../reversals';
 import type { Roster } from '../roster';
 import type { Sale, Sales } from '../sales';
@@ -28,7 +29,6 @@ export interface State {
   readonly inventory: Inventory;
   readonly clerks: Clerks;
   readonly shifts: Shifts;
-  readonly requests: RequestTable;
   readonly reserves: Reserves;
   readonly roster: Roster;
   /** The members of the newest configuration. */
@@ -39,6 +39,8 @@ export interface State {
   isMember(incarnation: string): boolean;
   /** Returns the only incarnation that may print the originals of a sale or cancel it; null if any kiosk may. */
   findOwner(sale: Sale): string | null;
+  /** Returns the stored result of a request that did not make a sale, or null if there is none or it has expired. */
+  findStoredResult(id: RequestId): StoredResult | null;
 }
 
 /** Implements one kind of command in the state machine. */

@@ -150,7 +150,7 @@ function claimRequest(
   const { requestId, kiosk, clerk } = offlineSale;
   const altId = `reserve:${sale}:${offlineSale.secret}`;
   const earlierSale = state.sales.findByRequest(requestId);
-  if (earlierSale === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? altId : requestId, notes: [] };
+  if (earlierSale === null) return { requestId: state.findStoredResult(requestId)?.result.ok ? altId : requestId, notes: [] };
   if (earlierSale.status === 'never' || earlierSale.status === 'cancelled')
     return { requestId: altId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = saleId(earlierSale);

@@ -22,7 +22,7 @@ export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],
 
   apply(state, command, slot, index) {
-    const { sales, requests, locality } = state;
+    const { sales, locality } = state;
     const { requestId, target, kiosk, clerk, at } = command;
     const succeed = (cancelledSale: Sale | null): CommandResult => ({
       ok: true,
@@ -35,7 +35,7 @@ export const cancel: CommandHandler<CancelCommand> = {
     if (target === requestId) return notCancellable(target);
     const sale = sales.findByRequest(target);
     if (sale === null) {
-      const storedResult = requests.findResult(target, slot);
+      const storedResult = state.findStoredResult(target);
       if (storedResult?.result.ok) return notCancellable(target);
       if (storedResult === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
       return succeed(null);
