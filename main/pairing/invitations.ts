@@ -7,8 +7,8 @@ import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/
 import type { PeerAddress } from '../mesh';
 import { isLoopback, listenHost } from '../mesh/addresses';
 import { MEMBERS_MAX } from '../paxos';
+import { explainNotSent, type HandlerDeps } from '../requests/handlers/handler';
 import { enrolKiosk, type Newcomer } from '../requests/handlers/roster';
-import { explainNotSent, type HandlerDeps } from '../requests/handlers/submitter';
 import { type Enrol, Inviter, type Joiner } from './inviter';
 import type { Welcome } from './protocol';
 

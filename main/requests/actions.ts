@@ -1,3 +1,6 @@
+/** How a command leaves this kiosk. `Actions` keeps a clerk's commands until they are done, and `Submitter` makes one attempt. */
+
+import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -5,15 +8,23 @@ import type { ActionsView } from '../../shared/api/actions';
 import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import { toCommandView } from '../../shared/api/log';
 import type { ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
-import { type Command, commandSchema } from '../../shared/commands';
+import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
+import type { ChangeCommand } from '../../shared/commands/change';
+import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import { OPERATOR } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
-import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized, messageFields, type NotDone, toMessageFields } from '../../shared/i18n/messages';
+import { NO_MAJORITY_MS, type Outcome } from '../engine';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { commandFingerprint } from '../tickets';
-import { refusalFactory } from './handlers/submitter';
+import { explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
 
 export const RETRY_MS = 500;
+const PROCESS_ID_BYTES = 6;
+/** How often a request checks whether a starting kiosk has read its log. */
+const POLL_MS = 100;
 
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
 const LOCAL_REFUSAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
@@ -231,6 +242,92 @@ export class Actions extends EventEmitter<{ change: [] }> {
     this.lastWrite = this.nextWrite;
     return this.nextWrite;
   }
+}
+
+/** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */
+export class Submitter {
+  private readonly processId = randomBytes(PROCESS_ID_BYTES).toString('hex');
+  private requestCount = 0;
+
+  constructor(
+    private readonly deps: HandlerDeps,
+    private readonly outbox: Pick<Actions, 'save'>,
+  ) {}
+
+  newRequestId(): string {
+    this.requestCount += 1;
+    return `k${this.deps.self.id}-${this.processId}:${this.requestCount}`;
+  }
+
+  /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
+  baseFields(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver: string | undefined) {
+    const requestId = request.id ?? this.newRequestId();
+    return {
+      requestId,
+      kiosk: this.deps.self.id,
+      clerk: request.clerk ?? OPERATOR,
+      issued: this.deps.engine.requests.findIssuedSlot(requestId) ?? this.deps.engine.tickets.applied,
+      at: this.deps.engine.siteTime,
+      ...(approver === undefined ? {} : { approver }),
+    };
+  }
+
+  /** Returns a command's `shift` field: the clerk's open shift at this kiosk, or nothing if there is none. */
+  shiftField(clerk: string): { shift?: number } {
+    const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
+    return openShift === null ? {} : { shift: openShift.shift };
+  }
+
+  async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
+    const { op, requestId } = command;
+    const outcome = (await this.checkReady(op, requestId)) ?? (await this.submitForOutcome(command, timeoutMs));
+    return 'ok' in outcome ? outcome : resultToResponse(op, requestId, outcome.result);
+  }
+
+  /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */
+  async checkReady(op: Command['op'], requestId: string, notDone: NotDone = findLoggedDefinition(op).notDone): Promise<Refusal | null> {
+    const { deps } = this;
+    const refuse = refusalFactory(op, requestId);
+    const problem = deps.engine.problem;
+    if (problem !== null) return refuse('faulty', toMessageFields(problem));
+    const deadline = performance.now() + NO_MAJORITY_MS;
+    while (deps.engine.tickets.applied === 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    return deps.engine.tickets.applied > 0 ? null : refuse('no_majority', explainNotSent(notDone, deps));
+  }
+
+  /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
+  async submitForOutcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
+    const { op, requestId } = command;
+    // Refuse with `no_majority`, which is not final, because this kiosk may be lagging behind a log that already has the request.
+    if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
+      return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
+    const saveRefusal = await this.outbox.save(command);
+    if (saveRefusal !== null) return saveRefusal;
+    const outcome = await this.deps.driver.request(command, timeoutMs);
+    if (outcome.kind === 'applied') return outcome;
+    return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).notDone, this.deps));
+  }
+}
+
+/** Turns the log's result into a response. Membership changes and thefts have responses of their own. */
+export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
+  if (
+    result.ok &&
+    (result.op === 'change' || result.op === 'stolen' || result.op === 'enrol' || result.op === 'lend' || result.op === 'settle')
+  )
+    return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
+  if (result.ok && result.op === 'buy') {
+    // List the fields, because copying them with a rest pattern measurably slows down a sale.
+    const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
+    const event = items[0]!.event;
+    const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);
+    const response = { ok: true, op: 'buy', sale, items, total, payment, shift, remaining, slot, requestId, event, tickets } as const;
+    if (unreported) return { ...response, unreported };
+    return voided === undefined ? response : { ...response, voided };
+  }
+  const { duplicate: _, ...fields } = result;
+  if (!fields.ok) return { ...fields, op, requestId };
+  return 'items' in fields ? { ...fields, requestId, tickets: fields.items.flatMap((item) => item.tickets) } : { ...fields, requestId };
 }
 
 /**

@@ -23,8 +23,9 @@ import type { Inviter } from '../pairing/inviter';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
-import { Actions } from './actions';
+import { Actions, resultToResponse, Submitter } from './actions';
 import { handleAdmit, handleVerify, submitAdmit } from './handlers/admit';
+import { type HandlerDeps, refusalFactory } from './handlers/handler';
 import { MembershipHandler } from './handlers/membership';
 import { handleRecover } from './handlers/recover';
 import { handleRefunds } from './handlers/refunds';
@@ -33,7 +34,6 @@ import { handleImport, handleWriteOff } from './handlers/reserves';
 import { handleStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
-import { type HandlerDeps, refusalFactory, resultToResponse, Submitter } from './handlers/submitter';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 

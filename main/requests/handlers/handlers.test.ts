@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
 import { Inventory } from '../../tickets/pool';
+import type { HandlerDeps } from './handler';
 import { handleRecover } from './recover';
 import { handleShow } from './show';
-import type { HandlerDeps } from './submitter';
 
 function createIsolatedKiosk(fetching: { readonly have: number; readonly of: number } | null) {
   const recoveries: unknown[] = [];

@@ -5,7 +5,8 @@ import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
-import { explainNotSent, explainOutcome, type HandlerDeps, type Outbox, refusalFactory } from './submitter';
+import type { Actions } from '../actions';
+import { explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -13,7 +14,7 @@ const PROGRESS_INTERVAL_MS = 100;
 export class MembershipHandler {
   constructor(
     private readonly deps: HandlerDeps,
-    private readonly outbox: Outbox,
+    private readonly outbox: Pick<Actions, 'save'>,
   ) {}
 
   /**

@@ -4,7 +4,7 @@ import { countHeld } from '../../../shared/domain/holds';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { recoveryTime } from '../../engine';
 import { unknownEventMessage } from '../../tickets';
-import type { HandlerDeps } from './submitter';
+import type { HandlerDeps } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or has been removed. */
 export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {

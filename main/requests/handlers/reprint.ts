@@ -2,7 +2,7 @@ import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
 import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { type HandlerDeps, refusalFactory } from './submitter';
+import { type HandlerDeps, refusalFactory } from './handler';
 
 const CACHED_RESPONSES_MAX = 1_000;
 

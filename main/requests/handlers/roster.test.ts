@@ -8,8 +8,9 @@ import { Keyring } from '../../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../../site/keys';
 import { batch, fakeEnrolment } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
+import { Submitter } from '../actions';
+import type { HandlerDeps } from './handler';
 import { enrolKiosk, handleStolen } from './roster';
-import { type HandlerDeps, Submitter } from './submitter';
 
 const UID = 'uid00000';
 const KEYS = [1, 2, 3, 4].map(() => generateKeys());

@@ -10,7 +10,8 @@ import { type LocalizedMessage, localized, messageFields } from '../../../shared
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
 import { checkTheft } from '../../tickets';
-import { type HandlerDeps, refusalFactory, type Submitter } from './submitter';
+import type { Submitter } from '../actions';
+import { type HandlerDeps, refusalFactory } from './handler';
 
 /** A machine that has proved an invitation, and the clerk (with the approving manager, if any) who made that invitation. */
 export type Newcomer = PublicKeys &

@@ -4,7 +4,7 @@ import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/sho
 import { sortByDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { currentReserves, reserveAlarms } from '../../status/reserveViews';
-import type { HandlerDeps } from './submitter';
+import type { HandlerDeps } from './handler';
 
 /** A `handleShow` page ends once it has this many commands, because a larger page would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;

@@ -6,7 +6,7 @@ import { listOwnChecks } from '../../../shared/readiness/readiness';
 import { currentReserves } from '../../status/reserveViews';
 import { RUNTIME } from '../../status/view';
 import { APP_VERSION } from '../../version';
-import type { HandlerDeps } from './submitter';
+import type { HandlerDeps } from './handler';
 
 export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusResponse {
   const replica = deps.driver.view();

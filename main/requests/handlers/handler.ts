@@ -1,0 +1,52 @@
+/** What all handlers of requests share: their dependencies, and the refusals that come from this kiosk rather than from the log. */
+import type { Refusal } from '../../../shared/api/responses';
+import type { KioskSpec } from '../../../shared/domain/site';
+import { localized, type MessageFields, messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
+import type { Engine, Outcome } from '../../engine';
+import type { History } from '../../history/history';
+import type { Driver } from '../../kiosk/driver';
+import type { Links } from '../../mesh/links';
+import type { AutomaticBackups } from '../../operator/automaticBackups';
+import type { SiteFiles } from '../../site/siteFiles';
+import type { ViewFeed } from '../../status/viewFeed';
+
+export interface HandlerDeps {
+  readonly self: KioskSpec;
+  readonly files: SiteFiles;
+  readonly history: History;
+  readonly engine: Engine;
+  readonly driver: Driver;
+  readonly links: Links;
+  readonly feed: ViewFeed;
+  readonly kiosk: { readonly backups: AutomaticBackups; stop(): Promise<void> };
+  readonly log: (line: string) => void;
+}
+
+/** Returns a function that builds the refusals of one request. */
+export function refusalFactory(op: string, requestId: string) {
+  return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, requestId, reason, ...explanation });
+}
+
+/** Explains why a request ended without a result. `notDone` names the action in the message. */
+export function explainOutcome(
+  outcome: Exclude<Outcome, { kind: 'applied' }>,
+  requestId: string,
+  notDone: NotDone,
+  deps: HandlerDeps,
+): [Refusal['reason'], MessageFields] {
+  switch (outcome.kind) {
+    case 'no_majority':
+      return ['no_majority', explainNotSent(notDone, deps)];
+    case 'timeout':
+      return ['timeout', messageFields('unknown_yet', requestId)];
+    case 'faulty':
+      return ['faulty', toMessageFields(deps.engine.problem ?? localized('stopped'))];
+  }
+}
+
+/** Returns the message for a request that was never sent, with the same reason that the kiosk's screen shows. */
+export function explainNotSent(notDone: NotDone, { self, feed }: HandlerDeps): MessageFields {
+  const { reserve, why } = feed.view;
+  if (reserve?.alone) return messageFields('only_selling', notDone);
+  return messageFields('unable', notDone, why, self.id);
+}
