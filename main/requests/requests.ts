@@ -23,7 +23,6 @@ import type { Inviter } from '../pairing/inviter';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
-import { Actions, resultToResponse, Submitter } from './actions';
 import { handleAdmit, handleVerify, submitAdmit } from './handlers/admit';
 import { type HandlerDeps, refusalFactory } from './handlers/handler';
 import { MembershipHandler } from './handlers/membership';
@@ -34,6 +33,7 @@ import { handleImport, handleWriteOff } from './handlers/reserves';
 import { handleStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
+import { Actions, resultToResponse, Submitter } from './outbox';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 

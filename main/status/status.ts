@@ -8,7 +8,7 @@ import type { History } from '../history/history';
 import type { Driver } from '../kiosk/driver';
 import type { Links } from '../mesh/links';
 import type { AutomaticBackups } from '../operator/automaticBackups';
-import type { Actions } from '../requests/actions';
+import type { Actions } from '../requests/outbox';
 import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';

@@ -8,8 +8,8 @@ import type { Gate } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
 import { reserveOfSale } from '../../tickets';
-import type { Submitter } from '../actions';
 import { readCodeAtGate } from '../codes';
+import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */

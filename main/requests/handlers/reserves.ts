@@ -10,7 +10,7 @@ import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives
 import { readLedger } from '../../storage';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
 import { Ledger, reserveOfSale } from '../../tickets';
-import type { Submitter } from '../actions';
+import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */

@@ -8,7 +8,7 @@ import { Keyring } from '../../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../../site/keys';
 import { batch, fakeEnrolment } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
-import { Submitter } from '../actions';
+import { Submitter } from '../outbox';
 import type { HandlerDeps } from './handler';
 import { enrolKiosk, handleStolen } from './roster';
 

@@ -10,7 +10,7 @@ import { type LocalizedMessage, localized, messageFields } from '../../../shared
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
 import { checkTheft } from '../../tickets';
-import type { Submitter } from '../actions';
+import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** A machine that has proved an invitation, and the clerk (with the approving manager, if any) who made that invitation. */

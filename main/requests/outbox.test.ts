@@ -6,7 +6,7 @@ import type { Reason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
-import { Actions, RETRY_MS, type Resubmit } from './actions';
+import { Actions, RETRY_MS, type Resubmit } from './outbox';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
